@@ -64,6 +64,7 @@
     <commons-io.version>2.22.0</commons-io.version>
     <jna.version>5.18.1</jna.version>
     <picocli.version>4.7.7</picocli.version>
+    <qrcodegen.version>1.8.0</qrcodegen.version>
 
     <!-- The version that Guava brings. -->
     <error-prone-annotations.version>2.52.0</error-prone-annotations.version>
@@ -328,6 +329,11 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.nayuki</groupId>
+        <artifactId>qrcodegen</artifactId>
+        <version>${qrcodegen.version}</version>
       </dependency>
 
       <dependency>

@@ -23,6 +23,10 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.nayuki</groupId>
+      <artifactId>qrcodegen</artifactId>
+    </dependency>
+    <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
     </dependency>
@@ -90,7 +94,7 @@
                 </copy>
                 <copy todir="${dist}/lib" preservelastmodified="true">
                   <fileset dir="${agent.lib}" includes="*.jar" excludes="lz4-*.jar,org.eclipse.paho.*.jar"/>
-                  <fileset dir="${project.build.directory}/all" includes="echofield-*.jar,picocli-*.jar"/>
+                  <fileset dir="${project.build.directory}/all" includes="echofield-*.jar,picocli-*.jar,qrcodegen-*.jar"/>
                   <fileset dir="${project.build.directory}" includes="${project.build.finalName}.jar"/>
                 </copy>
                 <!-- Java checks a signed jar at each start, which takes 0.15 s, and archives none of its classes. -->

@@ -1,6 +1,8 @@
-// Calls to the node. The reader's key came with the link that "echofield open" prints.
+// Calls to the node. The reader's key came with the link that "echofield open" prints; a login's
+// token, which also permits to act, takes its place.
 
 const STORED = 'echofield.key';
+const SESSION = 'echofield.login';
 const ANSWER_MILLIS_MAX = 20000;
 
 /** What kept the node from answering a question. */
@@ -19,10 +21,34 @@ export class Refusal extends Error {
 
 let key = '';
 
+/** @type {{name: string, token: string} | null} */
+let login = storedLogin();
+
+function storedLogin() {
+  try {
+    return JSON.parse(localStorage.getItem(SESSION));
+  } catch {
+    return null;
+  }
+}
+
+/** The login of this browser, or null. */
+export const session = () => login;
+
+/** @param {{name: string, token: string} | null} next */
+export function setSession(next) {
+  login = next;
+  try {
+    localStorage.setItem(SESSION, JSON.stringify(next));
+  } catch {
+    // Without storage the login lasts as long as the page.
+  }
+}
+
 /** Reads the key from the address, where it is seen for a moment only, or from an earlier visit. */
 export function takeKey() {
   const given = location.hash.slice(1);
-  if (/^[A-Za-z0-9_=-]{16,}$/.test(given)) {
+  if (/^[A-Za-z0-9_=-]{16,}$/.test(given) && !given.startsWith('login=')) {
     key = given;
     history.replaceState(null, '', location.pathname + location.search);
     try {
@@ -40,25 +66,29 @@ export function takeKey() {
   return false;
 }
 
-/** Calls back when another tab of this page has got a key. */
+/** Calls back when another tab of this page has got a key, or logged in or out. */
 export function onOtherKey(callback) {
   addEventListener('storage', (event) => {
     if (event.key === STORED && event.newValue && event.newValue !== key) {
       key = event.newValue;
+      callback();
+    } else if (event.key === SESSION) {
+      login = storedLogin();
       callback();
     }
   });
 }
 
 /**
- * Sends a request with the reader's key.
+ * Sends a request with the login's token, or else the reader's key.
  *
  * @param {string} path
  * @param {RequestInit} options
  * @returns {Promise<Response>} an answer that is not a refusal
  */
 export async function request(path, options = {}) {
-  if (!key) {
+  const used = login;
+  if (!key && !used && !options.method) {
     throw new Refusal(401, 'no key');
   }
   let response;
@@ -66,12 +96,19 @@ export async function request(path, options = {}) {
     response = await fetch(path, {
       ...options,
       cache: 'no-store',
-      headers: { ...options.headers, Authorization: 'Bearer ' + key },
+      headers: { ...options.headers, Authorization: 'Bearer ' + (used ? used.token : key) },
     });
   } catch (e) {
     throw new Refusal(0, e.message);
   }
-  if (response.status === 401) {
+  if (response.status === 401 && used) {
+    if (login === used) {
+      setSession(null); // it was ended
+    }
+    if (!options.method) {
+      return request(path, options);
+    }
+  } else if (response.status === 401 && !options.method) {
     key = ''; // it will fail the next time too
   }
   if (!response.ok) {
@@ -88,15 +125,33 @@ export async function request(path, options = {}) {
  * @param {Record<string, string | number | undefined>} query values that are undefined or '' are left out
  * @returns {Promise<any>}
  */
-export async function ask(verb, query = {}) {
+export function ask(verb, query = {}) {
   const given = Object.entries(query).filter(([, value]) => value !== undefined && value !== '');
   const text = new URLSearchParams(given.map(([name, value]) => [name, String(value)])).toString();
+  return answerTo('page/' + verb + (text && '?' + text), {});
+}
+
+/**
+ * Makes a call that only a login may make.
+ *
+ * @param {string} verb such as task.approve
+ * @param {Record<string, unknown>} given its arguments
+ * @param {string} once the same for a request that is repeated
+ * @returns {Promise<any>}
+ */
+export const post = (verb, given, once = '') =>
+  answerTo('act/' + verb, {
+    method: 'POST',
+    referrerPolicy: 'same-origin', // or some browsers hide the origin
+    headers: { 'Content-Type': 'application/json', 'Idempotency-Key': once },
+    body: JSON.stringify(given),
+  });
+
+async function answerTo(path, options) {
   const patience = new AbortController();
   const timer = setTimeout(() => patience.abort(), ANSWER_MILLIS_MAX);
   try {
-    const response = await request('page/' + verb + (text && '?' + text), {
-      signal: patience.signal,
-    });
+    const response = await request(path, { ...options, signal: patience.signal });
     return await response.json();
   } catch (e) {
     throw e instanceof Refusal ? e : new Refusal(0, e.message);

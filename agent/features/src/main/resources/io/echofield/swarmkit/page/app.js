@@ -1,8 +1,10 @@
 // Starts the page, follows the node, and shows the view that the address names.
 import { Refusal, ask, onOtherKey, takeKey } from './api.js';
+import { onButtons } from './buttons.js';
 import * as fleet from './fleet.js';
 import { frame, lostBanner, noKey, refused } from './frame.js';
 import { html, render } from './html.js';
+import { showLogin, takeCode } from './login.js';
 import { shortenNames } from './names.js';
 import { Pace } from './pace.js';
 import { isSame, route } from './route.js';
@@ -79,6 +81,7 @@ async function look() {
   } catch (e) {
     refusal(e);
   }
+  showLogin();
   if (!isSame(wanted, openRoute())) {
     pace.now();
   }
@@ -99,7 +102,7 @@ async function askOverview() {
     return overview;
   } catch (e) {
     const keeps = page !== null && e.status !== 401;
-    excuse = keeps && e.status === 400 ? e.message : '';
+    excuse = keeps && [400, 403].includes(e.status) ? e.message : '';
     return keeps ? noAnswer(e) : Promise.reject(e);
   }
 }
@@ -201,14 +204,18 @@ function wake() {
 }
 
 takeKey();
-pace.now();
-stream.run();
+takeCode().then((hadCode) => {
+  pace.now();
+  stream.run();
+  return hadCode && wake();
+});
+onButtons(() => pace.now());
 setInterval(everySecond, 1000);
 onOtherKey(wake);
 addEventListener('resize', () => drawn && draw(drawn, page));
 content.addEventListener('toggle', () => shortenNames(content), true);
 addEventListener('online', wake);
-addEventListener('hashchange', () => (takeKey() ? wake() : pace.now()));
+addEventListener('hashchange', async () => (takeKey() || (await takeCode()) ? wake() : pace.now()));
 addEventListener('pageshow', wake);
 addEventListener('pagehide', () => stream.stop());
 document.addEventListener('visibilitychange', () => (document.hidden ? stream.stop() : wake()));

@@ -1,8 +1,10 @@
 // One machine: its problems and its last repair, then its readings, links and tasks.
 import { Refusal, ask } from './api.js';
+import { button } from './buttons.js';
 import { daysOf, pastDays } from './days.js';
 import { drawChart, pastOf, spanOf, sparkline } from './past.js';
 import { html, webAddress } from './html.js';
+import { isOperator } from './login.js';
 import { unbroken, whole } from './names.js';
 import {
   STATES,
@@ -55,7 +57,7 @@ export async function load({ item, query }, overview) {
     .filter((reading) => !isRunTime(reading))
     .sort((a, b) => rank(a) - rank(b));
   const [past, repaired] = await Promise.all([
-    pastOf(readings, node, days),
+    pastOf(readings, node, days, query.reading),
     lastRepair(list.tasks, node),
   ]);
   const tasks = list.tasks.slice(0, TASKS_MAX);
@@ -75,7 +77,10 @@ export function show(page) {
   const rows = 2 + parts.filter(Boolean).length;
   const about = html`<p class="facts">${facts(node, overview, answered)}</p>`;
   return html`<section class="${stories.length > 0 ? 'two' : ''}" style="--rows:${rows}">
-    <div class="head">${faults(node, problems, page)}${problems.length === 0 && about}</div>
+    <div class="head">
+      ${faults(node, problems, page)}${problems.length === 0 && about}
+      ${isOperator() && node.key && buttons(node, problems, readings)}
+    </div>
     ${repaired && html`<div data-key="repair">${repair(repaired, overview)}</div>`}
     ${
       problems.length > 0 &&
@@ -84,7 +89,6 @@ export function show(page) {
         ${about}
       </div>`
     }
-    ${days && pastDays(days, overview.time)}
     <div data-key="readings">
       <h2>
         Readings
@@ -92,7 +96,9 @@ export function show(page) {
       </h2>
       ${readings.length > 0 ? table(readings, past, node, chosen) : html`<p>Unknown.</p>`}
       ${(health.faults || []).map((fault) => html`<p>${unbroken(sentence(fault))}</p>`)}
+      ${node.score !== undefined && html`<p class="small">Health score: ${isGone(node) && 'was '}${number(node.score)} of 100.</p>`}
     </div>
+    ${days && pastDays(days, overview.time)}
     ${
       schedules.length > 0 &&
       html`<div data-key="schedules">
@@ -154,6 +160,20 @@ function faults(node, problems, page) {
     }`;
 }
 
+function buttons(node, problems, readings) {
+  const nodes = [node.node];
+  const services = readings.map(({ name }) => /^(.+)_up$/.exec(name)?.[1]);
+  const service = services.filter((name) => name && name !== 'links').join(',');
+  const isPaused = problems.some(({ code, fields }) => /^paused(-until)?$/.test(code) && !fields?.check);
+  return html`<p class="acts" data-key="acts">
+    ${button('Restart a service…', { verb: 'run', action: 'restart', nodes })}
+    ${button('Run a script…', { verb: 'run', nodes })}
+    ${!node.self && button('Fetch a log…', { verb: 'log', nodes, service })}
+    ${isPaused ? button('Resume', { verb: 'resume', nodes }) : button('Pause…', { verb: 'pause', nodes })}
+    ${node.away_until ? button('It is back', { verb: 'back', nodes }) : button('Away until…', { verb: 'away', nodes })}
+  </p>`;
+}
+
 const acknowledging = ({ ack }) =>
   ack &&
   html`<details>
@@ -173,9 +193,7 @@ function facts(node, overview, answered) {
   const way = overLinks([node.link]) || (node.via ? `through ${node.via}` : '');
   const over = way && ` ${way}`;
   const page = !node.self && webAddress(node.page);
-  return html`${signed(node.state)}${node.since && ` since ${moment(node.since, overview.time)}`}${
-    node.score !== undefined && `, score ${isGone(node) ? 'was ' : ''}${number(node.score)} of 100`
-  }.
+  return html`${signed(node.state)}${node.since && ` since ${moment(node.since, overview.time)}`}.
   ${
     node.self
       ? 'This node serves the dashboard. '
@@ -226,7 +244,7 @@ function row(reading, points, { old, span, node, chosen }) {
               >`
         }
       </td>
-      ${span > 0 && html`<td class="wide">${points && sparkline(points, span)}</td>`}
+      ${span > 0 && html`<td class="wide">${points && sparkline(points, span, reading.name)}</td>`}
     </tr>
     ${
       open &&
@@ -276,6 +294,6 @@ const links = (overview) =>
 export function shown(element, { data }) {
   const place = element.querySelector('.chart');
   if (place) {
-    drawChart(place, data.chosen, data.past.get(data.chosen));
+    drawChart(place, data.chosen, data.past.whole || data.past.get(data.chosen));
   }
 }

@@ -1,4 +1,5 @@
 // The list of all machines, with its search and its filter by label.
+import { button } from './buttons.js';
 import { follow } from './find.js';
 import { groups } from './groups.js';
 import { html } from './html.js';
@@ -52,6 +53,8 @@ export function machines({ overview, answered, route }) {
     found.length <= ROWS_MAX
       ? 'Name, age of the last news, and the link it came over. No word means ok.'
       : 'Each keeps its place, whatever happens to it.';
+  const nodes = found.filter((node) => node.key).map((node) => node.node);
+  const run = nodes.length > 0 && button('Run a script on these…', { verb: 'run', nodes });
   return html`<h2>All machines <small>${hint}</small></h2>
     <form role="search" id="find">
       <input
@@ -71,7 +74,8 @@ export function machines({ overview, answered, route }) {
             ${found.map((node) => row(node, answered))}
           </ul>`
         : groups(found).map(group)
-    }`;
+    }
+    ${run && html`<p class="acts">${run}</p>`}`;
 }
 
 /** Each word must be the machine's state, or a part of its name, of a label or of its link. */

@@ -1,4 +1,5 @@
 // Pieces that several views show.
+import { buttonFor } from './buttons.js';
 import { html } from './html.js';
 import { nameClass, tied, unbroken, whole } from './names.js';
 import { age, clock, date } from './time.js';
@@ -241,11 +242,17 @@ export const news = (node, answered) =>
       : age(node.age_s, answered);
 
 /**
- * A command to copy. Lines break between its words alone, never inside "--on".
+ * A command to copy, or its button for an operator. Lines break between its words alone, never
+ * inside "--on".
  *
  * @param {string} command
+ * @param {{nodes?: string[], typeOn?: string}} [where] as for buttonFor
  */
-export function typed(command) {
+export function typed(command, where) {
+  const instead = buttonFor(command, where);
+  if (instead) {
+    return instead;
+  }
   const words = command.split(' ');
   const wide = words.some((word) => word.length > WORD_MAX);
   return html`<code class="${wide && 'broad'}"
@@ -259,14 +266,15 @@ export function typed(command) {
  * @param {string | undefined} next steps such as "echofield task retry 3f2a, to try it again"; the
  *   value "nothing" stands for none
  * @param {string} [command] follows the words, which then stay as they are
+ * @param {{nodes?: string[], typeOn?: string}} [where] of that command
  */
-export function advice(next, command) {
+export function advice(next, command, where) {
   const words = next === 'nothing' ? '' : next;
   if (!words && !command) {
     return '';
   }
   const steps = command
-    ? [words && html`<p>${unbroken(words)}</p>`, typed(command)]
+    ? [words && html`<p>${unbroken(words)}</p>`, typed(command, where)]
     : words.split('; ').map(step);
   return html`<div class="do"><div>${steps}</div></div>`;
 }
@@ -279,5 +287,7 @@ function step(text) {
   }
   const words = [before.replace(/[:,]? *$/, ''), (after || '').replace(/^which /, 'this ')];
   const told = sentence(words.filter(Boolean).join(', ')).replace(/\.$/, ':');
-  return html`${told && html`<p>${unbroken(told)}</p>`}${typed(command)}`;
+  const [, typeOn] = /type on (.+?):/.exec(before) || [];
+  const lead = typeOn && buttonFor(command, { typeOn }) ? '' : told;
+  return html`${lead && html`<p>${unbroken(lead)}</p>`}${typed(command, { typeOn })}`;
 }

@@ -1,4 +1,4 @@
-// The readings of the last day, or days of another machine: small lines in a table, and one large chart.
+// The readings of the last day as small charts in a table, and one large chart of all that is known.
 import { ask } from './api.js';
 import { html } from './html.js';
 import { now } from './time.js';
@@ -11,7 +11,7 @@ const FRESH_SECONDS = 60;
 const READINGS_MAX = 16;
 
 /** A shorter past tells nothing yet. */
-const SPAN_MILLIS_MIN = 30 * 60 * 1000;
+const SPAN_MILLIS_MIN = 5 * 60 * 1000;
 
 /** The node keeps what its checks found, and counts its links itself. */
 const NOT_KEPT = new Set(['links', 'links_up']);
@@ -30,9 +30,11 @@ let keptOf;
  * @param {{name: string}[]} readings
  * @param {any} node whose readings they are
  * @param {any} [days] what is known of the past of another machine
- * @returns {Promise<Map<string, any[]>>} points by reading; none where the past is not known
+ * @param {string} [chosen] the reading with the large chart
+ * @returns {Promise<Map<string, any[]> & {whole?: any[]}>} points by reading, none where the past
+ *   is not known; and all points of the chosen reading
  */
-export async function pastOf(readings, node, days) {
+export async function pastOf(readings, node, days, chosen) {
   const found = new Map();
   if (!node.self && !(days && days.known)) {
     return found;
@@ -41,20 +43,29 @@ export async function pastOf(readings, node, days) {
     keptOf = days || node.key;
     kept.clear();
   }
-  const whose = node.self ? { since_s: DAY_SECONDS } : { node: node.key, wait_s: 0 };
+  const whose = node.self ? {} : { node: node.key, wait_s: 0 };
+  const lastDay = { since_s: Math.round(DAY_SECONDS + (node.age_s || 0)) }; // before it fell silent
+  const pointsOf = async (name, span) => {
+    const id = name + (span.since_s ? '' : ' whole');
+    if (!kept.has(id) || now() - kept.get(id).at > FRESH_SECONDS) {
+      const query = { reading: name, points: POINTS, ...whose, ...span };
+      const answer = await ask('health.history', query).catch(() => ({ points: [] }));
+      kept.set(id, { at: now(), points: answer.points });
+    }
+    return kept.get(id).points;
+  };
   const asked = readings
     .filter(({ name }) => !NOT_KEPT.has(name) && !name.endsWith('_bad_runs'))
     .slice(0, READINGS_MAX);
   const wanted = asked.map(async ({ name }) => {
-    if (!kept.has(name) || now() - kept.get(name).at > FRESH_SECONDS) {
-      const query = { reading: name, points: POINTS, ...whose };
-      const answer = await ask('health.history', query).catch(() => ({ points: [] }));
-      kept.set(name, { at: now(), points: answer.points });
-    }
-    const { points } = kept.get(name);
+    const points = await pointsOf(name, lastDay);
     const last = points[points.length - 1];
     if (last && Date.parse(last.to) - Date.parse(points[0].from) > SPAN_MILLIS_MIN) {
       found.set(name, points);
+      if (name === chosen && !node.self) {
+        const whole = await pointsOf(name, {});
+        found.whole = whole.length > 0 ? whole : points;
+      }
     }
   });
   await Promise.all(wanted);
@@ -89,12 +100,13 @@ export function spanOf(past) {
 }
 
 /**
- * A line without a scale: only its form tells something.
+ * A small chart, with its lowest and highest value.
  *
  * @param {any[]} points
  * @param {number} span seconds that the line has room for
+ * @param {string} reading
  */
-export function sparkline(points, span) {
+export function sparkline(points, span, reading) {
   const rows = withGaps(points);
   const values = rows.map((row) => row.value).filter((value) => value !== null);
   const [low, high] = [Math.min(...values), Math.max(...values)];
@@ -113,7 +125,8 @@ export function sparkline(points, span) {
   });
   return html`<svg class="day" viewBox="0 0 96 24" preserveAspectRatio="none" aria-hidden="true">
     <path d="${path.join('')}" />
-  </svg>`;
+  </svg>
+  <small>${[...new Set([low, high].map((value) => valued(reading, value)))].join(' to ')}</small>`;
 }
 
 /**

@@ -1,4 +1,5 @@
 // The tasks of one command for several machines: a line for each machine.
+import { button } from './buttons.js';
 import { html } from './html.js';
 import { unbroken, whole } from './names.js';
 import { advice, gist, signed, standing } from './parts.js';
@@ -24,11 +25,23 @@ export function groupDetail(task, machines, back) {
       For ${task.target}${task.batch && `, ${number(task.batch)} at a time`}.<br />
       ${standing(task)}: ${unbroken(task.why)}
     </p>
-    ${advice(task.next)}
+    ${advice(task.next)} ${cancelling(task, task.next)}
     <ul class="group">
       ${sorted.map(line)}
     </ul>
     <p><a href="${back}">Close</a></p>`;
+}
+
+/**
+ * The button that cancels a task which has not ended, unless its advice has that command.
+ *
+ * @param {any} task
+ * @param {string} [next]
+ */
+export function cancelling(task, next = '') {
+  const isOffered = ['open', 'claimed', 'running'].includes(task.status) && !next.includes('task cancel');
+  const cancel = isOffered && button('Cancel the task…', { verb: 'cancel', id: task.id });
+  return cancel && html`<p>${cancel}</p>`;
 }
 
 function line({ node, id, status, seconds, text }) {

@@ -1,9 +1,9 @@
 // One task: its status with the reason, its parameters and its history.
 import { ask } from './api.js';
-import { groupDetail } from './task-group.js';
+import { cancelling, groupDetail } from './task-group.js';
 import { html } from './html.js';
 import { unbroken } from './names.js';
-import { advice, margin, standing } from './parts.js';
+import { advice, margin, standing, typed } from './parts.js';
 import { moment, timed } from './time.js';
 import { sentence } from './text.js';
 
@@ -38,7 +38,7 @@ export function detail({ task, machines, entries, why, output }, overview, back)
       ${moment((task.expired && task.expires) || task.updated, overview.time)}.
       ${told(task.summary || why.why)} ${why.now && told(why.now)}
     </p>
-    ${advice(why.next)}
+    ${advice(why.next)} ${cancelling(task, why.next)}
     ${
       parameters.length > 0 &&
       html`<dl class="parameters">
@@ -55,7 +55,7 @@ export function detail({ task, machines, entries, why, output }, overview, back)
     ${
       output.more_there &&
       !output.stored &&
-      html`<p>${output.node} has more: <code>echofield task output ${task.id.slice(0, 8)}</code></p>`
+      html`<p>${output.node} has more: ${typed('echofield task output ' + task.id.slice(0, 8))}</p>`
     }
     <ol class="log tight">
       ${entries.map(

@@ -1,4 +1,5 @@
 // Problems, in the node's order and words: those that need a person, known ones, and those that end without one.
+import { buttonFor } from './buttons.js';
 import { html } from './html.js';
 import { unbroken } from './names.js';
 import { advice, linked, margin, mention, nameList, sign } from './parts.js';
@@ -95,7 +96,9 @@ export function trouble(problem, { overview, answered }, { untitled, more } = {}
       ${unexplained && html`<p>The reason is unknown.</p>`}
       ${known && html`<p>${unbroken(known)}</p>`}
       ${WHO[problem.who] && html`<p class="whose">${WHO[problem.who]}</p>`}
-      ${advice(next && sentence(next, nodes), command)}${more}
+      ${advice(next && sentence(next, nodes), command, { nodes, typeOn: problem.type_on })}
+      ${/ task approve /.test(command) && buttonFor(command.replace('approve', 'cancel'), { typeOn: problem.type_on })}
+      ${(problem.ack && buttonFor(problem.ack)) || more}
     </div>
   </li>`;
 }

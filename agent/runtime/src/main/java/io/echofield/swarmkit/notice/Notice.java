@@ -11,8 +11,20 @@ import java.time.Instant;
  * @param incident the same for all messages about one incident; empty for other messages
  * @param time when it was written
  * @param urgent whether somebody should look soon
+ * @param link to the problem on the dashboard; may be empty
  */
-public record Notice(String node, String text, String incident, Instant time, boolean urgent) {
+public record Notice(
+    String node, String text, String incident, Instant time, boolean urgent, String link) {
   /** The longest text. */
   public static final int TEXT_CHARACTERS_MAX = 200;
+
+  /** A notice without a link. */
+  public Notice(String node, String text, String incident, Instant time, boolean urgent) {
+    this(node, text, incident, time, urgent, "");
+  }
+
+  /** Returns this notice with another link. */
+  public Notice linkedTo(String address) {
+    return new Notice(node, text, incident, time, urgent, address);
+  }
 }

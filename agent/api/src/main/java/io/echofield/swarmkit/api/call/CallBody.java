@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** Reads the arguments of an HTTP request. */
-final class CallBody {
+public final class CallBody {
   /** Begins the name of an argument that was sent in the URL, which no call takes. */
   static final String IN_URL = "?";
 
@@ -57,7 +57,8 @@ final class CallBody {
     return arguments;
   }
 
-  private static Map<String, Object> object(byte[] body) {
+  /** Like {@link #arguments}, for the body alone. */
+  public static Map<String, Object> object(byte[] body) {
     try {
       Map<String, Object> object = body.length == 0 ? null : READER.mapFrom(body);
       return object == null ? Map.of() : object;

@@ -30,6 +30,7 @@ public final class IdempotentCalls {
           "outbox.show",
           "overview",
           "page.link",
+          "page.logins",
           "roster.read",
           "roster.take",
           "schedule.list",

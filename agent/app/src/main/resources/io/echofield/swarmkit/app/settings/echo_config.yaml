@@ -159,6 +159,8 @@ http:
   insecure: false
   # Where browsers on other machines reach this node's dashboard, encrypted. "echofield open" shows its address and key.
 #  page: 0.0.0.0:8443
+  # The address that people open; alerts link to it.
+#  url: https://base.example:8443
   # Whether GET /metrics answers Prometheus.
   metrics: true
 

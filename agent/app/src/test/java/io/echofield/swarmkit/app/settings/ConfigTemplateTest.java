@@ -110,6 +110,7 @@ class ConfigTemplateTest {
             "proxy",
             "no_proxy",
             "keep",
+            "http.url",
             "sync.lease",
             "broker.in_process",
             "notices.to",

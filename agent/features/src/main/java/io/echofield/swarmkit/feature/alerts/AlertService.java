@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.core.alarm.AlarmWatch;
 import io.echofield.swarmkit.core.alarm.Alert;
 import io.echofield.swarmkit.core.alarm.AlertPlan;
+import io.echofield.swarmkit.core.alarm.AlertedMachine;
 import io.echofield.swarmkit.core.alarm.Declarations;
 import io.echofield.swarmkit.core.heal.Episode;
 import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
@@ -14,6 +15,7 @@ import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.driver.Clocks;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.DashboardAddress;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.machine.Daemons;
@@ -59,6 +61,7 @@ public final class AlertService implements AutoCloseable {
 
   // fixed
   private final boolean comesAndGoes;
+  private final FeatureContext context;
   private final String node;
   private final NodeDriver driver;
   private final Clocks clocks = new Clocks();
@@ -91,6 +94,7 @@ public final class AlertService implements AutoCloseable {
   private AlertService(FeatureContext context, AlertOptions options, NoticeDispatcher dispatcher) {
     this.waitsForBroker = options.waitsForBroker();
     this.comesAndGoes = options.comesAndGoes();
+    this.context = context;
     this.node = context.name().text();
     this.driver = context.driver();
     this.dispatcher = dispatcher;
@@ -224,12 +228,11 @@ public final class AlertService implements AutoCloseable {
             .filter(each -> each.stage() == Alert.Stage.BEGUN)
             .anyMatch(each -> Instant.ofEpochMilli(each.sinceMillis()).isBefore(now.minus(LONG)));
     if (alerts.size() > SINGLY_MAX || (old && alerts.size() > 1)) {
-      Alert first = alerts.get(0);
-      tell(alerts, notice(first, texts.summary(alerts, now), now));
+      tell(alerts, notice(alerts, texts.summary(alerts, now), now));
       return;
     }
     for (Alert each : alerts) {
-      if (!tell(List.of(each), notice(each, texts.of(each, now), now))) {
+      if (!tell(List.of(each), notice(List.of(each), texts.of(each, now), now))) {
         return;
       }
     }
@@ -265,7 +268,14 @@ public final class AlertService implements AutoCloseable {
     return accepted;
   }
 
-  private Notice notice(Alert alert, String text, Instant now) {
+  private Notice notice(List<Alert> alerts, String text, Instant now) {
+    Alert alert = alerts.get(0);
+    List<String> machines =
+        alerts.stream()
+            .flatMap(each -> each.machines().stream())
+            .map(AlertedMachine::name)
+            .distinct()
+            .toList();
     String number = " #" + alert.number();
     String clean = NoticeText.clean(text);
     int most = Notice.TEXT_CHARACTERS_MAX - number.length();
@@ -276,7 +286,8 @@ public final class AlertService implements AutoCloseable {
         alert.number(),
         // The same at each retry, so that services recognise duplicates.
         tried.computeIfAbsent(alert.key(), key -> now),
-        alert.stage() == Alert.Stage.BEGUN);
+        alert.stage() == Alert.Stage.BEGUN,
+        DashboardAddress.link(context, machines));
   }
 
   private void told(Alert alert, Notice notice)

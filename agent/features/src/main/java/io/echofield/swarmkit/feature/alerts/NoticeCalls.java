@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.feature.DashboardAddress;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.notice.Notice;
 import java.time.Instant;
@@ -68,7 +69,9 @@ final class NoticeCalls {
           Exit.FAILED, name + " sends no notices", "see how to change that: echofield notices");
     }
     List<Map<String, Object>> rows =
-        dispatcher.test(new Notice(name, TEST_TEXT, "", Instant.now(), false));
+        dispatcher.test(
+            new Notice(
+                name, TEST_TEXT, "", Instant.now(), false, DashboardAddress.link(node, List.of())));
     Optional<Map<String, Object>> alive = heartbeat.get().map(HeartbeatService::test);
     return Documents.of("notices.test")
         .with("node", name)

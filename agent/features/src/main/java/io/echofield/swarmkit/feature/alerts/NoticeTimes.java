@@ -62,6 +62,6 @@ final class NoticeTimes {
   }
 
   private static Notice with(Notice notice, String text, Instant now) {
-    return new Notice(notice.node(), text, notice.incident(), now, notice.urgent());
+    return new Notice(notice.node(), text, notice.incident(), now, notice.urgent(), notice.link());
   }
 }

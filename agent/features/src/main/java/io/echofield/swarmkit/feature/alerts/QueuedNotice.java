@@ -53,6 +53,7 @@ record QueuedNotice(Destination to, Notice notice, String action, String receive
         .with("incident", notice.incident())
         .with("time", notice.time().toString())
         .with("urgent", notice.urgent())
+        .withSaid("link", notice.link())
         .with("action", action)
         .withSaid("receiver", receiver);
   }
@@ -77,7 +78,8 @@ record QueuedNotice(Destination to, Notice notice, String action, String receive
               text(document, "text"),
               text(document, "incident"),
               Instant.parse(text(document, "time")),
-              Boolean.TRUE.equals(document.get("urgent")));
+              Boolean.TRUE.equals(document.get("urgent")),
+              text(document, "link"));
       return Optional.of(
           new QueuedNotice(to, notice, text(document, "action"), text(document, "receiver")));
     } catch (IllegalArgumentException | DateTimeParseException e) {

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.DashboardAddress;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.notice.Notice;
 import java.time.Instant;
@@ -46,6 +47,7 @@ final class RuleAlertService {
   private record Sending(Message message, Future<Boolean> accepted) {}
 
   // fixed
+  private final FeatureContext context;
   private final NodeDriver driver;
   private final NoticeDispatcher dispatcher;
   private final RuleTexts texts;
@@ -66,6 +68,7 @@ final class RuleAlertService {
     if (node.setting(AlertsModule.REPAIRS)) {
       causes.add(RuleAlert.Cause.REPAIR);
     }
+    this.context = node;
     this.driver = node.driver();
     this.dispatcher = dispatcher;
     this.texts = new RuleTexts(node.name().text(), new NoticeTimes());
@@ -107,8 +110,15 @@ final class RuleAlertService {
     return Optional.of(
         RuleWatch.messages(watch.due(node, open, now), now.wallMillis()).stream()
             .limit(MESSAGES_MAX)
-            .map(alerts -> new Message(alerts, texts.of(alerts, node::nameOf, wall)))
+            .map(alerts -> message(alerts, node, wall))
             .toList());
+  }
+
+  private Message message(List<RuleAlert> alerts, SwarmNode node, Instant now) {
+    List<String> machines =
+        alerts.stream().map(RuleAlert::machine).map(node::nameOf).distinct().toList();
+    Notice notice = texts.of(alerts, node::nameOf, now);
+    return new Message(alerts, notice.linkedTo(DashboardAddress.link(context, machines)));
   }
 
   /** Records what was accepted; returns whether the message in flight was, within this time. */

@@ -3,27 +3,35 @@ package io.echofield.swarmkit.feature.dashboard;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.feature.HttpContext;
 import io.echofield.swarmkit.machine.FileErrors;
 import java.io.IOException;
 import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Serves the dashboard and the metrics for one agent, and makes its links. Any thread. */
 final class Dashboard {
   private final HttpContext http;
+  private final Logins logins;
+  private final AuditLog audit;
   private final DashboardServer host;
 
   private Dashboard(HttpContext http) {
     this.http = http;
+    this.logins = new Logins(http.dataDir(), InstantSource.system());
+    this.audit = new AuditLog(http.dataDir());
     this.host =
         new DashboardServer(
             http.calls(),
             SavedDashboardLink.read(http.dataDir()).key(),
-            http.settings().get(DashboardModule.METRICS));
+            http.settings().get(DashboardModule.METRICS),
+            new OperatorHandler(logins, new OperatorCalls(http.calls(), audit)));
   }
 
   /** Starts to serve; throws {@link CallRefusal} if the address for other machines is taken. */
@@ -53,20 +61,55 @@ final class Dashboard {
   }
 
   /**
-   * Answers {@code page.link}. With {@code renew} the links are new, and earlier ones stop working.
+   * Answers {@code page.link}. With {@code renew} the links are new, and earlier ones and all
+   * logins stop working.
+   *
+   * @param url {@code http.url}; may be empty
    */
-  Map<String, Object> link(NodeId node, boolean renew) {
+  Map<String, Object> link(NodeId node, String url, boolean renew) {
     if (renew) {
       host.keyIs(ReaderKey.random(new SecureRandom()));
       saveLink();
+      List<Row> unused = end(Optional.empty());
     }
-    String key = "/#" + host.key().text();
-    List<String> others =
+    return links("page.link", node, url, host.key().text());
+  }
+
+  /** Answers {@code page.login}: links that log one browser in. */
+  Map<String, Object> login(NodeId node, String url, String name) {
+    Row row = links("page.login", node, url, "login=" + logins.invite(name));
+    return row.with("name", name).with("valid_s", Logins.CODE_LIFE.toSeconds());
+  }
+
+  private Row links(String call, NodeId node, String url, String fragment) {
+    List<String> own =
         remotePort().map(port -> http.remote().orElseThrow().urls().apply(port)).orElse(List.of());
-    return Documents.of("page.link")
+    Stream<String> others =
+        Stream.concat(Stream.of(url), own.stream()).filter(one -> !one.isEmpty());
+    return Documents.of(call)
         .with("node", node.text())
-        .with("link", http.url() + key)
-        .with("elsewhere", others.stream().map(url -> url + key).toList());
+        .with("link", http.url() + "/#" + fragment)
+        .with("elsewhere", others.distinct().map(one -> one + "/#" + fragment).toList());
+  }
+
+  /** Answers {@code page.logins}. */
+  Map<String, Object> logins() {
+    return Documents.of("page.logins")
+        .with("logins", logins.all().stream().map(Dashboard::row).toList())
+        .with("requests", audit.newest());
+  }
+
+  /** Ends the logins with this ID or name, or all, and returns them. */
+  List<Row> end(Optional<String> which) {
+    return logins.end(which).stream().map(Dashboard::row).toList();
+  }
+
+  private static Row row(Logins.Login login) {
+    return new Row()
+        .with("id", login.id())
+        .with("name", login.name())
+        .with("since", Documents.time(login.since().toEpochMilli()))
+        .with("used", Documents.time(login.used().toEpochMilli()));
   }
 
   Optional<Integer> remotePort() {

@@ -6,11 +6,13 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.web.CallThreads;
 import io.echofield.swarmkit.web.HttpPort;
 import java.io.ByteArrayOutputStream;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -23,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers browsers: the dashboard's files to everybody, and read-only documents to requests with
- * the reader's key. The key is in a header that no other web page can send, so neither a foreign
+ * Answers browsers: the dashboard's files to everybody, and documents to requests with the reader's
+ * key or a login's token. That is in a header that no other web page can send, so neither a foreign
  * page nor a form can read anything here.
  */
 final class DashboardHandler implements HttpHandler, AutoCloseable {
@@ -44,9 +46,11 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
 
   private final AgentCalls calls;
   private final Supplier<ReaderKey> key;
+  private final OperatorHandler operators;
   private final SseBroadcaster news;
 
-  DashboardHandler(AgentCalls calls, Supplier<ReaderKey> key) {
+  DashboardHandler(AgentCalls calls, Supplier<ReaderKey> key, OperatorHandler operators) {
+    this.operators = operators;
     this.calls = calls;
     this.key = key;
     this.news = new SseBroadcaster(calls);
@@ -60,9 +64,11 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
     headers.set("Referrer-Policy", "no-referrer");
     headers.set("Content-Security-Policy", POLICY);
     headers.set("Cache-Control", "no-cache");
-    if (!exchange.getRequestMethod().equals("GET")) {
+    if (exchange.getRequestMethod().equals("POST") && path.startsWith(OperatorHandler.PATH)) {
+      operators.handle(exchange);
+    } else if (!exchange.getRequestMethod().equals("GET")) {
       headers.set("Allow", "GET");
-      refuse(exchange, 405, "this page is read-only", "echofield help");
+      refuse(exchange, 405, "this address is read-only", "echofield help");
     } else if (!path.startsWith(DOCUMENTS)) {
       file(exchange, path);
     } else if (!mayRead(exchange)) {
@@ -74,11 +80,12 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
     }
   }
 
-  /** Returns whether a request has the reader's key. */
+  /** Returns whether a request has the reader's key, or a login. */
   boolean mayRead(HttpExchange exchange) {
     return Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
-        .filter(key.get()::matches)
-        .isPresent();
+            .filter(key.get()::matches)
+            .isPresent()
+        || CallThreads.work(() -> operators.loginOf(exchange)).isPresent();
   }
 
   private static void file(HttpExchange exchange, String path) throws IOException {
@@ -95,18 +102,26 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
       refuse(exchange, 404, "the page has no document " + call, "");
       return;
     }
+    String query = exchange.getRequestURI().getRawQuery();
+    respond(exchange, call, () -> calls.call(call, ReadOnlyCalls.arguments(call, query)));
+  }
+
+  /** Sends the answer of a call, or why it failed. */
+  static void respond(HttpExchange exchange, String call, Supplier<ApiAnswer> work)
+      throws IOException {
     ApiAnswer answer;
     try {
-      String query = exchange.getRequestURI().getRawQuery();
-      Map<String, Object> arguments = ReadOnlyCalls.arguments(call, query);
-      answer = CallThreads.work(() -> calls.call(call, arguments));
+      answer = CallThreads.work(work);
+    } catch (CallRefusal e) {
+      answer = e.answer();
     } catch (IllegalArgumentException e) {
       answer = ApiAnswer.error(Exit.USAGE, e.getMessage(), "");
     } catch (RuntimeException e) {
       LOG.error("page={} state=failed reason=\"{}\"", call, e.getMessage(), e);
       answer = ApiAnswer.error(Exit.FAILED, "the agent failed: " + e.getMessage(), "see its log");
     }
-    answer(exchange, answer.isError() ? 400 : 200, answer);
+    int refusal = answer.exit() == Exit.DENIED ? 403 : 400;
+    answer(exchange, answer.isError() ? refusal : 200, answer);
   }
 
   static void refuse(HttpExchange exchange, int status, String error, String next)
@@ -193,9 +208,18 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
     }
   }
 
-  private static OutputStream open(HttpExchange exchange) throws IOException {
+  /** Returns a stream that ends when its reader's key or login does. */
+  private OutputStream open(HttpExchange exchange) throws IOException {
     exchange.sendResponseHeaders(200, 0);
-    return exchange.getResponseBody();
+    return new FilterOutputStream(exchange.getResponseBody()) {
+      @Override
+      public void write(byte[] bytes, int offset, int length) throws IOException {
+        if (!mayRead(exchange)) {
+          throw new IOException("the key or login has ended");
+        }
+        out.write(bytes, offset, length);
+      }
+    };
   }
 
   private static long last(String header) {

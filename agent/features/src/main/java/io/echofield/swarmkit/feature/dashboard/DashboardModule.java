@@ -2,10 +2,12 @@ package io.echofield.swarmkit.feature.dashboard;
 
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.feature.Call;
+import io.echofield.swarmkit.feature.DashboardAddress;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
@@ -28,7 +30,7 @@ public final class DashboardModule extends FeatureModule {
 
   @Override
   public List<Setting<?>> settings() {
-    return List.of(METRICS);
+    return List.of(METRICS, DashboardAddress.SETTING);
   }
 
   @Override
@@ -48,10 +50,23 @@ public final class DashboardModule extends FeatureModule {
     CallSignature link =
         CallSignature.of("page.link", Argument.flag("renew"))
             .changing("show or renew the link to the dashboard");
+    CallSignature login =
+        CallSignature.of("page.login", Argument.text("name")).changing("make a login link");
+    CallSignature logout =
+        CallSignature.of("page.logout", Argument.text("which")).changing("end the login");
+    String url = node.setting(DashboardAddress.SETTING);
     return new Feature() {
       @Override
       public List<Call> calls() {
-        return List.of(Call.of(link, given -> running().link(node.name(), given.flag("renew"))));
+        return List.of(
+            Call.of(link, given -> running().link(node.name(), url, given.flag("renew"))),
+            Call.of(login, given -> running().login(node.name(), url, given.text("name"))),
+            Call.of(CallSignature.of("page.logins"), given -> running().logins()),
+            Call.of(
+                logout,
+                given ->
+                    Documents.of("page.logout")
+                        .with("ended", running().end(Optional.of(given.text("which"))))));
       }
     };
   }

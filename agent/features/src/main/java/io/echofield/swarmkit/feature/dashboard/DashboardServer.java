@@ -23,10 +23,10 @@ public final class DashboardServer implements AutoCloseable {
   private Optional<HttpPort> remote = Optional.empty();
 
   /** {@code metrics}: whether they are served at all. */
-  public DashboardServer(AgentCalls calls, ReaderKey key, boolean metrics) {
+  DashboardServer(AgentCalls calls, ReaderKey key, boolean metrics, OperatorHandler operators) {
     this.key = key;
     this.metrics = metrics;
-    this.room = new DashboardHandler(calls, () -> this.key);
+    this.room = new DashboardHandler(calls, () -> this.key, operators);
   }
 
   public ReaderKey key() {

@@ -84,7 +84,8 @@ public final class HostSenders implements NoticeSenders {
               NoticeText.clean(notice.text()),
               NoticeText.clean(notice.incident()),
               notice.time(),
-              notice.urgent()),
+              notice.urgent(),
+              notice.link()),
           deadlineNanos);
     }
 

@@ -68,6 +68,7 @@ final class NoticeMail extends MimeMessage {
     }
     setText(
         notice.text()
+            + (notice.link().isEmpty() ? "" : "\r\n" + notice.link())
             + "\r\n\r\n"
             + notice.node()
             + ", "

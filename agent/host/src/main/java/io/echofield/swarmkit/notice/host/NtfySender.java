@@ -28,7 +28,8 @@ record NtfySender(WebClient web) implements DeliveryService {
     }
     int priority = notice.urgent() ? URGENT : USUAL;
     String topic = "{\"topic\":\"" + to.path() + "\",\"priority\":" + priority;
-    String template = topic + ",\"title\":\"{node}\",\"message\":\"{text}\"}";
+    String click = notice.link().isEmpty() ? "" : ",\"click\":\"{link}\"";
+    String template = topic + click + ",\"title\":\"{node}\",\"message\":\"{text}\"}";
     return web.call(
         to,
         URI.create(to.origin() + "/"),

@@ -11,7 +11,8 @@ record TelegramSender(WebClient web) implements DeliveryService {
 
   @Override
   public String send(Address to, Notice notice) throws DeliveryException {
-    String chat = "{\"chat_id\":\"" + to.path() + "\",\"text\":\"{text}\",";
+    String text = notice.link().isEmpty() ? "{text}" : "{text}\\n{link}";
+    String chat = "{\"chat_id\":\"" + to.path() + "\",\"text\":\"" + text + "\",";
     // Telegram knows no thread 1: the topic "General" gets what names none.
     String topic = to.options().getOrDefault("topic", "1");
     String thread = topic.equals("1") ? "" : "\"message_thread_id\":" + topic + ",";

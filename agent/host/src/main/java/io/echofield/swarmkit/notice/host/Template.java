@@ -53,12 +53,11 @@ public final class Template {
     }
   }
 
-  /** What a webhook gets without a template, and every topic. */
-  static final String USUAL =
+  private static final String USUAL =
       "{\"text\":\"{text}\",\"node\":\"{node}\",\"time\":\"{time}\",\"incident\":\"{incident}\"}";
 
   private static final List<String> NAMES =
-      List.of("text", "node", "incident", "time", "id", "markdown", "html");
+      List.of("text", "node", "incident", "time", "id", "markdown", "html", "link");
 
   private static final Pattern PLACE = Pattern.compile("\\{([a-z]+)}");
 
@@ -92,6 +91,11 @@ public final class Template {
   static final Notice EMPTY = new Notice("", "", "", Instant.EPOCH, false);
 
   private Template() {}
+
+  /** Returns what a webhook gets without a template, and every topic. */
+  static String usual(Notice notice) {
+    return notice.link().isEmpty() ? USUAL : USUAL.replaceFirst("}$", ",\"link\":\"{link}\"}");
+  }
 
   /**
    * Returns what is wrong with a template of a body, to follow the name of the setting.
@@ -216,6 +220,7 @@ public final class Template {
     return switch (name) {
       case "text" -> notice.text();
       case "node" -> notice.node();
+      case "link" -> notice.link();
       case "incident" -> notice.incident();
       case "time" -> notice.time().truncatedTo(ChronoUnit.SECONDS).toString();
       case "id" -> id(notice);

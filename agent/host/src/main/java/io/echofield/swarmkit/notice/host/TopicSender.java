@@ -11,7 +11,7 @@ record TopicSender(String name, String topic, TopicPublisher publisher) implemen
   @Override
   public String send(Notice notice, long deadlineNanos) throws DeliveryException {
     publisher.publish(
-        topic, Template.fill(Template.USUAL, Template.Form.JSON, notice), deadlineNanos);
+        topic, Template.fill(Template.usual(notice), Template.Form.JSON, notice), deadlineNanos);
     return "published";
   }
 }

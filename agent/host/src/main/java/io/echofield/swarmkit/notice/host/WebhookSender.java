@@ -32,7 +32,7 @@ record WebhookSender(WebClient web, Destination form) implements DeliveryService
     String method = form.method().isEmpty() ? "POST" : form.method();
     String body = "";
     if (!method.equals("GET")) {
-      String template = form.template().isEmpty() ? Template.USUAL : form.template();
+      String template = form.template().isEmpty() ? Template.usual(notice) : form.template();
       Template.Form kind = Template.form(template, headers.getOrDefault(TYPE, ""));
       headers.putIfAbsent(TYPE, kind.type());
       body = Template.fill(template, kind, notice);

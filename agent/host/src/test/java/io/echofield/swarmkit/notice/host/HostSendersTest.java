@@ -98,6 +98,21 @@ class HostSendersTest {
     assertThat(server.only().header("Authorization")).isEqualTo("Bearer tk_2");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "ntfy+http://HOST/north-sea, click",
+    "telegram://123:ABC/-100?server=http://HOST, text",
+    "http://HOST/hook, link"
+  })
+  void theLinkToTheDashboardGoesWhereItCanBeTapped(String address, String field) throws Exception {
+    String link = "https://base.example:8443/#node/mast-4";
+    server.answer(200, "{\"ok\":true,\"result\":{}}");
+    Destination to = Destination.of(Kind.URL, address.replace("HOST", server.hostPort()));
+    assertThat(ways.to(to).send(NOTICE.linkedTo(link), ampleDeadlineNanos())).contains("200");
+    assertThat(server.only().json().get(field))
+        .isEqualTo(field.equals("text") ? TEXT + "\n" + link : link);
+  }
+
   @Test
   void telegramGetsPlainTextFromTheBot() throws Exception {
     server.answer(200, "{\"ok\":true,\"result\":{}}");

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.openqa.selenium.By;
 import org.openqa.selenium.OutputType;
+import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
@@ -190,5 +191,13 @@ final class PageBrowser implements AutoCloseable {
   @Override
   public void close() {
     driver.quit();
+  }
+
+  /** Taps the first visible button or link with this text, once there is one and it reacts. */
+  void tap(String label) {
+    By labelled = By.xpath("//*[self::button or self::a][normalize-space()='" + label + "']");
+    await(label + " can be tapped", PATIENCE)
+        .ignoreExceptionsInstanceOf(WebDriverException.class)
+        .untilAsserted(() -> driver.findElement(labelled).click());
   }
 }

@@ -35,7 +35,7 @@ final class KeyAdvice {
       accept.files accept.logs accept.upgrades
       health.checks.battery health.checks.disk health.checks.load health.checks.memory
       health.checks.plugin. health.checks.reach. health.checks.service. health.checks.temperature
-      keep labels. links.ca_file links.files links.mqtt links.password_file links.pin links.username
+      http.url keep labels. links.ca_file links.files links.mqtt links.password_file links.pin links.username
       no_proxy notices.to peers remediation.actions.handler remediation.hold remediation.limits.
       remediation.rules.do remediation.rules.when sync_path
       """;

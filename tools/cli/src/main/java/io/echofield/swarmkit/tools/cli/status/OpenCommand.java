@@ -1,17 +1,28 @@
 package io.echofield.swarmkit.tools.cli.status;
 
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.tools.cli.Browser;
+import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Format;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.LoginFormatter;
+import io.echofield.swarmkit.tools.show.Paragraph;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 @Command(
-    customSynopsis = "echofield open [-n NODE] [--print] [--renew] [-o json]",
+    customSynopsis = {
+      "echofield open [-n NODE] [--print] [--renew] [-o json]",
+      "       echofield open --operator [--as NAME] | --logins | --logout NAME"
+    },
     description = {
       "Opens the dashboard of a running node, and prints its link.",
       "Anyone with the link can see machines and tasks, but change nothing. To use it from",
@@ -20,21 +31,78 @@ import picocli.CommandLine.Option;
     footer = {
       "  echofield open              opens the page and prints its link",
       "  echofield open --print      prints the link alone, as over ssh",
-      "  echofield open --renew      a new link; earlier ones open nothing any more"
+      "  echofield open --operator   a link and QR code for one browser that may act",
+      "  echofield open --logins     who may act, and what they did",
+      "  echofield open --renew      a new link; earlier links and all logins end"
     })
 public final class OpenCommand extends Subcommand {
   @Option(names = "--print", description = "print the link only; start no browser")
   private boolean print;
 
-  @Option(names = "--renew", description = "create a new link; earlier links stop working")
+  @Option(names = "--renew", description = "create a new link; earlier links and logins end")
   private boolean renew;
+
+  @Option(names = "--operator", description = "print a link that logs one browser in, to act")
+  private boolean operator;
+
+  @Option(names = "--as", paramLabel = "NAME", description = "name of that login (default: yours)")
+  private String name;
+
+  @Option(names = "--logins", description = "list the logins and their last requests")
+  private boolean logins;
+
+  @Option(names = "--logout", paramLabel = "NAME", description = "end logins by name or ID")
+  private String logout;
 
   @Override
   public Integer call() {
+    if (Stream.of(renew, operator, logins, logout != null).filter(given -> given).count() > 1) {
+      throw new Failure(
+          Exit.USAGE, "--renew, --operator, --logins and --logout exclude each other", "give one");
+    } else if (name != null && !operator) {
+      throw new Failure(Exit.USAGE, "--as names a login", "add --operator");
+    } else if (operator) {
+      return logIn();
+    } else if (logins) {
+      return request("page.logins").print("logins", LoginFormatter::list);
+    } else if (logout != null) {
+      return request("page.logout").with("which", logout).print((doc, colours, now) -> ended(doc));
+    }
     return request("page.link")
         .with("renew", renew)
         .judgedBy(this::openInBrowser)
         .print((doc, colours, now) -> lines(doc));
+  }
+
+  /** Starts no browser: that would use up the link that is meant for a phone. */
+  private int logIn() {
+    String user = System.getenv().getOrDefault("SUDO_USER", ThisUser.name());
+    boolean withCode = globals.terminal().outIsTerminal() && !print;
+    return request("page.login")
+        .with("name", name != null ? name : user)
+        .print(
+            (doc, colours, now) -> {
+              HintPrinter.print(globals, Paragraph.lines(explanation(doc)));
+              return LoginFormatter.link(doc, colours, withCode);
+            });
+  }
+
+  private static String explanation(AnswerFields answer) {
+    return Texts.format(
+            "This logs one browser in as %s, within %d minutes. It may then approve, restart and"
+                + " run scripts.",
+            answer.text("name"), answer.number("valid_s") / 60)
+        + (answer.texts("elsewhere").isEmpty()
+            ? " For a phone and a QR code, first set http.page: 0.0.0.0:8443."
+            : "");
+  }
+
+  private static List<String> ended(AnswerFields answer) {
+    List<String> lines =
+        answer.docs("ended").stream()
+            .map(login -> "Ended the login " + login.text("id") + " of " + login.text("name") + ".")
+            .toList();
+    return lines.isEmpty() ? List.of("Ended the unused link.") : lines;
   }
 
   private ApiAnswer openInBrowser(ApiAnswer answer) {

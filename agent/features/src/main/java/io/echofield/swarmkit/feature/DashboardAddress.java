@@ -1,0 +1,39 @@
+package io.echofield.swarmkit.feature;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.setting.Setting;
+import io.echofield.swarmkit.setting.ValueReader;
+import java.net.URLEncoder;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The address under which people open this node's dashboard. */
+public final class DashboardAddress {
+  /** Empty if it is not set; else without a slash at its end. */
+  public static final Setting<String> SETTING =
+      Setting.string("http.url", "", DashboardAddress::read);
+
+  /** Without a user, a query or a key: alerts carry it to other people's servers. */
+  private static final Pattern FORM =
+      Pattern.compile(
+          "https?://([A-Za-z0-9.-]{1,120}|\\[[0-9A-Fa-f:]{2,45}])(:[0-9]{1,5})?(/[\\w.~/-]{0,80})?");
+
+  private DashboardAddress() {}
+
+  private static Decoded<String> read(String text) {
+    return text.isEmpty() || FORM.matcher(text).matches()
+        ? new Decoded.Accepted<>(text.replaceFirst("/+$", ""))
+        : ValueReader.refused(
+            "the dashboard's address, without a key", "write one like https://base.example:8443");
+  }
+
+  /** Returns the link to the problems of these machines; empty if the address is not set. */
+  public static String link(FeatureContext node, List<String> machines) {
+    String url = node.setting(SETTING);
+    String view =
+        machines.size() == 1 ? "node/" + URLEncoder.encode(machines.get(0), UTF_8) : "fleet";
+    return url.isEmpty() ? "" : url + "/#" + view;
+  }
+}

@@ -1,0 +1,126 @@
+package io.echofield.swarmkit.feature.dashboard;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.security.PrivateText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The latest requests of logins, each written before it is carried out. So a request that is
+ * repeated after a restart is recognised. Any thread.
+ */
+final class AuditLog {
+  private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
+
+  static final int ROWS_MAX = 200;
+  private static final int TEXT_CHARACTERS_MAX = 200;
+  private static final int FILE_BYTES_MAX = 1 << 20;
+  private static final String UNKNOWN = "no answer";
+
+  private final Path file;
+
+  /** By request, the oldest first; read at the first use. Under this object's monitor. */
+  private Map<String, Map<String, Object>> rows;
+
+  AuditLog(Path dataDir) {
+    this.file = dataDir.resolve("page-audit");
+  }
+
+  /** Records a request; returns false if it was recorded before and not refused. */
+  synchronized boolean begin(String request, String name, String call, String subject) {
+    Map<String, Object> before = rows().get(request);
+    if (before != null && !before.containsKey("error")) {
+      return false;
+    }
+    rows.remove(request);
+    rows.put(
+        request,
+        new Row()
+            .with("request", request)
+            .with("time", Documents.time(System.currentTimeMillis()))
+            .with("name", name)
+            .with("call", call)
+            .with("subject", oneLine(subject))
+            .with("result", UNKNOWN));
+    while (rows.size() > ROWS_MAX) {
+      rows.remove(rows.keySet().iterator().next());
+    }
+    save();
+    return true;
+  }
+
+  synchronized void end(String request, ApiAnswer answer) {
+    Map<String, Object> row = rows().get(request);
+    if (row == null) {
+      return;
+    }
+    row.put("result", answer.isError() ? "refused" : "accepted");
+    if (answer.isError()) {
+      row.put("error", oneLine(answer.text("error")));
+    } else if (answer.document().get("id") instanceof String task) {
+      row.put("task", task);
+    }
+    LOG.info(
+        "page=request login=\"{}\" call={} subject=\"{}\" result={}",
+        row.get("name"),
+        row.get("call"),
+        row.get("subject"),
+        row.get("result"));
+    save();
+  }
+
+  /** Returns the requests, the newest first. */
+  synchronized List<Map<String, Object>> newest() {
+    List<Map<String, Object>> newest = new ArrayList<>();
+    rows().values().forEach(row -> newest.add(0, new LinkedHashMap<>(row)));
+    return newest;
+  }
+
+  private static String oneLine(String text) {
+    String line = text.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", " ").replace('"', '\'');
+    int[] points = line.codePoints().limit(TEXT_CHARACTERS_MAX).toArray();
+    return new String(points, 0, points.length);
+  }
+
+  private Map<String, Map<String, Object>> rows() {
+    if (rows == null) {
+      rows = new LinkedHashMap<>();
+      try {
+        String text = Files.exists(file) ? PrivateText.read(file, FILE_BYTES_MAX) : "";
+        for (String line : text.lines().toList()) {
+          Map<String, Object> row = JSON.std.mapFrom(line);
+          if (row != null && row.get("request") instanceof String request) {
+            rows.put(request, new LinkedHashMap<>(row));
+          }
+        }
+      } catch (IOException e) {
+        LOG.warn("page=audit-damaged reason=\"{}\"", FileErrors.of(e));
+      }
+    }
+    return rows;
+  }
+
+  /** A full disk must not stop the order that frees it; the agent's log has the request too. */
+  private void save() {
+    try {
+      StringBuilder text = new StringBuilder();
+      for (Map<String, Object> row : rows.values()) {
+        text.append(JSON.std.asString(row)).append('\n');
+      }
+      PrivateText.write(file, text.toString());
+    } catch (IOException e) {
+      LOG.warn("page=audit-not-kept reason=\"{}\"", FileErrors.of(e));
+    }
+  }
+}

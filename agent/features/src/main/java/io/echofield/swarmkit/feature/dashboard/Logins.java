@@ -1,0 +1,221 @@
+package io.echofield.swarmkit.feature.dashboard;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.security.PrivateText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The browsers that may act, and the codes that log one in. The file has only hashes, so a backup
+ * of it opens nothing. Any thread.
+ */
+final class Logins {
+  private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
+
+  static final Duration CODE_LIFE = Duration.ofMinutes(10);
+  static final Duration UNUSED_MAX = Duration.ofDays(90);
+  static final int LOGINS_MAX = 64;
+  private static final int CODES_MAX = 16;
+
+  /** The time of the last use is this exact, which spares the disk. */
+  private static final Duration USE_STEP = Duration.ofHours(1);
+
+  private static final int CODE_BYTES = 16;
+  private static final int TOKEN_BYTES = 32;
+  private static final int ID_DIGITS = 8;
+  private static final int FILE_BYTES_MAX = 65_536;
+  private static final Pattern NAME =
+      Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N} ._@'-]{0,39}");
+
+  /** One browser. {@code hash}: of its token. */
+  record Login(String hash, String name, Instant since, Instant used) {
+    String id() {
+      return hash.substring(0, ID_DIGITS);
+    }
+  }
+
+  /** What a browser gets for its code. */
+  record Granted(Login login, String token) {}
+
+  /** A code ends by whichever clock gets there first: one may be set back, the other sleeps. */
+  private record Code(String name, Instant until, long madeNanos) {}
+
+  private final Path file;
+  private final InstantSource clock;
+  private final SecureRandom random = new SecureRandom();
+
+  // by hash, the oldest first; under this object's monitor
+  private final Map<String, Code> codes = new LinkedHashMap<>();
+  private final Map<String, Login> logins = new LinkedHashMap<>();
+
+  Logins(Path dataDir, InstantSource clock) {
+    this.file = dataDir.resolve("page-logins");
+    this.clock = clock;
+    if (Files.exists(file)) {
+      try {
+        PrivateText.read(file, FILE_BYTES_MAX).lines().forEach(this::read);
+      } catch (IOException e) {
+        LOG.warn("page=logins-lost reason=\"{}\"", FileErrors.of(e));
+      }
+    }
+  }
+
+  private void read(String line) {
+    String[] words = line.split(" ", 4);
+    if (line.matches("[0-9a-f]{64} [0-9]{1,12} [0-9]{1,12} .+")
+        && NAME.matcher(words[3]).matches()) {
+      logins.put(words[0], new Login(words[0], words[3], time(words[1]), time(words[2])));
+    }
+  }
+
+  private static Instant time(String seconds) {
+    return Instant.ofEpochSecond(Long.parseLong(seconds));
+  }
+
+  /** Returns a code that logs one browser in under this name. */
+  synchronized String invite(String name) {
+    if (!NAME.matcher(name).matches()) {
+      throw new CallRefusal(
+          Exit.USAGE,
+          "a login's name has 1 to 40 letters, digits, spaces and . _ @ ' -",
+          "give one like: --as \"Ada's phone\"");
+    }
+    requireRoom();
+    if (codes.size() == CODES_MAX) {
+      codes.remove(codes.keySet().iterator().next());
+    }
+    String code = secret(CODE_BYTES);
+    codes.put(hash(code), new Code(name, clock.instant().plus(CODE_LIFE), System.nanoTime()));
+    return code;
+  }
+
+  /** Uses a code up; empty if it is unknown, used or too old. */
+  synchronized Optional<Granted> logIn(String code) {
+    Code found = codes.remove(hash(code));
+    Instant now = clock.instant();
+    if (found == null
+        || now.isAfter(found.until())
+        || System.nanoTime() - found.madeNanos() > CODE_LIFE.toNanos()) {
+      return Optional.empty();
+    }
+    requireRoom();
+    String token = secret(TOKEN_BYTES);
+    Login login = new Login(hash(token), found.name(), now, now);
+    logins.put(login.hash(), login);
+    saveIfPossible();
+    return Optional.of(new Granted(login, token));
+  }
+
+  private void requireRoom() {
+    if (all().size() >= LOGINS_MAX) {
+      throw new CallRefusal(
+          Exit.FAILED, LOGINS_MAX + " browsers are logged in", "end one: echofield open --logins");
+    }
+  }
+
+  /** Returns the login of a token, and records its use. */
+  synchronized Optional<Login> of(String token) {
+    Login login = logins.get(hash(token));
+    if (login == null || (isOver(login) && !all().contains(login))) {
+      return Optional.empty();
+    }
+    Instant now = clock.instant();
+    if (now.isAfter(login.used().plus(USE_STEP))) {
+      logins.put(login.hash(), new Login(login.hash(), login.name(), login.since(), now));
+      saveIfPossible();
+    }
+    return Optional.of(login);
+  }
+
+  private boolean isOver(Login login) {
+    return clock.instant().isAfter(login.used().plus(UNUSED_MAX));
+  }
+
+  synchronized List<Login> all() {
+    if (logins.values().removeIf(this::isOver)) {
+      saveIfPossible();
+    }
+    return List.copyOf(logins.values());
+  }
+
+  /**
+   * Ends logins and unused codes by an ID or a name, or all if none is given; returns the logins.
+   */
+  synchronized List<Login> end(Optional<String> which) {
+    Predicate<String> meant = word -> which.map(word::equals).orElse(true);
+    boolean hadCode = codes.values().removeIf(code -> meant.test(code.name()));
+    List<Login> ended =
+        all().stream().filter(login -> meant.test(login.id()) || meant.test(login.name())).toList();
+    if (ended.isEmpty() && !hadCode && which.isPresent()) {
+      throw new CallRefusal(
+          Exit.FAILED, "no login has this name or ID", "list them: echofield open --logins");
+    }
+    if (logins.values().removeAll(ended) && !saveIfPossible()) {
+      // An ended login must not return with the next start; the others log in again then.
+      try {
+        Files.deleteIfExists(file);
+      } catch (IOException e) {
+        throw new CallRefusal(
+            Exit.CANNOT_CREATE,
+            "the login has ended, but returns when the node restarts: " + FileErrors.of(e),
+            "make the data folder writable, and delete " + file,
+            e);
+      }
+    }
+    return ended;
+  }
+
+  /** On a full disk a login lasts until the next start: that is when a phone is needed. */
+  @CanIgnoreReturnValue
+  private boolean saveIfPossible() {
+    StringBuilder text = new StringBuilder();
+    for (Login login : logins.values()) {
+      text.append(login.hash()).append(' ').append(login.since().getEpochSecond()).append(' ');
+      text.append(login.used().getEpochSecond()).append(' ').append(login.name()).append('\n');
+    }
+    try {
+      PrivateText.write(file, text.toString());
+      return true;
+    } catch (IOException e) {
+      LOG.warn("page=logins-not-kept reason=\"{}\"", FileErrors.of(e));
+      return false;
+    }
+  }
+
+  private String secret(int bytes) {
+    byte[] secret = new byte[bytes];
+    random.nextBytes(secret);
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+  }
+
+  private static String hash(String secret) {
+    try {
+      return HexFormat.of()
+          .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(UTF_8)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
+  }
+}

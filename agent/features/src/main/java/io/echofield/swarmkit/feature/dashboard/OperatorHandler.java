@@ -1,0 +1,92 @@
+package io.echofield.swarmkit.feature.dashboard;
+
+import com.sun.net.httpserver.HttpExchange;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.call.CallBody;
+import io.echofield.swarmkit.web.CallThreads;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Answers {@code POST /act/CALL}: logs browsers in and out, and makes their calls. */
+final class OperatorHandler {
+  private static final Logger LOG = LoggerFactory.getLogger(OperatorHandler.class);
+
+  static final String PATH = "/act/";
+
+  private static final int BODY_BYTES_MAX = 65_536;
+  private static final String BEARER = "Bearer ";
+  private static final String LOG_IN = "echofield open --operator";
+
+  private final Logins logins;
+  private final OperatorCalls calls;
+
+  OperatorHandler(Logins logins, OperatorCalls calls) {
+    this.logins = logins;
+    this.calls = calls;
+  }
+
+  Optional<Logins.Login> loginOf(HttpExchange exchange) {
+    return Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
+        .filter(header -> header.startsWith(BEARER))
+        .flatMap(header -> logins.of(header.substring(BEARER.length())));
+  }
+
+  void handle(HttpExchange exchange) throws IOException {
+    exchange.getResponseHeaders().set("Cache-Control", "no-store");
+    String call = exchange.getRequestURI().getPath().substring(PATH.length());
+    Optional<String> fault = RequestOrigin.fault(exchange);
+    Optional<Logins.Login> login = CallThreads.work(() -> loginOf(exchange));
+    if (fault.isPresent()) {
+      DashboardHandler.refuse(exchange, 403, fault.get(), "");
+    } else if (login.isEmpty() && !call.equals("login")) {
+      DashboardHandler.refuse(exchange, 401, "this browser is not logged in", LOG_IN);
+    } else {
+      byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
+      if (body.length > BODY_BYTES_MAX) {
+        DashboardHandler.refuse(exchange, 413, "the request is too long", "");
+        return;
+      }
+      String request = String.valueOf(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
+      DashboardHandler.respond(exchange, call, () -> answer(call, login, body, request));
+    }
+  }
+
+  private ApiAnswer answer(String call, Optional<Logins.Login> login, byte[] body, String request) {
+    Map<String, Object> arguments = CallBody.object(body);
+    if (call.equals("login")) {
+      return logIn(String.valueOf(arguments.get("code")), login);
+    } else if (call.equals("logout")) {
+      end(login.orElseThrow());
+      return Documents.of("page.logout").ok();
+    }
+    return OperatorCalls.has(call)
+        ? calls.call(login.orElseThrow(), call, arguments, request)
+        : ApiAnswer.error(Exit.DENIED, "the dashboard cannot do that", "use the echofield command");
+  }
+
+  /** {@code before}: the browser's earlier login, whose token it is about to forget. */
+  private ApiAnswer logIn(String code, Optional<Logins.Login> before) {
+    Optional<Logins.Granted> granted = logins.logIn(code);
+    if (granted.isEmpty()) {
+      return ApiAnswer.error(Exit.DENIED, "this login link was used, or has expired", LOG_IN);
+    }
+    before.ifPresent(this::end);
+    Logins.Login login = granted.get().login();
+    LOG.info("page=login login=\"{}\" id={}", login.name(), login.id());
+    return Documents.of("page.login")
+        .with("name", login.name())
+        .with("token", granted.get().token())
+        .ok();
+  }
+
+  private void end(Logins.Login login) {
+    List<Logins.Login> unused = logins.end(Optional.of(login.id()));
+    LOG.info("page=logout login=\"{}\" id={}", login.name(), login.id());
+  }
+}

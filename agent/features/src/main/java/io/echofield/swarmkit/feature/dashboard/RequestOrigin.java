@@ -1,0 +1,50 @@
+package io.echofield.swarmkit.feature.dashboard;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsExchange;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Decides from where a request may change something. Other sites cannot read a login's token, so
+ * this is a second barrier.
+ */
+final class RequestOrigin {
+  private static final Pattern ORIGIN = Pattern.compile("(https?)://([^/\\s]+)");
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(localhost|127(\\.[0-9]{1,3}){3}|\\[::1])(:[0-9]+)?");
+
+  private RequestOrigin() {}
+
+  /** Returns why a request is refused; empty if it is not. */
+  static Optional<String> fault(HttpExchange exchange) {
+    boolean isPrivate =
+        exchange instanceof HttpsExchange
+            || exchange.getLocalAddress().getAddress().isLoopbackAddress();
+    return fault(exchange.getRequestHeaders(), isPrivate);
+  }
+
+  /** {@code isPrivate}: whether the connection is encrypted, or stays within this machine. */
+  static Optional<String> fault(Headers headers, boolean isPrivate) {
+    String origin = headers.getFirst("Origin");
+    String site = headers.getFirst("Sec-Fetch-Site");
+    Matcher parts = ORIGIN.matcher(origin == null ? "" : origin);
+    boolean isNamed = parts.matches();
+    // A proxy may change Host, so the browser's own word comes first. Programs send neither.
+    boolean isOwn =
+        site != null
+            ? site.equals("same-origin")
+            : origin == null
+                || (isNamed && parts.group(2).equalsIgnoreCase(headers.getFirst("Host")));
+    if (!isOwn) {
+      return Optional.of("this request comes from another site");
+    }
+    boolean isPlain =
+        isNamed && parts.group(1).equals("http") && !LOOPBACK.matcher(parts.group(2)).matches();
+    return isPlain || !isPrivate
+        ? Optional.of("from another machine, acting needs https")
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,64 @@
+package io.echofield.swarmkit.tools.show;
+
+import io.echofield.swarmkit.api.ReturnTimeFormat;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Shows the logins of the dashboard. */
+public final class LoginFormatter {
+  private static final int REQUESTS_MAX = 15;
+  private static final int SUBJECT_COLUMNS = 60;
+
+  private LoginFormatter() {}
+
+  /** Returns a login link; {@code withCode} also as a QR code, if a phone can reach it. */
+  public static List<String> link(AnswerFields answer, Colours colours, boolean withCode) {
+    List<String> elsewhere = answer.texts("elsewhere");
+    List<String> lines = new ArrayList<>();
+    if (withCode && !elsewhere.isEmpty()) {
+      lines.addAll(QrText.lines(elsewhere.get(0), colours));
+    }
+    lines.addAll(elsewhere);
+    lines.add(answer.text("link"));
+    return lines;
+  }
+
+  /** Returns the logins, and what they did last. */
+  public static List<String> list(AnswerFields answer, Colours colours, Instant now) {
+    Table logins = new Table(colours, "ID", "NAME", "SINCE", "LAST USED");
+    for (AnswerFields login : answer.docs("logins")) {
+      logins.row(
+          login.text("id"),
+          login.text("name"),
+          time(login, "since", now),
+          time(login, "used", now));
+    }
+    List<String> lines =
+        new ArrayList<>(
+            logins.isEmpty()
+                ? List.of("no browser is logged in; to log one in: echofield open --operator")
+                : logins.lines());
+    Table requests = new Table(colours, "TIME", "BY", "RESULT", "REQUEST");
+    for (AnswerFields one : answer.docs("requests").stream().limit(REQUESTS_MAX).toList()) {
+      String subject =
+          one.text("subject").replaceAll("\\bid=(\\w{8})\\w*", "$1").replace("action=", "");
+      String request = Table.printable(one.text("call").replace('.', ' ') + " " + subject);
+      requests.row(
+          time(one, "time", now),
+          one.text("name"),
+          one.text("result"),
+          Columns.cutAtEnd(request, SUBJECT_COLUMNS));
+    }
+    if (!requests.isEmpty()) {
+      lines.add("");
+      lines.addAll(requests.lines());
+    }
+    return lines;
+  }
+
+  private static String time(AnswerFields row, String field, Instant now) {
+    return ReturnTimeFormat.text(Instant.parse(row.text(field)), now, ZoneId.systemDefault());
+  }
+}
