@@ -43,6 +43,8 @@ export async function send(call, given) {
 
 const ENDS = { done: 'done', failed: 'failed', cancelled: 'done' };
 
+const endOf = (task) => task.code !== 'task-retries' && ENDS[task.status];
+
 /**
  * Tells how a task stands until it ends, or the message is closed or replaced.
  *
@@ -58,10 +60,10 @@ export async function follow(id, changed) {
     const text = task && `${task.action}, ${task.status}: ${task.why}`;
     if (text && text !== last && isShown()) {
       last = text;
-      isShown = tell(ENDS[task.status] || 'running', html`${text.replace(/\.?$/, '.')} ${details}`);
+      isShown = tell(endOf(task) || 'running', html`${text.replace(/\.?$/, '.')} ${details}`);
       changed();
     }
-    if (task && ENDS[task.status]) {
+    if (task && endOf(task)) {
       return;
     }
     await new Promise((go) => setTimeout(go, Math.min(LOOK_MILLIS_MAX, looks * LOOK_MILLIS_MIN)));
