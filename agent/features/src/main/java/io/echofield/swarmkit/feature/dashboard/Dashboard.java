@@ -18,13 +18,13 @@ import java.util.stream.Stream;
 /** Serves the dashboard and the metrics for one agent, and makes its links. Any thread. */
 final class Dashboard {
   private final HttpContext http;
-  private final Logins logins;
+  private final BrowserLogins logins;
   private final AuditLog audit;
   private final DashboardServer host;
 
   private Dashboard(HttpContext http) {
     this.http = http;
-    this.logins = new Logins(http.dataDir(), InstantSource.system());
+    this.logins = new BrowserLogins(http.dataDir(), InstantSource.system());
     this.audit = new AuditLog(http.dataDir());
     this.host =
         new DashboardServer(
@@ -78,7 +78,7 @@ final class Dashboard {
   /** Answers {@code page.login}: links that log one browser in. */
   Map<String, Object> login(NodeId node, String url, String name) {
     Row row = links("page.login", node, url, "login=" + logins.invite(name));
-    return row.with("name", name).with("valid_s", Logins.CODE_LIFE.toSeconds());
+    return row.with("name", name).with("valid_s", BrowserLogins.CODE_LIFE.toSeconds());
   }
 
   private Row links(String call, NodeId node, String url, String fragment) {
@@ -104,7 +104,7 @@ final class Dashboard {
     return logins.end(which).stream().map(Dashboard::row).toList();
   }
 
-  private static Row row(Logins.Login login) {
+  private static Row row(BrowserLogins.Login login) {
     return new Row()
         .with("id", login.id())
         .with("name", login.name())

@@ -51,7 +51,8 @@ final class OperatorCalls {
   }
 
   /** {@code request}: 32 hex digits that the browser repeats if it got no answer. */
-  ApiAnswer call(Logins.Login login, String call, Map<String, Object> arguments, String request) {
+  ApiAnswer call(
+      BrowserLogins.Login login, String call, Map<String, Object> arguments, String request) {
     if (READING.contains(call)) {
       return calls.call(call, arguments);
     } else if (!TaskRequests.isId(request)) {
@@ -83,7 +84,7 @@ final class OperatorCalls {
   }
 
   private ApiAnswer once(
-      Logins.Login login, String call, Map<String, Object> arguments, String request) {
+      BrowserLogins.Login login, String call, Map<String, Object> arguments, String request) {
     boolean isNew = audit.begin(request, login.name(), call, subject(arguments));
     Map<String, Object> given = new LinkedHashMap<>(arguments);
     if (call.equals(ADD)) {

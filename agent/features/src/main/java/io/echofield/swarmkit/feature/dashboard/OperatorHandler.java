@@ -23,15 +23,15 @@ final class OperatorHandler {
   private static final String BEARER = "Bearer ";
   private static final String LOG_IN = "echofield open --operator";
 
-  private final Logins logins;
+  private final BrowserLogins logins;
   private final OperatorCalls calls;
 
-  OperatorHandler(Logins logins, OperatorCalls calls) {
+  OperatorHandler(BrowserLogins logins, OperatorCalls calls) {
     this.logins = logins;
     this.calls = calls;
   }
 
-  Optional<Logins.Login> loginOf(HttpExchange exchange) {
+  Optional<BrowserLogins.Login> loginOf(HttpExchange exchange) {
     return Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
         .filter(header -> header.startsWith(BEARER))
         .flatMap(header -> logins.of(header.substring(BEARER.length())));
@@ -41,7 +41,7 @@ final class OperatorHandler {
     exchange.getResponseHeaders().set("Cache-Control", "no-store");
     String call = exchange.getRequestURI().getPath().substring(PATH.length());
     Optional<String> fault = RequestOrigin.fault(exchange);
-    Optional<Logins.Login> login = CallThreads.work(() -> loginOf(exchange));
+    Optional<BrowserLogins.Login> login = CallThreads.work(() -> loginOf(exchange));
     if (fault.isPresent()) {
       DashboardHandler.refuse(exchange, 403, fault.get(), "");
     } else if (login.isEmpty() && !call.equals("login")) {
@@ -57,7 +57,8 @@ final class OperatorHandler {
     }
   }
 
-  private ApiAnswer answer(String call, Optional<Logins.Login> login, byte[] body, String request) {
+  private ApiAnswer answer(
+      String call, Optional<BrowserLogins.Login> login, byte[] body, String request) {
     Map<String, Object> arguments = CallBody.object(body);
     if (call.equals("login")) {
       return logIn(String.valueOf(arguments.get("code")), login);
@@ -71,13 +72,13 @@ final class OperatorHandler {
   }
 
   /** {@code before}: the browser's earlier login, whose token it is about to forget. */
-  private ApiAnswer logIn(String code, Optional<Logins.Login> before) {
-    Optional<Logins.Granted> granted = logins.logIn(code);
+  private ApiAnswer logIn(String code, Optional<BrowserLogins.Login> before) {
+    Optional<BrowserLogins.Granted> granted = logins.logIn(code);
     if (granted.isEmpty()) {
       return ApiAnswer.error(Exit.DENIED, "this login link was used, or has expired", LOG_IN);
     }
     before.ifPresent(this::end);
-    Logins.Login login = granted.get().login();
+    BrowserLogins.Login login = granted.get().login();
     LOG.info("page=login login=\"{}\" id={}", login.name(), login.id());
     return Documents.of("page.login")
         .with("name", login.name())
@@ -85,8 +86,8 @@ final class OperatorHandler {
         .ok();
   }
 
-  private void end(Logins.Login login) {
-    List<Logins.Login> unused = logins.end(Optional.of(login.id()));
+  private void end(BrowserLogins.Login login) {
+    List<BrowserLogins.Login> unused = logins.end(Optional.of(login.id()));
     LOG.info("page=logout login=\"{}\" id={}", login.name(), login.id());
   }
 }

@@ -31,8 +31,8 @@ import org.slf4j.LoggerFactory;
  * The browsers that may act, and the codes that log one in. The file has only hashes, so a backup
  * of it opens nothing. Any thread.
  */
-final class Logins {
-  private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
+final class BrowserLogins {
+  private static final Logger LOG = LoggerFactory.getLogger(BrowserLogins.class);
 
   static final Duration CODE_LIFE = Duration.ofMinutes(10);
   static final Duration UNUSED_MAX = Duration.ofDays(90);
@@ -70,7 +70,7 @@ final class Logins {
   private final Map<String, Code> codes = new LinkedHashMap<>();
   private final Map<String, Login> logins = new LinkedHashMap<>();
 
-  Logins(Path dataDir, InstantSource clock) {
+  BrowserLogins(Path dataDir, InstantSource clock) {
     this.file = dataDir.resolve("page-logins");
     this.clock = clock;
     if (Files.exists(file)) {

@@ -13,33 +13,33 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class LoginsTest {
+class BrowserLoginsTest {
   @TempDir private Path folder;
   private Instant now = Instant.parse("2026-12-21T02:10:00Z");
 
-  private Logins started() {
-    return new Logins(folder, () -> now);
+  private BrowserLogins started() {
+    return new BrowserLogins(folder, () -> now);
   }
 
-  private static String token(Logins logins, String name) {
+  private static String token(BrowserLogins logins, String name) {
     return logins.logIn(logins.invite(name)).orElseThrow().token();
   }
 
   @Test
   void aCodeServesOnceAndForMinutes() {
-    Logins logins = started();
+    BrowserLogins logins = started();
     String used = logins.invite("phone");
     String late = logins.invite("tablet");
     assertThat(logins.of(used)).as("a code is no token").isEmpty();
     assertThat(logins.logIn(used).orElseThrow().login().name()).isEqualTo("phone");
     assertThat(logins.logIn(used)).isEmpty();
-    now = now.plus(Logins.CODE_LIFE).plusSeconds(1);
+    now = now.plus(BrowserLogins.CODE_LIFE).plusSeconds(1);
     assertThat(logins.logIn(late)).isEmpty();
   }
 
   @Test
   void aLoginOutlastsARestartUntilItIsEnded() throws IOException {
-    Logins logins = started();
+    BrowserLogins logins = started();
     String kept = token(logins, "Wache Süd");
     String ended = token(logins, "phone");
     String unused = logins.invite("phone");
@@ -53,14 +53,14 @@ class LoginsTest {
 
   @Test
   void onlyAnUnusedLoginExpires() {
-    Logins logins = started();
+    BrowserLogins logins = started();
     String used = token(logins, "phone");
     String unused = token(logins, "tablet");
-    now = now.plus(Logins.UNUSED_MAX);
+    now = now.plus(BrowserLogins.UNUSED_MAX);
     assertThat(logins.of(used)).isPresent();
     now = now.plusSeconds(1);
     assertThat(logins.of(unused)).isEmpty();
-    assertThat(started().all()).extracting(Logins.Login::name).containsExactly("phone");
+    assertThat(started().all()).extracting(BrowserLogins.Login::name).containsExactly("phone");
   }
 
   @Test
@@ -73,8 +73,8 @@ class LoginsTest {
 
   @Test
   void theNumberOfLoginsIsLimited() {
-    Logins logins = started();
-    for (int i = 0; i < Logins.LOGINS_MAX; i++) {
+    BrowserLogins logins = started();
+    for (int i = 0; i < BrowserLogins.LOGINS_MAX; i++) {
       assertThat(token(logins, "phone")).isNotEmpty();
     }
     assertThatThrownBy(() -> logins.invite("phone")).hasMessageContaining("64 browsers");
