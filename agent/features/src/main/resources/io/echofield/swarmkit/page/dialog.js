@@ -43,11 +43,16 @@ export function confirmed({ title, yes, body }) {
   setTimeout(() => form.classList.remove('busy'), SLIP_MILLIS);
   return new Promise((resolve) => {
     let answers = null;
-    form.onchange = () => draw(new FormData(form));
+    form.onchange = () => {
+      draw(new FormData(form));
+      draw(new FormData(form)); // the first may have changed what is ticked
+    };
     form.querySelector('button[value=back]').onclick = () => dialog.close();
     form.onsubmit = (event) => {
       event.preventDefault();
       answers = new FormData(form);
+      document.body.classList.add('slip'); // on a phone the navigation lies under this button
+      setTimeout(() => document.body.classList.remove('slip'), SLIP_MILLIS);
       dialog.close();
     };
     dialog.onclose = () => resolve(answers);

@@ -11,6 +11,8 @@ const ASKED_MAX = 20;
 const RESTART = 'restart';
 const REBOOT = 'reboot';
 
+const lacks = ({ actions }, { action }) => !actions.some((each) => each.action === action);
+
 /** What some of these machines can run; scripts first, and a reboot last. */
 async function actionsOf(nodes, wanted) {
   const answers = await Promise.allSettled(
@@ -20,6 +22,10 @@ async function actionsOf(nodes, wanted) {
   const rank = ({ action, order }) => (action === REBOOT ? 2 : Number(!order || action === RESTART));
   const actions = [...new Map(known.map((each) => [each.action, each])).values()]
     .filter(({ action }) => !wanted || action === wanted)
+    .map((each) => ({
+      ...each,
+      lacking: nodes.filter((node, i) => answers[i] && answers[i].value && lacks(answers[i].value, each)),
+    }))
     .sort((a, b) => rank(a) - rank(b));
   if (actions.length > 0) {
     return actions;
@@ -42,12 +48,16 @@ function field({ name, allowed, needed }, isOne) {
     : line(name, 'param-' + name, { needed, hint: allowed });
 }
 
-const machines = (nodes) =>
-  html`<fieldset data-key="machines">
+/** A machine without the action would stop the whole order, so it is not ticked. */
+const machines = (nodes, { lacking }) =>
+  html`<fieldset data-key="machines but ${lacking.join(' ')}">
     <legend>Machines</legend>
     ${nodes.map(
       (node) =>
-        html`<label><input type="checkbox" name="node" value="${node}" checked /> ${node}</label>`,
+        html`<label
+          ><input type="checkbox" name="node" value="${node}" ${!lacking.includes(node) && html`checked`} />
+          ${node}${lacking.includes(node) && ' (does not have it)'}</label
+        >`,
     )}
   </fieldset>`;
 
@@ -76,7 +86,7 @@ export async function order({ nodes, action: wanted }) {
               ['1', 'one at a time; stop at a failure'],
               ['', 'all at once'],
             ]),
-            machines(nodes),
+            machines(nodes, chosen(given)),
             html`<p data-key="count">On ${counted(given.getAll('node').length, 'machine')}.</p>`,
           ]
         }`,

@@ -2,7 +2,7 @@
 import { ask } from './api.js';
 import { html } from './html.js';
 import { now } from './time.js';
-import { valued } from './readings.js';
+import { isUpOrDown, valued } from './readings.js';
 
 const DAY_SECONDS = 86400;
 const DAY_STEPS = [1, 2, 4, 7].map((days) => days * DAY_SECONDS);
@@ -112,7 +112,16 @@ export function sparkline(points, span, reading) {
   const [low, high] = [Math.min(...values), Math.max(...values)];
   const end = rows[rows.length - 1].time;
   const x = (time) => 96 * (1 - (end - time) / (span * 1000));
-  const y = (value) => (high === low ? 12 : 22 - (20 * (value - low)) / (high - low));
+  const isSwitch = isUpOrDown(reading);
+  // A tiny change must not fill the height.
+  const least = reading.endsWith('_pct') ? 10 : Math.max(Math.abs(low), Math.abs(high)) / 10;
+  const height = isSwitch ? 1 : Math.max(high - low, least) || 1;
+  const middle = isSwitch ? 0.5 : (low + high) / 2;
+  const y = (value) => 12 - (20 * (value - middle)) / height;
+  const range =
+    isSwitch && low < 1 && high > 0
+      ? 'down at times'
+      : [...new Set([low, high].map((value) => valued(reading, value)))].join(' to ');
   let pen = 'M';
   const path = rows.map(({ time, value }) => {
     if (value === null) {
@@ -126,7 +135,7 @@ export function sparkline(points, span, reading) {
   return html`<svg class="day" viewBox="0 0 96 24" preserveAspectRatio="none" aria-hidden="true">
     <path d="${path.join('')}" />
   </svg>
-  <small>${[...new Set([low, high].map((value) => valued(reading, value)))].join(' to ')}</small>`;
+  <small>${range}</small>`;
 }
 
 /**

@@ -30,6 +30,9 @@ const UNITS = {
 /** @param {string} reading */
 const unitOf = (reading) => (reading.match(/_([a-z]+)$/) || [])[1];
 
+/** @param {string} reading */
+export const isUpOrDown = (reading) => unitOf(reading) === 'up' && reading !== 'links_up';
+
 /**
  * A name for people; the node's own name stands beside it.
  *
@@ -50,7 +53,7 @@ export function label(reading) {
  */
 export function valued(reading, value) {
   const unit = unitOf(reading);
-  if (unit === 'up' && reading !== 'links_up') {
+  if (isUpOrDown(reading)) {
     return value > 0 ? 'up' : 'down';
   } else if (unit === 's') {
     return words(value);

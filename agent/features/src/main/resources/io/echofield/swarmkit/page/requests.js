@@ -45,9 +45,10 @@ async function ofTask(verb, label, id) {
 
 const hasFailed = ({ status }) => status === 'failed';
 
-/** Adds a task that fetches text, and opens it: its view shows the text when that is here. */
+/** Adds a task that fetches text, and opens it: its view shows the text when that is here.
+ * No machine lists these actions, so they cannot be checked. */
 async function fetched(action, node, params) {
-  const { id } = await send('task.add', { action, on: node, params, check: true });
+  const { id } = await send('task.add', { action, on: node, params, unchecked: true });
   location.hash = '#tasks/' + id;
   return { task: id };
 }

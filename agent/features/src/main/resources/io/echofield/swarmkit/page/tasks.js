@@ -66,7 +66,7 @@ function headline(counts) {
           <em class="failed"
             >${number(failed)} ${failed === 1 ? 'has' : 'have'} failed for good.</em
           >`
-      : blocked > 0
+      : blocked > 0 || open > 0 // one of these may wait for approval
         ? '.'
         : '; none needs you.'
   }`;

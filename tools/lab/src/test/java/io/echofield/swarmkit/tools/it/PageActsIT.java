@@ -30,12 +30,14 @@ class PageActsIT {
 
   private OrderedFleet fleet;
   private PageBrowser browser;
+  private Path log;
 
   @BeforeEach
   void start(@TempDir Path folder) throws Exception {
     fleet = new OrderedFleet(folder, 2, "");
     fleet.join("van-1", "remediation: {mode: approve}\n");
-    fleet.join("van-2", "");
+    log = Files.writeString(folder.resolve("app.log"), "the pump has stalled\n");
+    fleet.join("van-2", "accept: {logs: ['%s']}\n".formatted(log));
     fleet.awaitAll();
     browser = new PageBrowser(folder);
     browser.look(PHONE, 844, "light");
@@ -102,8 +104,8 @@ class PageActsIT {
     Path full = Files.createFile(fleet.file("van-2", "full"));
     assertThat(logIn()).contains("#login=");
     browser.tap("Run a script on these…");
-    browser.awaitText("dialog", "On 3 machines");
-    browser.click("dialog input[value=base]");
+    browser.awaitText("dialog", "On 2 machines");
+    browser.awaitText("dialog", "base (does not have it)");
     browser.click("dialog input[value=van-1]");
     browser.awaitText("dialog", "On 1 machine");
     inspect("order");
@@ -147,5 +149,17 @@ class PageActsIT {
             "phone node.away accepted",
             "phone agent.resume accepted",
             "phone agent.pause accepted");
+  }
+
+  @Test
+  void aLogIsFetchedAndShown() {
+    assertThat(logIn()).contains("#login=");
+    browser.show("node/van-2");
+    browser.tap("Fetch a log…");
+    browser.awaitText("dialog[open]", "Fetch a log from van-2");
+    browser.run("document.querySelector('dialog input').value = arguments[0]", log.toString());
+    browser.tap("Fetch");
+
+    browser.awaitText(".detail", "the pump has stalled");
   }
 }
