@@ -318,7 +318,7 @@ class PageIT {
   void longListsComeInParts() {
     browser.open(link);
     browser.show("tasks");
-    assertThat(browser.text("h1")).startsWith("10,000 tasks are under way; none");
+    assertThat(browser.text("h1")).isEqualTo("10,000 tasks are under way.");
     assertThat(browser.count("tbody tr")).isEqualTo(100);
     browser.show("tasks?rows=900");
     assertThat(browser.count("tbody tr")).isEqualTo(500);
