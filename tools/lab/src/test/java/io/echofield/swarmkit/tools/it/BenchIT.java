@@ -167,7 +167,7 @@ class BenchIT extends InLab {
   }
 
   private static boolean isAgent(ProcessHandle process) {
-    return process.info().commandLine().filter(line -> line.contains("--node-id")).isPresent();
+    return Lab.commandLine(process).contains("--node-id");
   }
 
   private List<String> trafficOfTwo(String time) {

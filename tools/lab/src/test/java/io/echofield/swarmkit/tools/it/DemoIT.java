@@ -111,7 +111,7 @@ class DemoIT extends InLab {
   }
 
   private static boolean isNode(ProcessHandle process) {
-    return process.info().commandLine().filter(line -> line.contains("demo-a")).isPresent();
+    return Lab.commandLine(process).contains("demo-a");
   }
 
   private void nothingIsLeft() throws IOException {

@@ -234,10 +234,21 @@ final class Lab implements AutoCloseable {
   List<ProcessHandle> leftovers() {
     return ProcessHandle.allProcesses()
         .filter(process -> process.pid() != ProcessHandle.current().pid())
-        .filter(
-            process ->
-                process.info().commandLine().filter(l -> l.contains(folder.toString())).isPresent())
+        .filter(process -> commandLine(process).contains(folder.toString()))
         .toList();
+  }
+
+  /**
+   * Returns the whole command line of a process; empty if it has ended. {@link ProcessHandle#info}
+   * cuts it after 4,096 bytes, which the class path alone can fill.
+   */
+  static String commandLine(ProcessHandle process) {
+    try {
+      byte[] words = Files.readAllBytes(Path.of("/proc", Long.toString(process.pid()), "cmdline"));
+      return new String(words, UTF_8).replace('\0', ' ');
+    } catch (IOException ended) {
+      return "";
+    }
   }
 
   @Override
