@@ -47,6 +47,23 @@ public final class Lookup {
       throw new IllegalArgumentException(
           "a task ID is 4 to 32 hex digits, but this is \"" + prefix + "\"");
     }
+    List<TaskView> found = tasks(prefix);
+    if (found.isEmpty()) {
+      throw new CallRefusal(
+          Exit.FAILED,
+          "no task " + prefix + " in this ledger",
+          node.ledger().floor().exists()
+              ? "echofield task list; old tasks are only in the archive on the base"
+              : "echofield task list");
+    } else if (found.size() > 1) {
+      throw new CallRefusal(
+          Exit.USAGE, found.size() + " tasks begin with " + prefix, "type more digits");
+    }
+    return found.get(0);
+  }
+
+  /** Returns the first few tasks whose IDs begin with these lower-case hex digits. */
+  public List<TaskView> tasks(String prefix) {
     List<TaskView> found = new ArrayList<>();
     String digits = prefix.substring(0, Math.min(prefix.length(), KEY_DIGITS));
     for (TaskKey key : node.ledger().reader().tasksByHexPrefix(digits, FOUND_MAX)) {
@@ -55,14 +72,7 @@ public final class Lookup {
           .filter(view -> view.id().toString().startsWith(prefix))
           .ifPresent(found::add);
     }
-    if (found.isEmpty()) {
-      throw new CallRefusal(
-          Exit.FAILED, "no task " + prefix + " in this ledger", "echofield task list");
-    } else if (found.size() > 1) {
-      throw new CallRefusal(
-          Exit.USAGE, found.size() + " tasks begin with " + prefix, "type more digits");
-    }
-    return found.get(0);
+    return found;
   }
 
   /** Returns all nodes that this one knows, including itself and removed ones. */

@@ -1,6 +1,10 @@
 package io.echofield.swarmkit.api;
 
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.TaskFilter;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
@@ -24,6 +28,8 @@ public final class NodeClient {
 
   /** Tasks that are read in one step: a few milliseconds of the node's thread. */
   public static final int SLICE_TASKS = 50;
+
+  private static final int PAGE_TASKS = 1_000;
 
   private final NodeDriver driver;
 
@@ -70,6 +76,24 @@ public final class NodeClient {
                       .filter(any -> node.ledger().unreadEntries() == 0));
     }
     return answer.get();
+  }
+
+  /**
+   * Calls {@code read} on the node's thread with each task that has this action, a few at a time.
+   */
+  public void eachTask(ActionName action, BiConsumer<SwarmNode, TaskView> read) {
+    TaskFilter filter = new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty());
+    List<TaskSortKey> page = List.of();
+    do {
+      Optional<TaskSortKey> after = page.stream().reduce((one, next) -> next);
+      page = askList(node -> node.ledger().page(filter, after, PAGE_TASKS));
+      inSlices(
+          page,
+          (node, slice) ->
+              slice.stream()
+                  .flatMap(place -> node.ledger().task(place.task()).filter(filter::fits).stream())
+                  .forEach(task -> read.accept(node, task)));
+    } while (page.size() == PAGE_TASKS);
   }
 
   /** Reads tasks a few at a time. The node does other work between the steps. */

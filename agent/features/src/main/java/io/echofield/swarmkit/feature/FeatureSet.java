@@ -2,14 +2,17 @@ package io.echofield.swarmkit.feature;
 
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +63,13 @@ public final class FeatureSet {
   /** See {@link Feature#describe}. */
   public void describe(String call, Map<String, Object> answer) {
     features.forEach(feature -> feature.describe(call, answer));
+  }
+
+  /** See {@link Feature#neededTasks}. */
+  public Set<TaskKey> neededTasks(long afterArrival) {
+    return features.stream()
+        .flatMap(feature -> feature.neededTasks(afterArrival).stream())
+        .collect(Collectors.toSet());
   }
 
   /** Stops all, the last one first. */

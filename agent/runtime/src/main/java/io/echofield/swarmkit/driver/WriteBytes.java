@@ -90,4 +90,14 @@ final class WriteBytes implements Write.Visitor<Long> {
   public Long counter(Write.Counter counter) {
     return ID_BYTES;
   }
+
+  @Override
+  public Long putFloor(Write.PutFloor put) {
+    return ID_BYTES + put.floor().floor().encode().size();
+  }
+
+  @Override
+  public Long remove(Write.Remove remove) {
+    return (long) Long.BYTES * remove.arrivals().size();
+  }
 }

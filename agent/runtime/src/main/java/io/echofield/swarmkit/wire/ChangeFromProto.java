@@ -6,14 +6,17 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.StoredFloor;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.wire.v1.Append;
 import io.echofield.swarmkit.wire.v1.Change;
 import io.echofield.swarmkit.wire.v1.Counter;
 import io.echofield.swarmkit.wire.v1.Cursor;
+import io.echofield.swarmkit.wire.v1.FloorInForce;
 import io.echofield.swarmkit.wire.v1.LiveOf;
 import io.echofield.swarmkit.wire.v1.StoredLive;
 import java.util.ArrayList;
@@ -35,6 +38,8 @@ final class ChangeFromProto {
       case FORGET_PEER -> new Write.ForgetPeer(Limits.author(proto.getForgetPeer(), "peer key id"));
       case COUNTER -> counter(proto.getCounter());
       case HEALING -> new Write.Healing(HealingWire.fromProto(proto.getHealing()));
+      case FLOOR -> floor(proto.getFloor());
+      case REMOVE -> remove(proto.getRemove().getArrivalsList());
       case CHANGE_NOT_SET -> throw new InvalidBytes("change unknown");
     };
   }
@@ -53,6 +58,20 @@ final class ChangeFromProto {
       entries.add(new EntryId(Limits.bytes(ids.substring(at, at + EntryId.BYTES))));
     }
     return new Write.Live(key(proto.getTask()), entries);
+  }
+
+  private static Write floor(FloorInForce proto) throws InvalidBytes {
+    Floor floor =
+        Floor.decode(Limits.bytes(proto.getFloor()))
+            .orElseThrow(() -> new InvalidBytes("floor malformed"));
+    return new Write.PutFloor(
+        new StoredFloor(
+            floor, arrival(proto.getArrivals(), 0), arrival(proto.getDoubtedAfter(), 0)));
+  }
+
+  private static Write remove(List<Long> arrivals) throws InvalidBytes {
+    Limits.require(arrivals.stream().allMatch(arrival -> arrival >= 1), "arrival out of range");
+    return new Write.Remove(arrivals);
   }
 
   private static Write digest(StoredLive proto) throws InvalidBytes {

@@ -8,7 +8,9 @@ import io.echofield.swarmkit.wire.v1.Change;
 import io.echofield.swarmkit.wire.v1.Counter;
 import io.echofield.swarmkit.wire.v1.Cursor;
 import io.echofield.swarmkit.wire.v1.Due;
+import io.echofield.swarmkit.wire.v1.FloorInForce;
 import io.echofield.swarmkit.wire.v1.LiveOf;
+import io.echofield.swarmkit.wire.v1.Remove;
 import io.echofield.swarmkit.wire.v1.StoredLive;
 
 /** Converts a write to a change of the journal. Pure. */
@@ -87,6 +89,24 @@ final class ChangeToProto implements Write.Visitor<Change> {
   @Override
   public Change healing(Write.Healing healing) {
     return Change.newBuilder().setHealing(HealingWire.toProto(healing.state())).build();
+  }
+
+  @Override
+  public Change putFloor(Write.PutFloor put) {
+    return Change.newBuilder()
+        .setFloor(
+            FloorInForce.newBuilder()
+                .setFloor(Limits.proto(put.floor().floor().encode()))
+                .setArrivals(put.floor().arrivals())
+                .setDoubtedAfter(put.floor().doubtedAfter()))
+        .build();
+  }
+
+  @Override
+  public Change remove(Write.Remove remove) {
+    return Change.newBuilder()
+        .setRemove(Remove.newBuilder().addAllArrivals(remove.arrivals()))
+        .build();
   }
 
   private static Counter.Name name(Write.Counter.Name name) {

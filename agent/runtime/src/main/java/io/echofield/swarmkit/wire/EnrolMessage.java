@@ -41,7 +41,8 @@ public sealed interface EnrolMessage {
       Bytes publicKey,
       Optional<SwarmId> swarm,
       Bytes signature,
-      boolean readsEncrypted) {}
+      boolean readsEncrypted,
+      boolean knowsFloors) {}
 
   /** The answer to a machine that joins; {@code error} and {@code next} explain a refusal. */
   record Grant(

@@ -125,6 +125,7 @@ public final class EnrolWire {
             .setSwarmId(Limits.proto(wish.swarm().map(SwarmId::bytes).orElse(Bytes.EMPTY)))
             .setSignature(Limits.proto(wish.signature()))
             .setReadsEncrypted(wish.readsEncrypted())
+            .setKnowsFloors(wish.knowsFloors())
             .build()
             .toByteArray());
   }
@@ -145,7 +146,8 @@ public final class EnrolWire {
             : Optional.of(
                 new SwarmId(Limits.exactly(wish.getSwarmId(), SwarmId.BYTES, "swarm id"))),
         Limits.exactly(wish.getSignature(), SIGNATURE_BYTES, "signature"),
-        wish.getReadsEncrypted());
+        wish.getReadsEncrypted(),
+        wish.getKnowsFloors());
   }
 
   /** Returns the content of {@link EnrolMessage.JoinAnswer#sealed} before it is encrypted. */

@@ -28,6 +28,8 @@ public final class ListLedger implements LedgerReader {
     for (Write write : writes) {
       if (write instanceof Write.Append append) {
         all.add(append.stored());
+      } else if (write instanceof Write.Remove remove) {
+        all.removeIf(stored -> remove.arrivals().contains(stored.arrival()));
       } else if (write instanceof Write.Live decided) {
         live.put(decided.task(), decided.entries());
       }

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.ledger.StoredFloor;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import java.util.EnumMap;
@@ -28,6 +29,8 @@ public final class StoreModel {
   private final Map<Write.Counter.Name, Long> counters = new EnumMap<>(Write.Counter.Name.class);
   private LiveDigest digest = LiveDigest.EMPTY;
   private HealingState healing = HealingState.NOTHING;
+
+  private StoredFloor floor = StoredFloor.NONE;
 
   public void apply(List<Write> writes) {
     ledger.apply(writes);
@@ -51,6 +54,8 @@ public final class StoreModel {
         counters.put(counter.name(), counter.value());
       } else if (write instanceof Write.Healing newer) {
         healing = newer.state();
+      } else if (write instanceof Write.PutFloor put) {
+        floor = put.floor();
       }
     }
   }
@@ -68,6 +73,7 @@ public final class StoreModel {
         List.copyOf(peers.values()),
         counters,
         ledger.all().stream().mapToLong(stored -> stored.arrival()).max().orElse(0),
-        healing);
+        healing,
+        floor);
   }
 }

@@ -57,7 +57,7 @@ class EnrolWireTest {
   void sealedContentIsReadAsItWasWritten() {
     EnrolMessage.Wish wish =
         new EnrolMessage.Wish(
-            "van-2", bytes(32), Optional.of(new SwarmId(bytes(16))), bytes(64), true);
+            "van-2", bytes(32), Optional.of(new SwarmId(bytes(16))), bytes(64), true, true);
     assertThat(EnrolWire.decodeWish(EnrolWire.encode(wish)))
         .isEqualTo(new Decoded.Accepted<>(wish));
     EnrolMessage.Grant grant =
@@ -88,7 +88,8 @@ class EnrolWireTest {
     assertThat(
             EnrolWire.decodeWish(
                 EnrolWire.encode(
-                    new EnrolMessage.Wish("van-2", bytes(31), Optional.empty(), bytes(64), false))))
+                    new EnrolMessage.Wish(
+                        "van-2", bytes(31), Optional.empty(), bytes(64), false, false))))
         .isInstanceOf(Decoded.Rejected.class);
     assertThat(EnrolWire.decodeGrant(Bytes.EMPTY)).isInstanceOf(Decoded.Rejected.class);
   }

@@ -100,6 +100,7 @@ class WireFuzzTest {
         Bytes.ofHex("01".repeat(32)),
         Optional.of(new SwarmId(Bytes.ofHex("02".repeat(16)))),
         Bytes.ofHex("03".repeat(64)),
+        true,
         true);
   }
 

@@ -48,7 +48,8 @@ final class CommandCalls {
                   text("topic_root"),
                   number("port"),
                   flag("no_authority"),
-                  flag("encrypt"))
+                  flag("encrypt"),
+                  number("keep"))
               .changing("close the swarm"),
           CallSignature.of("swarm.members"),
           CallSignature.of("swarm.invite", NODE, number("uses"), flag("offline"))

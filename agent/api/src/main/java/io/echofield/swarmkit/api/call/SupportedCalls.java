@@ -81,6 +81,7 @@ public final class SupportedCalls {
               flag(
                   "hide_internal",
                   "leave internal tasks out of the list and the counts; without a filter, a group has one row"),
+              flag("archived", "the archive of the base instead, without `counts`"),
               LIMIT,
               text("after", "`next` of an answer that was not complete")),
           call(

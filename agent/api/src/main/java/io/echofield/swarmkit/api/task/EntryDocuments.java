@@ -24,9 +24,8 @@ public final class EntryDocuments {
     this.names = names;
   }
 
-  /** Answers {@code task.history}: up to {@code limit} entries of a task after an arrival. */
-  Row history(TaskKey key, long after, int limit) {
-    List<StoredEntry> page = node.ledger().reader().history(key, after, limit);
+  /** Answers {@code task.history} with a page of at most {@code limit} entries. */
+  Row history(TaskKey key, List<StoredEntry> page, int limit) {
     TaskSentences sentences = new TaskSentences(names);
     List<Row> entries = new ArrayList<>();
     page.forEach(

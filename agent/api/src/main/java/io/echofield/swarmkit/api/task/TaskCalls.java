@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.SearchTerms;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
@@ -33,6 +34,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Answers calls about tasks. Any thread but the node's own. */
 public final class TaskCalls {
@@ -191,15 +193,10 @@ public final class TaskCalls {
 
   /** Reads the tasks of a page in small steps. */
   private ApiAnswer taskList(Arguments arguments) {
-    Optional<TaskStatus> status = arguments.optionalText("status").map(TaskCalls::status);
-    Optional<ActionName> action = arguments.optionalText("action").map(ActionName::new);
     int limit = (int) arguments.number("limit", TaskDocuments.PAGE_MAX, 1, TaskDocuments.PAGE_MAX);
     // Brings the node's list of tasks up to date, in steps that do not hold its thread for long.
     client.untilAllTasks(node -> node.ledger().listNext());
-    boolean internal = !arguments.flag("hide_internal");
-    TaskFilter filter =
-        new TaskFilter(
-            status, action, arguments.optionalText("node").map(this::nodeKeys), internal);
+    TaskFilter filter = filter(arguments);
     Optional<TaskSortKey> after =
         arguments.optionalText("after").map(text -> client.ask(node -> place(text, node)));
     TaskSearch.Found found =
@@ -213,10 +210,26 @@ public final class TaskCalls {
         found.places(), (node, slice) -> tasks.addAll(documentsOf(node).rows(slice, filter)));
     return Documents.of("task.list")
         .with(
-            "counts", client.ask(node -> TaskCounts.of(node, internal, System.currentTimeMillis())))
+            "counts",
+            client.ask(node -> TaskCounts.of(node, filter.internal(), System.currentTimeMillis())))
         .with("tasks", tasks)
         .with("next", found.next().map(TaskSortKey::toString))
         .ok();
+  }
+
+  private TaskFilter filter(Arguments arguments) {
+    return new TaskFilter(
+        arguments.optionalText("status").map(TaskCalls::status),
+        arguments.optionalText("action").map(ActionName::new),
+        arguments.optionalText("node").map(this::nodeKeys),
+        !arguments.flag("hide_internal"));
+  }
+
+  /** Returns which tasks the arguments of {@code task.list} select. */
+  public Predicate<TaskView> selection(Arguments arguments) {
+    TaskFilter filter = filter(arguments);
+    SearchTerms words = search.terms(arguments.optionalText("search").orElse(""));
+    return task -> filter.fits(task) && words.areIn(task);
   }
 
   private TaskSearch.Found page(TaskFilter filter, Optional<TaskSortKey> after, int limit) {

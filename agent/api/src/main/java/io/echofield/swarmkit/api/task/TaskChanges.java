@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -49,7 +50,10 @@ public final class TaskChanges {
   }
 
   private static Optional<EntryId> first(SwarmNode node) {
-    return node.ledger().reader().arrivals(0, 1).stream().map(one -> one.entry().id()).findFirst();
+    LedgerReader reader = node.ledger().reader();
+    // A floor may forget any entry but the roster's.
+    return (node.roster().open() ? reader.arrivals(0, 1) : reader.history(TaskKey.ROSTER, 0, 1))
+        .stream().map(one -> one.entry().id()).findFirst();
   }
 
   /** Continues after a restart of the node: from the beginning, if it has another ledger now. */

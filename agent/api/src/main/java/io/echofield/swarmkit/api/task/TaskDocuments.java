@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -68,7 +69,7 @@ public final class TaskDocuments {
    * Includes the parameters, since they distinguish tasks with the same action. {@code task.show}
    * has them in full.
    */
-  private Row row(TaskView task) {
+  public Row row(TaskView task) {
     return brief(task).with("parameters", shortened(task.spec().parameters()));
   }
 
@@ -99,7 +100,7 @@ public final class TaskDocuments {
     return !task.counts() && node.roster().revoked().containsKey(task.creator());
   }
 
-  Row show(TaskView task) {
+  public Row show(TaskView task) {
     Row detailed = brief(task);
     detailed.put("parameters", new LinkedHashMap<>(task.spec().parameters()));
     if (task.spec().notAfterSeconds() > 0) {
@@ -116,7 +117,12 @@ public final class TaskDocuments {
   }
 
   Row history(TaskKey key, long after, int limit) {
-    return entries.history(key, after, limit);
+    return history(key, node.ledger().reader().history(key, after, limit), limit);
+  }
+
+  /** Answers {@code task.history} with a page of at most {@code limit} entries. */
+  public Row history(TaskKey key, List<StoredEntry> page, int limit) {
+    return entries.history(key, page, limit);
   }
 
   /** Answers {@code why.task}. */

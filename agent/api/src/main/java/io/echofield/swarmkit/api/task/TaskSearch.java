@@ -36,7 +36,7 @@ final class TaskSearch {
   record Found(List<TaskSortKey> places, Optional<TaskSortKey> next) {}
 
   Found find(String text, TaskFilter filter, Optional<TaskSortKey> after, int max) {
-    SearchTerms words = client.ask(node -> SearchTerms.of(text, word -> named(node, word)));
+    SearchTerms words = terms(text);
     List<TaskSortKey> found = new ArrayList<>();
     Optional<TaskSortKey> last = after;
     for (int read = 0; read < READ_MAX; read += PAGE_TASKS) {
@@ -56,6 +56,10 @@ final class TaskSearch {
       last = Optional.of(page.get(page.size() - 1));
     }
     return new Found(found, last);
+  }
+
+  SearchTerms terms(String text) {
+    return client.ask(node -> SearchTerms.of(text, word -> named(node, word)));
   }
 
   private static List<TaskSortKey> having(

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.feature.group.GroupModule;
 import io.echofield.swarmkit.feature.history.HistoryModule;
 import io.echofield.swarmkit.feature.homeassistant.HomeAssistantModule;
 import io.echofield.swarmkit.feature.pause.PauseModule;
+import io.echofield.swarmkit.feature.retention.RetentionModule;
 import io.echofield.swarmkit.feature.schedules.SchedulesModule;
 import io.echofield.swarmkit.feature.shared.SharedSettingsModule;
 import io.echofield.swarmkit.feature.traffic.TrafficModule;
@@ -34,6 +35,7 @@ public final class Features {
         new DashboardModule(),
         new HomeAssistantModule(),
         new AlertsModule(),
+        new RetentionModule(), // before groups, which refuse a task that only the archive has
         new GroupModule(),
         new TransferModule(),
         new SchedulesModule(), // after history, which would record the times of runs as

@@ -47,18 +47,25 @@ public final class FoldedTasksFile implements AutoCloseable {
   private final TaskFileFolder files;
   private final ScheduledExecutorService thread = Daemons.timer("folded-tasks");
 
-  private volatile Saved saved = new Saved(0, 0, List.of(), false);
+  private volatile Saved saved = new Saved(0, 0, 0, List.of(), false);
 
   /**
    * What the file includes.
    *
+   * @param removed entries that floors have removed in this process
    * @param standing with another one, the next process would refuse the file
    * @param files the task files that it refers to
    * @param hashed whether it leaves nothing to compute
    */
-  private record Saved(long arrivals, long standing, List<Long> files, boolean hashed) {
+  private record Saved(
+      long arrivals, long removed, long standing, List<Long> files, boolean hashed) {
     static Saved of(Ledger ledger, long arrivals) {
-      return new Saved(arrivals, ledger.standing(), ledger.taskFiles(), ledger.hashCost() == 0);
+      return new Saved(
+          arrivals,
+          ledger.removedEntries(),
+          ledger.standing(),
+          ledger.taskFiles(),
+          ledger.hashCost() == 0);
     }
   }
 
@@ -149,6 +156,7 @@ public final class FoldedTasksFile implements AutoCloseable {
     long fresh = Math.abs(now.arrivals() - saved.arrivals());
     long enough = Math.max(ENTRIES_MIN, Math.min(now.arrivals() / PART_MIN, ENTRIES_MAX));
     return fresh >= (last ? 1 : enough)
+        || now.removed() != saved.removed()
         || now.standing() != saved.standing()
         || !now.files().equals(saved.files())
         || (now.hashed() && !saved.hashed());

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
@@ -91,7 +92,9 @@ final class SnapshotFile {
 
   private long write(StoreView view, OutputStream out) throws IOException {
     Restored restored = view.restored();
-    long total = restored.logs().stream().mapToLong(LogState::count).sum();
+    Floor floor = restored.floor().floor();
+    long total =
+        restored.logs().stream().mapToLong(LogState::count).sum() - floor.forgottenEntries();
     Author maker = identity.signer().author();
     BundleManifest manifest =
         new BundleManifest(maker, HybridTime.ofWall(System.currentTimeMillis()), total);
@@ -108,8 +111,10 @@ final class SnapshotFile {
     List<StoredEntry> page = view.reader().arrivals(0, PAGE_ENTRIES);
     while (!page.isEmpty()) {
       for (StoredEntry stored : page) {
-        bundle.entry(stored.entry());
-        written++;
+        if (!floor.forgets(stored.entry())) {
+          bundle.entry(stored.entry());
+          written++;
+        }
       }
       progress.at("writing entries", written, total);
       page = view.reader().arrivals(page.get(page.size() - 1).arrival(), PAGE_ENTRIES);

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Body.RosterItem;
 import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
@@ -105,6 +106,13 @@ public final class Authority {
   private Optional<Ed25519Signer> kept() throws KeyException {
     return NewSwarm.authority(keys)
         .filter(key -> identity.swarm().authorityPublicKey().equals(Optional.of(key.publicKey())));
+  }
+
+  /**
+   * Returns the head of the newest floor; a new member starts no old task until it has that floor.
+   */
+  public Optional<Entry> floorHead() {
+    return driver.query(node -> node.ledger().floors().newestHead()).join();
   }
 
   /** Returns the member of this name. */

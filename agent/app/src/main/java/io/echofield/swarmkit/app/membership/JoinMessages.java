@@ -35,7 +35,7 @@ public final class JoinMessages {
     Bytes signature = self.sign(signed(invitation, self.publicKey()));
     Bytes wish =
         EnrolWire.encode(
-            new EnrolMessage.Wish(name.text(), self.publicKey(), swarm, signature, true));
+            new EnrolMessage.Wish(name.text(), self.publicKey(), swarm, signature, true, true));
     Bytes id = invitation.id();
     Bytes nonce = Invitation.nonce(random);
     return new EnrolMessage.JoinRequest(

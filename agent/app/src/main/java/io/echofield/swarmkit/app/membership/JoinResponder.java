@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.security.Ed25519Verifier;
@@ -132,6 +133,13 @@ public final class JoinResponder implements AutoCloseable {
               .formatted(here.title()),
           "upgrade this machine, then join with the same code");
     }
+    if (!wish.knowsFloors() && authority.floorHead().isPresent()) {
+      LOG.warn(
+          "join node={} reason=\"its version cannot forget tasks\"", NodeId.nearest(wish.name()));
+      return EnrolMessage.Grant.refused(
+          "\"%s\" forgets old tasks, and this version of EchoField cannot".formatted(here.title()),
+          "upgrade this machine, then join with the same code");
+    }
     Optional<NodeId> known = invitation.node().or(() -> authority.member(author).map(Member::name));
     if (known.isEmpty() && !NodeId.isLegal(wish.name())) {
       return EnrolMessage.Grant.refused("this machine has no valid name", "choose one with -n");
@@ -174,7 +182,7 @@ public final class JoinResponder implements AutoCloseable {
         now.credentials().authorityPublicKey().orElseThrow(),
         self.text(),
         links.get(),
-        List.of(),
+        authority.floorHead().map(Entry::canonical).stream().toList(),
         now.encrypted());
   }
 

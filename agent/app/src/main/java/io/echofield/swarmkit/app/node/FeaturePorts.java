@@ -17,6 +17,8 @@ import io.echofield.swarmkit.app.settings.stored.StoredInboxes;
 import io.echofield.swarmkit.broker.LocalClient;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Timers;
@@ -26,6 +28,7 @@ import io.echofield.swarmkit.feature.carry.InboxStore;
 import io.echofield.swarmkit.feature.encryption.EncryptionSwitch;
 import io.echofield.swarmkit.feature.homeassistant.Brokers;
 import io.echofield.swarmkit.feature.pause.PauseTargets;
+import io.echofield.swarmkit.feature.retention.RetentionPort;
 import io.echofield.swarmkit.feature.schedules.ScheduleSource;
 import io.echofield.swarmkit.feature.shared.NodeConfiguration;
 import io.echofield.swarmkit.feature.traffic.Tariffs;
@@ -42,6 +45,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -143,6 +147,27 @@ final class FeaturePorts extends AbstractModule {
   @Provides
   EncryptionSwitch encryptionSwitch() {
     return new NodeEncryption(node);
+  }
+
+  @Provides
+  RetentionPort retention() {
+    return new RetentionPort() {
+      @Override
+      public Optional<Signer> authority() {
+        try {
+          return node.authority().isHere()
+              ? Optional.of(node.authority().signer())
+              : Optional.empty();
+        } catch (AgentException | KeyException e) {
+          return Optional.empty(); // the commands that need the key report it
+        }
+      }
+
+      @Override
+      public Set<TaskKey> neededTasks(long afterArrival) {
+        return node.features().neededTasks(afterArrival);
+      }
+    };
   }
 
   @Provides

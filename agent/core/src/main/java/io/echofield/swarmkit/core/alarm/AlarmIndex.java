@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
@@ -48,6 +49,9 @@ public final class AlarmIndex {
 
   /** A machine that restarts has left within this time. */
   private static final long POWER_MILLIS = 15 * 60_000;
+
+  /** More than a floor can list. */
+  private static final int RECORDS_MAX = Floor.KEPT_MAX;
 
   private static final int UNFINISHED_MAX = 1_000;
 
@@ -249,6 +253,15 @@ public final class AlarmIndex {
               what.get(),
               (one, other) -> one.at().compareTo(other.at()) > 0 ? one : other);
     }
+  }
+
+  /** Returns the records that still apply; call when {@link #follow} has returned true. */
+  public static List<TaskKey> records(Ledger ledger) {
+    return AlarmTasks.ACTIONS.stream()
+        .map(action -> new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty()))
+        .flatMap(filter -> ledger.records(filter, Optional.empty(), RECORDS_MAX).stream())
+        .map(TaskSortKey::task)
+        .toList();
   }
 
   /** Forgets incidents that ended long ago. */

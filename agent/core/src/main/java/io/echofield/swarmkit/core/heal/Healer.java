@@ -238,7 +238,7 @@ public final class Healer {
     }
   }
 
-  /** Restarts an episode that was a dry run, because rules may act now. */
+  /** Restarts an episode: it was a dry run and rules may act now, or its task is forgotten. */
   public void again(Episode episode, long run) {
     episode.become(episode.state().over(0, run, run));
   }

@@ -117,6 +117,13 @@ final class FoldedTasks {
     }
   }
 
+  /** Takes a task back from its file while its create, by which the file is found, still exists. */
+  void unfile(TaskKey key, List<StoredEntry> live) {
+    if (bucket(key).rows().find(key) < 0) {
+      filed.giveBack(key, TaskRows.createArrival(live), bucket(key).rows());
+    }
+  }
+
   /** Computes all tasks again: first the unsettled ones and the records, then the newest. */
   void forgetAll() {
     if (begun) {
@@ -143,9 +150,7 @@ final class FoldedTasks {
       return;
     }
     List<StoredEntry> live = source.reader().live(key);
-    if (bucket.rows().find(key) < 0) {
-      filed.giveBack(key, TaskRows.createArrival(live), bucket.rows());
-    }
+    unfile(key, live);
     put(key, live);
     bucket.changed().remove(key);
     restartIfDamaged();
@@ -258,6 +263,9 @@ final class FoldedTasks {
     Map<Long, StoredEntry> page = new LinkedHashMap<>();
     Set<TaskKey> keys = new LinkedHashSet<>();
     for (StoredEntry stored : source.reader().arrivals(after, (int) (unreadTo - after))) {
+      if (stored.arrival() > unreadTo) {
+        break;
+      }
       page.put(stored.arrival(), stored);
       stored.entry().key().filter(key -> !key.equals(TaskKey.ROSTER)).ifPresent(keys::add);
     }
@@ -270,9 +278,27 @@ final class FoldedTasks {
         }
       }
     }
-    unreadTo = after;
+    unreadTo = page.isEmpty() ? lastArrival(after) : after;
     fileIfDue();
     return Math.max(keys.size(), 1 + page.size() / 16);
+  }
+
+  /**
+   * Returns the greatest arrival up to a number that a floor has not removed; 0 if there is none.
+   */
+  private long lastArrival(long atMost) {
+    long low = 0;
+    long high = atMost;
+    while (low < high) {
+      long middle = (low + high) >>> 1;
+      List<StoredEntry> next = source.reader().arrivals(middle, 1);
+      if (!next.isEmpty() && next.get(0).arrival() <= high) {
+        low = next.get(0).arrival();
+      } else {
+        high = middle;
+      }
+    }
+    return low;
   }
 
   /**

@@ -20,6 +20,9 @@ public final class InternalTasks {
   /** An operator's question whether members can read encrypted messages. */
   public static final ActionName ENCRYPT = new ActionName("swarm-encrypt");
 
+  /** How many finished tasks the swarm keeps; members answer that they know floors. */
+  public static final ActionName KEEP = new ActionName("swarm-keep");
+
   private static final String NOTIFY = "swarm-notify";
 
   /**
@@ -36,6 +39,7 @@ public final class InternalTasks {
           GROUP_PART.text(),
           PAUSE.text(),
           ENCRYPT.text(),
+          KEEP.text(),
           SettingsTasks.HEAD.text(),
           SettingsTasks.PART.text());
 
@@ -47,7 +51,7 @@ public final class InternalTasks {
   }
 
   /** Returns whether tasks with this action record a state, which applies however old they are. */
-  static boolean isRecord(ActionName action) {
+  public static boolean isRecord(ActionName action) {
     return ACTIONS.contains(action.text())
         && !action.text().equals(NOTIFY)
         && !action.equals(GROUP_PART);

@@ -18,8 +18,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * All entries that this node holds, and the task states computed from them. Entries are never
- * removed.
+ * All entries that this node holds, and the task states computed from them. Only a {@link Floor}
+ * removes entries.
  *
  * <p>Keeps in heap one {@link LogState} for each log, two digests, and bounded caches; the entries
  * themselves stay behind the {@link LedgerReader}. Merging is set union: order, repetition and
@@ -47,7 +47,7 @@ public final class Ledger implements Trust {
   /**
    * Format of {@link #remember}: a new number whenever rows or task states change their meaning.
    */
-  private static final int MEMORY_FORMAT = 6;
+  private static final int MEMORY_FORMAT = 7;
 
   private static final int MEMORY_HEAD_BYTES = Integer.BYTES + 3 * Long.BYTES;
 
@@ -59,7 +59,13 @@ public final class Ledger implements Trust {
   private final SortedMap<LogId, LogState> logs = new TreeMap<>();
   private LiveDigest live;
   private long arrivals;
-  private final RosterEntries rosterEntries = new RosterEntries();
+  private RosterEntries rosterEntries = new RosterEntries();
+  private Floor floor;
+
+  // while the process runs
+  private final ArrivingFloors arriving;
+  private Optional<FloorChange> change = Optional.empty();
+  private long removed;
   // caches
   private final RevokedLogs revoked;
   private final LiveIndex liveIndex;
@@ -96,13 +102,26 @@ public final class Ledger implements Trust {
       List<LogState> logs,
       LiveDigest live,
       long arrivals) {
+    this(hash, roster, base, logs, live, arrivals, Floor.NONE);
+  }
+
+  public Ledger(
+      SwarmHash hash,
+      RosterState roster,
+      LedgerReader base,
+      List<LogState> logs,
+      LiveDigest live,
+      long arrivals,
+      Floor floor) {
     this.roster = roster;
+    this.floor = floor;
     this.fold = new TaskFold(hash);
     this.reader = new OverlayReader(base);
     logs.forEach(state -> this.logs.put(state.log(), state));
     this.live = live;
     this.arrivals = arrivals;
-    this.revoked = new RevokedLogs(hash, roster, reader, this::log, this);
+    this.arriving = new ArrivingFloors(hash, roster, reader, floor);
+    this.revoked = new RevokedLogs(hash, roster, reader, this::log, this::floor, this);
     this.liveIndex = new LiveIndex(reader, () -> this.live.count());
     this.folded =
         new FoldedTasks(
@@ -128,7 +147,7 @@ public final class Ledger implements Trust {
         entries.stream().filter(entry -> !log(entry.log()).held().contains(entry.seq())).toList());
   }
 
-  /** Adds an entry; returns its changes, or empty if it is known already. */
+  /** Adds an entry; returns its changes, or empty if it is known already or forgotten. */
   public Optional<Merged> merge(Entry entry) {
     return merge(entry, false);
   }
@@ -140,9 +159,11 @@ public final class Ledger implements Trust {
 
   private Optional<Merged> merge(Entry entry, boolean genuine) {
     LogState state = log(entry.log());
-    if (state.held().contains(entry.seq()) && reader.contains(entry.id())) {
+    if (knows(entry)) {
       return Optional.empty();
     }
+    arriving.merged(entry);
+    change.ifPresent(counting -> counting.merged(entry));
     boolean proven = entry.body().isSkind() && (genuine || roster.valid(entry));
     StoredEntry stored = new StoredEntry(entry, ++arrivals, proven);
     LogState grown = state.plus(entry);
@@ -155,6 +176,12 @@ public final class Ledger implements Trust {
     // Its entries are at hand now; later, thousands would have to be read from the disk again.
     key.filter(any -> !isSmall()).ifPresent(folded::foldNow);
     return Optional.of(new Merged(stored, grown, key, liveEntries, othersCount, othersCount));
+  }
+
+  /** Whether an entry is stored or forgotten. */
+  public boolean knows(Entry entry) {
+    return floor.forgets(entry)
+        || (log(entry.log()).held().contains(entry.seq()) && reader.contains(entry.id()));
   }
 
   /** Makes an entry of the roster live, and applies the versions that it completes. */
@@ -211,6 +238,84 @@ public final class Ledger implements Trust {
     return othersCount;
   }
 
+  /** Returns the floor in force. */
+  public Floor floor() {
+    return floor;
+  }
+
+  /** Returns the floors whose notes are here, in force or not. */
+  public ArrivingFloors floors() {
+    return arriving;
+  }
+
+  /** Returns the change to a complete floor that is not in force yet; empty if there is none. */
+  public Optional<FloorChange> floorChange() {
+    if (change.isEmpty() && !arriving.sum().equals(floor)) {
+      change = Optional.of(new FloorChange(reader, floor, arriving.sum()));
+    }
+    return change;
+  }
+
+  /**
+   * Puts the floor of a finished change in force; the caller stores it with the states of its logs.
+   * What it forgets is ignored from now on, and stays until {@link #remove}.
+   */
+  public void raise(FloorChange finished) {
+    finished.logs().forEach(log -> logs.put(log, finished.after(log(log))));
+    floor = finished.floor();
+    change = Optional.empty();
+    revoked.forgetAll();
+    if (finished.logs().stream()
+        .anyMatch(log -> revoked.revoked(log.author()) && log(log).forked())) {
+      standingChanged();
+    }
+  }
+
+  /** Removes a forgotten entry that belongs to no task. */
+  public void remove(StoredEntry forgotten) {
+    reader.remove(forgotten);
+    removed++;
+  }
+
+  /**
+   * Removes the forgotten entries of a task.
+   *
+   * @param history all its entries
+   * @return its live entries afterwards
+   */
+  public List<EntryId> remove(TaskKey key, List<StoredEntry> history) {
+    boolean isRoster = key.equals(TaskKey.ROSTER);
+    List<StoredEntry> before = isRoster ? LiveSelection.byId(history) : reader.live(key);
+    List<StoredEntry> rest = new ArrayList<>();
+    for (StoredEntry stored : history) {
+      if (floor.forgets(stored.entry())) {
+        remove(stored);
+      } else {
+        rest.add(stored);
+      }
+    }
+    List<StoredEntry> after = isRoster ? LiveSelection.byId(rest) : LiveSelection.select(rest);
+    folded.unfile(key, before);
+    decide(key, before, after);
+    if (isRoster) {
+      // Only a member that writes items in its own name gets here.
+      rosterEntries = RosterEntries.of(reader::history);
+      return rosterEntries.liveList();
+    }
+    folded.foldNow(key);
+    return after.stream().map(stored -> stored.entry().id()).toList();
+  }
+
+  /** Returns how many entries this object has removed. */
+  public long removedEntries() {
+    return removed;
+  }
+
+  /** Returns the last sequence number of a log up to which nothing above the floor is missing. */
+  long prefix(LogState log) {
+    return log.held().runAfter(floor.mark(log.log()).seq(), log.maxSeq());
+  }
+
   /** Stores a verified head signature as the proof of its log. */
   public LogState prove(HeadSig proof) {
     LogState proven = log(proof.log()).proven(proof);
@@ -256,6 +361,11 @@ public final class Ledger implements Trust {
 
   public Optional<TaskView> task(TaskKey key) {
     return view(key, reader.live(key));
+  }
+
+  /** Returns the state of a task whose entries are not in this ledger, but in an archive. */
+  public Optional<TaskView> taskOf(List<StoredEntry> entries) {
+    return fold.fold(entries, this);
   }
 
   private Optional<TaskView> view(TaskKey key, List<StoredEntry> live) {
@@ -633,7 +743,8 @@ public final class Ledger implements Trust {
 
   /** Whether a head signature covers an entry, and no other one has its place in the log. */
   public boolean isVerified(Entry entry) {
-    return log(entry.log()).provenSeq() >= entry.seq() && !isForked(entry);
+    long verified = Math.max(log(entry.log()).provenSeq(), floor.mark(entry.log()).seq());
+    return verified >= entry.seq() && !isForked(entry);
   }
 
   /** Whether another entry has the same place in the log. */

@@ -58,8 +58,13 @@ public final class LiveSelection {
     for (List<StoredEntry> ofRegister : remarks.values()) {
       selected.addAll(newest(ofRegister));
     }
-    selected.sort(Comparator.comparing(e -> e.entry().id()));
-    return selected;
+    return byId(selected);
+  }
+
+  static List<StoredEntry> byId(List<StoredEntry> entries) {
+    List<StoredEntry> sorted = new ArrayList<>(entries);
+    sorted.sort(Comparator.comparing(e -> e.entry().id()));
+    return sorted;
   }
 
   /**

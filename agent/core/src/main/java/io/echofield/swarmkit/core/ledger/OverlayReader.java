@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
@@ -34,6 +35,8 @@ final class OverlayReader implements LedgerReader {
   private final Set<EntryId> ids = new LinkedHashSet<>();
   private final Map<TaskKey, List<StoredEntry>> live = new LinkedHashMap<>();
 
+  private final Set<EntryId> removed = new LinkedHashSet<>();
+
   OverlayReader(LedgerReader base) {
     this.base = base;
   }
@@ -42,6 +45,13 @@ final class OverlayReader implements LedgerReader {
   void add(StoredEntry stored) {
     byArrival.add(stored);
     ids.add(stored.entry().id());
+  }
+
+  void remove(StoredEntry stored) {
+    removed.add(stored.entry().id());
+    if (ids.remove(stored.entry().id())) {
+      byArrival.removeIf(fresh -> fresh.arrival() == stored.arrival());
+    }
   }
 
   void putLive(TaskKey key, List<StoredEntry> entries) {
@@ -53,24 +63,28 @@ final class OverlayReader implements LedgerReader {
     byArrival.clear();
     ids.clear();
     live.clear();
+    removed.clear();
   }
 
   @Override
   public boolean contains(EntryId id) {
-    return ids.contains(id) || base.contains(id);
+    return ids.contains(id) || (!removed.contains(id) && base.contains(id));
   }
 
   @Override
   public List<StoredEntry> byPrefix(Bytes idPrefix, int max) {
     return merged(
-        base.byPrefix(idPrefix, max), e -> e.entry().id().bytes().startsWith(idPrefix), BY_ID, max);
+        committed(more -> base.byPrefix(idPrefix, more), max),
+        e -> e.entry().id().bytes().startsWith(idPrefix),
+        BY_ID,
+        max);
   }
 
   @Override
   public List<StoredEntry> log(LogId log, long fromSeq, long toSeq, int max) {
     Predicate<StoredEntry> inside =
         e -> e.entry().log().equals(log) && e.entry().seq() >= fromSeq && e.entry().seq() <= toSeq;
-    return merged(base.log(log, fromSeq, toSeq, max), inside, BY_SEQ, max);
+    return merged(committed(more -> base.log(log, fromSeq, toSeq, more), max), inside, BY_SEQ, max);
   }
 
   @Override
@@ -87,7 +101,8 @@ final class OverlayReader implements LedgerReader {
 
   @Override
   public List<StoredEntry> history(TaskKey key, long afterArrival, int max) {
-    List<StoredEntry> found = new ArrayList<>(base.history(key, afterArrival, max));
+    List<StoredEntry> found =
+        new ArrayList<>(committed(more -> base.history(key, afterArrival, more), max));
     for (StoredEntry stored : byArrival) {
       if (found.size() < max
           && stored.arrival() > afterArrival
@@ -100,7 +115,7 @@ final class OverlayReader implements LedgerReader {
 
   @Override
   public List<TaskKey> tasks(Optional<TaskKey> after, int max) {
-    TreeSet<TaskKey> keys = new TreeSet<>(base.tasks(after, max));
+    TreeSet<TaskKey> keys = new TreeSet<>(base.tasks(after, withRemoved(max)));
     for (TaskKey key : live.keySet()) {
       boolean wanted = after.isEmpty() || key.compareTo(after.get()) > 0;
       if (wanted && !key.equals(TaskKey.ROSTER)) {
@@ -112,7 +127,7 @@ final class OverlayReader implements LedgerReader {
 
   @Override
   public List<TaskKey> tasksByHexPrefix(String hexDigits, int max) {
-    TreeSet<TaskKey> keys = new TreeSet<>(base.tasksByHexPrefix(hexDigits, max));
+    TreeSet<TaskKey> keys = new TreeSet<>(base.tasksByHexPrefix(hexDigits, withRemoved(max)));
     for (TaskKey key : live.keySet()) {
       if (!key.equals(TaskKey.ROSTER) && key.bytes().hex().startsWith(hexDigits)) {
         keys.add(key);
@@ -123,7 +138,8 @@ final class OverlayReader implements LedgerReader {
 
   @Override
   public List<StoredEntry> arrivals(long afterArrival, int max) {
-    List<StoredEntry> found = new ArrayList<>(base.arrivals(afterArrival, max));
+    List<StoredEntry> found =
+        new ArrayList<>(committed(more -> base.arrivals(afterArrival, more), max));
     for (StoredEntry stored : byArrival) {
       if (found.size() < max && stored.arrival() > afterArrival) {
         found.add(stored);
@@ -150,8 +166,23 @@ final class OverlayReader implements LedgerReader {
     return all.subList(0, Math.min(max, all.size()));
   }
 
-  private static List<TaskKey> first(SortedSet<TaskKey> keys, int max) {
+  /** Returns the result of a look-up in the store without the entries that are removed. */
+  private List<StoredEntry> committed(IntFunction<List<StoredEntry>> lookUp, int max) {
+    List<StoredEntry> found = lookUp.apply(max);
+    if (removed.isEmpty() || found.stream().noneMatch(e -> removed.contains(e.entry().id()))) {
+      return found;
+    }
+    return (found.size() < max ? found : lookUp.apply(withRemoved(max)))
+        .stream().filter(e -> !removed.contains(e.entry().id())).limit(max).toList();
+  }
+
+  private int withRemoved(int max) {
+    return (int) Math.min(Integer.MAX_VALUE, (long) max + removed.size());
+  }
+
+  private List<TaskKey> first(SortedSet<TaskKey> keys, int max) {
     List<TaskKey> list = new ArrayList<>(keys);
+    list.removeIf(key -> live.containsKey(key) && live.get(key).isEmpty());
     return list.subList(0, Math.min(max, list.size()));
   }
 }

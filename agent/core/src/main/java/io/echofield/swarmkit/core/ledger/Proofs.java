@@ -78,7 +78,7 @@ public final class Proofs {
    */
   public Optional<Bytes> chainAt(LogId log, long seq) {
     LogState state = ledger.log(log);
-    if (seq < state.provenSeq() || seq > state.held().prefix()) {
+    if (seq < verifiedSeq(state) || seq > ledger.prefix(state)) {
       return Optional.empty();
     }
     List<Bytes> chains = chainsAfterProof(state, seq);
@@ -133,7 +133,40 @@ public final class Proofs {
    */
   private boolean provable(HeadSig sig) {
     LogState state = ledger.log(sig.log());
-    return sig.seq() > state.provenSeq() && state.held().prefix() >= sig.seq();
+    return sig.seq() > state.provenSeq()
+        && sig.seq() >= verifiedSeq(state)
+        && ledger.prefix(state) >= sig.seq();
+  }
+
+  /** Returns up to where a head signature or the floor vouches for a log. */
+  private long verifiedSeq(LogState state) {
+    return Math.max(state.provenSeq(), ledger.floor().mark(state.log()).seq());
+  }
+
+  /** Verifies the signature of a log from its new mark on. */
+  public void floorRose(LogId log) {
+    checkpoints.remove(log);
+    Optional.ofNullable(waiting.remove(log)).ifPresent(ledger::hold);
+    ledger.log(log).signature().ifPresent(this::prove);
+  }
+
+  /**
+   * Returns the chain value at {@code seq} on the verified branch of a forked log; empty if that is
+   * unknown. Reads the log from the floor on.
+   */
+  public Optional<Bytes> verifiedChain(LogId log, long seq) {
+    LogState state = ledger.log(log);
+    HeadSig proof = state.proof().orElseThrow();
+    if (seq == proof.seq()) {
+      return Optional.of(proof.chain());
+    }
+    List<Bytes> chains = chains(state, Optional.empty(), seq);
+    return chains.stream()
+        .filter(
+            chain ->
+                chains.size() == 1
+                    || chains(state, seq, chain, proof.seq()).contains(proof.chain()))
+        .findFirst();
   }
 
   /**
@@ -167,8 +200,8 @@ public final class Proofs {
     if (state.forked() || state.log().author().equals(self.author())) {
       return;
     }
-    long last = checkpoint(state, Long.MAX_VALUE).map(Map.Entry::getKey).orElse(state.provenSeq());
-    long next = Math.min(last + PAGE_ENTRIES, state.held().prefix());
+    long last = checkpoint(state, Long.MAX_VALUE).map(Map.Entry::getKey).orElse(verifiedSeq(state));
+    long next = Math.min(last + PAGE_ENTRIES, ledger.prefix(state));
     if (added.seq() == last + 1) {
       for (Bytes chain : chainsAfterProof(state, last)) {
         keep(state.log(), added.seq(), hash.chain(chain, added.id()));
@@ -209,12 +242,15 @@ public final class Proofs {
   }
 
   /**
-   * Returns the chain values at {@code seq} of all branches after {@code start}, or from the
-   * beginning; empty if there is a gap or too many branches.
+   * Returns the chain values at {@code seq} of all branches after {@code start}, or from the floor;
+   * empty if there is a gap or too many branches.
    */
   private List<Bytes> chains(LogState state, Optional<HeadSig> start, long seq) {
-    Bytes first = start.map(HeadSig::chain).orElse(SwarmHash.CHAIN_START);
-    return chains(state, start.map(HeadSig::seq).orElse(0L), first, seq);
+    Floor.Mark mark = ledger.floor().mark(state.log());
+    return start
+        .filter(signed -> signed.seq() > mark.seq())
+        .map(signed -> chains(state, signed.seq(), signed.chain(), seq))
+        .orElseGet(() -> chains(state, mark.seq(), mark.chain(), seq));
   }
 
   private List<Bytes> chains(LogState state, long startSeq, Bytes startChain, long seq) {

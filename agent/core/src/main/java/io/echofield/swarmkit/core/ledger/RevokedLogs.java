@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Decides which entries of a revoked author stay accepted: those in a prefix of a log that ends in
@@ -41,6 +42,7 @@ final class RevokedLogs {
   private final RosterState roster;
   private final LedgerReader reader;
   private final Function<LogId, LogState> logs;
+  private final Supplier<Floor> floor;
   private final Trust standing;
   // caches
   private final SortedMap<LogId, List<Prefix>> prefixes = new TreeMap<>();
@@ -50,7 +52,9 @@ final class RevokedLogs {
       RosterState roster,
       LedgerReader reader,
       Function<LogId, LogState> logs,
+      Supplier<Floor> floor,
       Trust standing) {
+    this.floor = floor;
     this.hash = hash;
     this.roster = roster;
     this.reader = reader;
@@ -74,8 +78,6 @@ final class RevokedLogs {
    * @param stamp of its last entry
    */
   private record Branch(Bytes chain, int doubts, HybridTime stamp, Optional<Fork> last) {
-    static final Branch START =
-        new Branch(SwarmHash.CHAIN_START, 0, HybridTime.ZERO, Optional.empty());
 
     /**
      * Returns the doubts with the next entry; {@code earliest}: no other one at its sequence number
@@ -211,11 +213,16 @@ final class RevokedLogs {
 
   /** Returns the branch with the head's chain; empty if it is not found or an entry is missing. */
   private Optional<Branch> branch(LogId log, Body.RosterItem.Head head) {
-    if (logs.apply(log).held().prefix() < head.seq()) {
+    // A floor keeps only accepted entries of a removed author.
+    Floor.Mark mark = floor.get().mark(log);
+    Branch start = new Branch(mark.chain(), 0, HybridTime.ZERO, Optional.empty());
+    if (head.seq() < mark.seq()) {
+      return Optional.of(start);
+    } else if (logs.apply(log).held().runAfter(mark.seq(), head.seq()) < head.seq()) {
       return Optional.empty();
     }
-    List<Branch> branches = List.of(Branch.START);
-    for (long from = 1; from <= head.seq(); from += PAGE_ENTRIES) {
+    List<Branch> branches = List.of(start);
+    for (long from = mark.seq() + 1; from <= head.seq(); from += PAGE_ENTRIES) {
       long to = Math.min(head.seq(), from + PAGE_ENTRIES - 1);
       List<StoredEntry> page = reader.log(log, from, to, PAGE_ENTRIES + BRANCHED_MAX);
       int next = 0;

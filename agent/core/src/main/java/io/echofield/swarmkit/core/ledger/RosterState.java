@@ -332,6 +332,15 @@ public final class RosterState implements Roster {
     return entry.signed() && publicKey(entry.author()).filter(key -> valid(entry, key)).isPresent();
   }
 
+  /** Whether this is the authority's key ID. */
+  public boolean isAuthority(Author author) {
+    return authority.filter(author::equals).isPresent();
+  }
+
+  boolean isSignedByAuthority(Bytes message, Bytes signature) {
+    return authorityKey.filter(key -> verifier.verify(key, message, signature)).isPresent();
+  }
+
   /** Announces that {@link #valid} will be asked of these entries, in their order. */
   void expect(List<Entry> entries) {
     List<Verifier.Expected> checks = new ArrayList<>();

@@ -98,6 +98,16 @@ public record SeqRanges(List<Range> ranges) {
     return new SeqRanges(above);
   }
 
+  /** Returns the union with a set of greater numbers. */
+  SeqRanges followedBy(SeqRanges greater) {
+    List<Range> both = new ArrayList<>(ranges);
+    for (Range range : greater.ranges) {
+      boolean touches = !both.isEmpty() && both.get(both.size() - 1).to() + 1 == range.from();
+      both.add(touches ? new Range(both.remove(both.size() - 1).from(), range.to()) : range);
+    }
+    return new SeqRanges(both);
+  }
+
   public SeqRanges plus(long seq) {
     if (!ranges.isEmpty() && seq == max() + 1) {
       Range last = ranges.get(ranges.size() - 1);

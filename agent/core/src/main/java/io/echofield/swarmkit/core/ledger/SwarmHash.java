@@ -32,6 +32,8 @@ public final class SwarmHash {
   private static final String BUNDLE = "echofield bundle v1";
   private static final String HISTORY = "echofield history v1";
   private static final String OFFER = "echofield offer v1";
+  private static final String FLOOR = "echofield floor v1";
+  private static final String FLOOR_PART = "echofield floor part v1";
   private static final String RANK = "echofield rank v1";
 
   private final Bytes swarmId;
@@ -87,6 +89,16 @@ public final class SwarmHash {
   /** Returns the bytes that the source of a transfer signs. */
   public Bytes offerSignInput(Bytes offer) {
     return input(OFFER, offer);
+  }
+
+  /** Returns the bytes that the authority signs in the head of a floor. */
+  public Bytes floorSignInput(Bytes head) {
+    return input(FLOOR, head);
+  }
+
+  /** Returns the SHA-256 of a part of a floor. */
+  public Bytes floorPart(Bytes part) {
+    return Bytes.copyOf(sha256().digest(input(FLOOR_PART, part).toArray()));
   }
 
   /** Returns the first 8 bytes of the frame's HMAC-SHA256, big-endian. */

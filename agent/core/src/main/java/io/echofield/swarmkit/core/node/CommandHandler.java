@@ -236,6 +236,17 @@ final class CommandHandler implements Command.Visitor {
   }
 
   @Override
+  public Reply.Result addFloor(Command.AddFloor floor) {
+    return write(
+        () -> {
+          floor
+              .notes()
+              .forEach(note -> writer.writeOwn(note.key().bytes(), new Body.Note(note.text())));
+          return Optional.empty();
+        });
+  }
+
+  @Override
   public Reply.Result endTransfer(Command.EndTransfer end) {
     Optional<TaskView> running =
         node.ledger
@@ -341,7 +352,7 @@ final class CommandHandler implements Command.Visitor {
 
   /** Whether the ledger lacks any of these. */
   private boolean brings(List<Entry> entries, List<HeadSig> proofs) {
-    return !entries.stream().allMatch(e -> node.ledger.reader().contains(e.id()))
+    return !entries.stream().allMatch(node.ledger::knows)
         || proofs.stream().anyMatch(sig -> node.ledger.log(sig.log()).surpassedBy(sig));
   }
 

@@ -24,6 +24,7 @@ final class NodeCore {
   final CardMonitor card;
   final LedgerWriter writer;
   final ContinuityMonitor continuity;
+  final FloorFollower floors;
   final RepairRecorder repairs;
   final HealthReporter reporter;
   final PeerTracker peers;
@@ -45,6 +46,7 @@ final class NodeCore {
     card = new CardMonitor(settings.card(), parts.card(), node.engine);
     repairs = new RepairRecorder(node, restored.healing());
     writer = new LedgerWriter(node, repairs, restored);
+    floors = new FloorFollower(node, writer, restored.floor());
     continuity = new ContinuityMonitor(node, restored, found);
     reporter = new HealthReporter(node, writer, repairs);
     gateway = new RadioGateway(node, this::nameOf);

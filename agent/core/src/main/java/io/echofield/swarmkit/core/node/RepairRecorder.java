@@ -136,6 +136,7 @@ final class RepairRecorder {
     }
     long run = run(now);
     healer.takeOrphans().forEach(key -> cancel(key, "its rule was changed or removed", writer));
+    healer.episodes().stream().filter(this::hasLostTask).forEach(e -> healer.again(e, run));
     healer.episodes().forEach(episode -> followTask(episode, writer));
     healer.episodes().stream().filter(this::mayActNow).forEach(e -> healer.again(e, run));
     long begunRun = run - (now.monoMillis() - begunMono);
@@ -163,6 +164,13 @@ final class RepairRecorder {
     return episode.phase() == Phase.FINISHED
         && whyPassive(episode).isEmpty()
         && episode.task().flatMap(node.ledger::task).flatMap(RepairNote::wouldDo).isPresent();
+  }
+
+  /** Whether a floor has taken the task for which an episode waits, as after a restore. */
+  private boolean hasLostTask(Episode episode) {
+    return episode.phase() == Phase.OPEN
+        && node.ledger.floor().exists()
+        && episode.task().filter(key -> node.ledger.task(key).isEmpty()).isPresent();
   }
 
   /**

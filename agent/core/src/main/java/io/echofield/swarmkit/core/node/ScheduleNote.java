@@ -31,7 +31,7 @@ public final class ScheduleNote {
   }
 
   /** Whether the machine that wrote a task reports that the task's schedule is failing. */
-  static boolean isFailing(SwarmNode node, TaskView task) {
+  public static boolean isFailing(SwarmNode node, TaskView task) {
     Optional<String> name = schedule(task);
     Optional<HealthReport> report =
         task.creator().equals(node.self())

@@ -13,10 +13,12 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.claim.Labels;
 import io.echofield.swarmkit.core.node.claim.LeaseView;
@@ -37,6 +39,7 @@ import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.core.sync.LinkView;
+import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.PendingEntries;
 import io.echofield.swarmkit.core.sync.engine.SyncEngine;
 import io.echofield.swarmkit.core.text.Reason;
@@ -115,6 +118,9 @@ public final class SwarmNode {
       core.writer.sign();
     }
     if (writable && !core.leaving) {
+      if (tick) {
+        core.floors.step();
+      }
       DisruptionGuard guard = core.repairs.guard();
       guard.linked(node.engine.isAnyLinkUp(), now);
       core.writer.runner().pump(now, tick);
@@ -145,7 +151,12 @@ public final class SwarmNode {
       return wake;
     }
     if (writable) {
-      wake = Math.min(wake, core.writer.runner().wakeMono(now.monoMillis()));
+      wake =
+          Math.min(
+              wake,
+              core.floors.isBusy()
+                  ? now.monoMillis()
+                  : core.writer.runner().wakeMono(now.monoMillis()));
     }
     wake = Math.min(wake, core.feeds.dueMono());
     return Math.min(wake, Math.min(core.reporter.wakeMono(now), core.gateway.dueMono()));
@@ -182,6 +193,7 @@ public final class SwarmNode {
   public void resume(SwarmNode predecessor, List<Job.RunRemedy> running) {
     NodeCore earlier = predecessor.core;
     node.ledger.resume(earlier.node.ledger);
+    node.own.resume(earlier.node.own);
     node.engine.resume(earlier.node.engine);
     node.out.counter(Write.Counter.Name.SESSION, node.engine.session());
     node.board.resume(earlier.node.board);
@@ -301,6 +313,32 @@ public final class SwarmNode {
 
   public Ledger ledger() {
     return node.ledger;
+  }
+
+  /** Whether a floor is about to come into force, or forgotten entries may still be stored. */
+  public boolean isForgetting() {
+    return core.floors.isBusy();
+  }
+
+  /** {@link Proofs#verifiedChain}. */
+  public Optional<Bytes> verifiedChain(LogId log, long seq) {
+    return node.proofs.verifiedChain(log, seq);
+  }
+
+  /** Returns the reachable members whose beacons do not say that they follow a floor. */
+  public List<Author> withoutFloor() {
+    return node.engine.claimLinks().stream()
+        .flatMap(
+            link ->
+                node.engine.heard(link.name(), node.now.monoMillis()).stream()
+                    .filter(peer -> !link.peers().has(peer, Message.Beacon.Trait.FOLLOWS_FLOOR)))
+        .filter(node.ledger::mayWrite)
+        .distinct()
+        .toList();
+  }
+
+  public SwarmHash hash() {
+    return node.parts.hash();
   }
 
   public RosterState roster() {

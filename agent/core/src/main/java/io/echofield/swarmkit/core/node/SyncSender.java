@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.SyncHost;
 import io.echofield.swarmkit.core.sync.TailFilter;
 import io.echofield.swarmkit.core.time.HybridTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -66,7 +67,12 @@ final class SyncSender implements SyncHost {
 
   @Override
   public List<Message.Beacon.Trait> traits(LinkName link) {
-    return claims().backlog().traits(core.node.engine.claimLink(link).orElseThrow());
+    List<Message.Beacon.Trait> traits =
+        new ArrayList<>(claims().backlog().traits(core.node.engine.claimLink(link).orElseThrow()));
+    if (core.node.ledger.floors().newestHead().isPresent()) {
+      traits.add(Message.Beacon.Trait.FOLLOWS_FLOOR);
+    }
+    return traits;
   }
 
   private ClaimPlanner claims() {

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.ArrivingFloors;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -490,6 +491,10 @@ final class TaskRunner {
     if (!node.ledger.mayWrite(node.self)) {
       return new NextStep.Waits(WaitCode.WAIT_NO_MEMBER.reason());
     }
+    if (!runs(task) && awaitsFloor(task)) {
+      transfers.remove(task.id().key());
+      return new NextStep.Waits(WaitCode.WAIT_FLOOR.reason());
+    }
     boolean isTransfer = TransferKind.of(task).isPresent();
     if (isTransfer) {
       transfers.put(task);
@@ -510,6 +515,15 @@ final class TaskRunner {
     return task.target().isPresent()
         ? bound.look(task, isFree(order), runs(task), now)
         : claims.look(task, isFree(order), runs(task), now);
+  }
+
+  /** Whether a floor has closed a task, or may have (N-6). */
+  private boolean awaitsFloor(TaskView task) {
+    Entry create = task.create();
+    ArrivingFloors floors = node.ledger.floors();
+    boolean own = node.own.wroteSinceStart(create) || repairs.episode(task).isPresent();
+    return node.ledger.floor().forgets(create)
+        || (!own && (floors.sum().forgets(create) || floors.mayCover(create)));
   }
 
   /** Returns the task that must be done before this one, if it is not done yet. */

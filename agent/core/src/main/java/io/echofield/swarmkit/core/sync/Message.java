@@ -153,7 +153,7 @@ public sealed interface Message {
       }
     }
 
-    /** What other candidates for any-node tasks must know. */
+    /** What peers must know, most of it as candidates for any-node tasks. */
     public enum Trait {
       /** It has a fast link too. Said only on radio and metered links. */
       HAS_FAST_LINK(1),
@@ -162,7 +162,9 @@ public sealed interface Message {
       /** It forwards a backlog that it has not received completely. */
       FORWARDS_BACKLOG(4),
       /** It answers claims in a large group too. */
-      ANSWERS_CLAIMS(8);
+      ANSWERS_CLAIMS(8),
+      /** It knows of a floor, which earlier releases never do. */
+      FOLLOWS_FLOOR(16);
 
       private final int bit;
 

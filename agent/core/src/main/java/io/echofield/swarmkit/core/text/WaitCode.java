@@ -11,6 +11,7 @@ public enum WaitCode implements Reason.Code {
   WAIT_EARLIER,
   WAIT_EARLIER_UNKNOWN,
   WAIT_TERMS_USED,
+  WAIT_FLOOR,
   /** {@code text}: the refusal, as the ledger would store it. */
   WAIT_REFUSED,
   // this node

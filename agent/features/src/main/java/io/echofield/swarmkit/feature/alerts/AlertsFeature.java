@@ -1,7 +1,10 @@
 package io.echofield.swarmkit.feature.alerts;
 
+import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.Feature;
@@ -10,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Sends alerts and heartbeats while the node runs, and reports on them. */
 final class AlertsFeature implements Feature {
@@ -65,6 +69,15 @@ final class AlertsFeature implements Feature {
       long millis = node.driver().query(core -> core.patienceMillis(link, usual)).join();
       answer.put("silent_after_s", millis / 1_000);
     }
+  }
+
+  /** Open and recent incidents, and the newest announcement on each subject. */
+  @Override
+  public Set<TaskKey> neededTasks(long afterArrival) {
+    NodeClient client = new NodeClient(node.driver());
+    // A new index reads all records, and marks those that no longer apply.
+    client.untilTrue(new AlarmIndex()::follow);
+    return Set.copyOf(client.ask(core -> AlarmIndex.records(core.ledger())));
   }
 
   @Override

@@ -184,7 +184,7 @@ public final class CarryCalls implements AgentCalls {
   }
 
   private static long fresh(SwarmNode node, List<Entry> entries) {
-    return entries.stream().filter(each -> !node.ledger().reader().contains(each.id())).count();
+    return entries.stream().filter(each -> !node.ledger().knows(each)).count();
   }
 
   private static SeqRanges arrivals(SwarmNode node, List<Entry> entries) {

@@ -9,16 +9,19 @@ import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.node.MemberPoll;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.MemberRows;
 import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.security.KeyException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -52,12 +55,12 @@ final class EncryptionFeature implements Feature {
   }
 
   private void answer() {
-    ask(EncryptionPoll::dueAnswer).ifPresent(note -> client.command(note, CALL).orRefuse());
+    ask(MemberPoll::dueAnswer).ifPresent(note -> client.command(note, CALL).orRefuse());
   }
 
-  private <T> T ask(Function<EncryptionPoll, T> question) {
+  private <T> T ask(Function<MemberPoll, T> question) {
     client.untilTrue(core -> core.ledger().recentNext());
-    return client.ask(core -> question.apply(new EncryptionPoll(core)));
+    return client.ask(core -> question.apply(EncryptionPoll.of(core)));
   }
 
   @Override
@@ -85,7 +88,7 @@ final class EncryptionFeature implements Feature {
       } else if (ask(poll -> poll.missing().isEmpty())) {
         encryption.switchOn(EncryptionFeature::requireAnswers);
       } else {
-        if (!ask(EncryptionPoll::isAsked)) {
+        if (!ask(MemberPoll::isAsked)) {
           client.command(EncryptionPoll.question(), CALL).orRefuse();
         }
         return state(false);
@@ -95,30 +98,14 @@ final class EncryptionFeature implements Feature {
   }
 
   private static void requireAnswers(SwarmNode core) {
-    if (!new EncryptionPoll(core).missing().isEmpty()) {
+    if (!EncryptionPoll.of(core).missing().isEmpty()) {
       throw new IllegalArgumentException("a machine has joined just now; repeat the command");
     }
   }
 
   private Row state(boolean on) {
-    List<Author> missing = on ? List.of() : ask(EncryptionPoll::missing);
-    long now = System.currentTimeMillis();
-    List<Row> rows =
-        client.ask(
-            core ->
-                missing.stream()
-                    .sorted(Comparator.comparing(core::nameOf))
-                    .map(
-                        member ->
-                            new Row()
-                                .with("node", core.nameOf(member))
-                                .with(
-                                    "reachable",
-                                    core.board()
-                                        .view(member, now)
-                                        .filter(peer -> peer.state().isThere())
-                                        .isPresent()))
-                    .toList());
+    List<Author> missing = on ? List.of() : ask(MemberPoll::missing);
+    List<Row> rows = client.ask(core -> MemberRows.of(core, missing));
     return Documents.of(CALL).with("encrypted", on).with("waiting_for", rows);
   }
 
@@ -151,7 +138,7 @@ final class EncryptionFeature implements Feature {
 
   /** Does not wait for the index: until that is built, the question may seem to be missing. */
   private static String advice(SwarmNode core) {
-    EncryptionPoll poll = new EncryptionPoll(core);
+    MemberPoll poll = EncryptionPoll.of(core);
     if (!poll.isAsked()) {
       return "brokers, shared folders and USB drives can read this swarm's tasks";
     }
@@ -161,6 +148,11 @@ final class EncryptionFeature implements Feature {
         : "encryption waits for "
             + MessageCatalog.names(names)
             + ": away, or of an earlier version";
+  }
+
+  @Override
+  public Set<TaskKey> neededTasks(long afterArrival) {
+    return Set.copyOf(ask(MemberPoll::questions));
   }
 
   @Override

@@ -1,92 +1,20 @@
 package io.echofield.swarmkit.feature.encryption;
 
-import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.LogId;
-import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.Body;
-import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
-import io.echofield.swarmkit.core.ledger.StoredEntry;
-import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskSortKey;
+import io.echofield.swarmkit.core.node.MemberPoll;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/**
- * The question whether members can read encrypted messages, and their answers (K-17). Both are in
- * the ledger, so they travel over any link and wait for absent machines. The node's thread.
- */
+/** The question whether members can read encrypted messages (K-17). */
 public final class EncryptionPoll {
-  private static final String ANSWER = "reads encrypted";
-  private static final TaskFilter QUESTIONS =
-      new TaskFilter(Optional.empty(), Optional.of(InternalTasks.ENCRYPT), Optional.empty());
+  private EncryptionPoll() {}
 
-  /** There is one, or one from each side of a partition. */
-  private static final int QUESTIONS_MAX = 16;
-
-  private static final int ENTRIES_MAX = 32_768;
-
-  private final SwarmNode node;
-  private final List<TaskKey> questions;
-
-  /** Reads the questions; {@code Ledger.recentNext} must have returned true. */
-  public EncryptionPoll(SwarmNode node) {
-    this.node = node;
-    this.questions =
-        node.ledger().records(QUESTIONS, Optional.empty(), QUESTIONS_MAX).stream()
-            .map(TaskSortKey::task)
-            .filter(
-                key ->
-                    node.ledger()
-                        .task(key)
-                        .filter(task -> task.counts() && node.ledger().operator(task.creator()))
-                        .isPresent())
-            .toList();
+  public static MemberPoll of(SwarmNode node) {
+    return new MemberPoll(node, InternalTasks.ENCRYPT, "reads encrypted");
   }
 
   public static Command question() {
     return new Command.RecordTask(InternalTasks.ENCRYPT, new TreeMap<>());
-  }
-
-  public boolean isAsked() {
-    return !questions.isEmpty();
-  }
-
-  /**
-   * Returns this node's answer, if there is a question and no earlier answer can be verified. One
-   * in a log that ended with a restore may never be, nor one whose place a clone has used too.
-   */
-  public Optional<Command> dueAnswer() {
-    LogId own = new LogId(node.self(), (int) node.epoch());
-    boolean due =
-        isAsked()
-            && node.ledger().mayWrite(node.self())
-            && answers()
-                .noneMatch(answer -> answer.log().equals(own) && !node.ledger().isForked(answer));
-    return due ? Optional.of(new Command.AddNote(questions.get(0), ANSWER)) : Optional.empty();
-  }
-
-  /** Returns the other members of which there is no verified answer. */
-  public List<Author> missing() {
-    Set<Author> able =
-        answers().filter(node.ledger()::isVerified).map(Entry::author).collect(Collectors.toSet());
-    return node.roster().members().stream()
-        .map(member -> member.author())
-        .filter(member -> !member.equals(node.self()) && !able.contains(member))
-        .toList();
-  }
-
-  /** From the history: a task's state has only the newest notes. */
-  private Stream<Entry> answers() {
-    return questions.stream()
-        .flatMap(key -> node.ledger().reader().history(key, 0, ENTRIES_MAX).stream())
-        .map(StoredEntry::entry)
-        .filter(entry -> entry.body() instanceof Body.Note note && note.text().equals(ANSWER));
   }
 }

@@ -18,9 +18,12 @@ import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.OnDemandTimer;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Answers the calls about tasks that name several machines or a group, and runs this node's groups.
@@ -142,6 +145,24 @@ final class GroupFeature implements Feature {
                 GroupPlan.headOf(task)
                     .flatMap(core.ledger()::task)
                     .filter(head -> head.creator().equals(task.creator())));
+  }
+
+  /** A group that goes on needs its finished tasks too, and one that stays should stay whole. */
+  @Override
+  public Set<TaskKey> neededTasks(long afterArrival) {
+    List<TaskKey> heads = new ArrayList<>();
+    client.eachTask(InternalTasks.GROUP, (core, head) -> heads.add(head.id().key()));
+    Set<TaskKey> needed = new HashSet<>();
+    for (TaskKey head : heads) {
+      GroupReader.of(client, head)
+          .filter(
+              group ->
+                  !group.isOver()
+                      || client.ask(
+                          core -> !core.ledger().reader().history(head, afterArrival, 1).isEmpty()))
+          .ifPresent(group -> needed.addAll(group.tasks()));
+    }
+    return needed;
   }
 
   @Override

@@ -83,6 +83,23 @@ final class GroupReader {
     return notes.isEnded() || (!plan.isRoll() && notes.tasks().size() == plan.machines().size());
   }
 
+  /** Returns the head, its parts and the tasks of the machines. */
+  List<TaskKey> tasks() {
+    List<TaskKey> all = new ArrayList<>(notes.tasks());
+    all.add(key());
+    client.run(
+        node -> {
+          Optional<GroupPlan> unused =
+              GroupPlan.of(
+                  head,
+                  part -> {
+                    all.add(part);
+                    return node.ledger().task(part);
+                  });
+        });
+    return all;
+  }
+
   /** Reads the notes and the machines. */
   Roll read() {
     readNotes();

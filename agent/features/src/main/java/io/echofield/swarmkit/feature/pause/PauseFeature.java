@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.pause;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.Feature;
@@ -11,6 +12,7 @@ import io.echofield.swarmkit.security.KeyException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -71,6 +73,11 @@ final class PauseFeature implements Feature {
   @Override
   public List<Reason> problems() {
     return pauses.problems();
+  }
+
+  @Override
+  public Set<TaskKey> neededTasks(long afterArrival) {
+    return receiver.unanswered();
   }
 
   @Override

@@ -16,9 +16,11 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 
 /**
@@ -83,6 +85,23 @@ final class PauseReceiver implements AutoCloseable {
       core.ledger().outdate(key);
     }
     return task;
+  }
+
+  /** Returns the requests that a member has not answered yet. */
+  Set<TaskKey> unanswered() {
+    Set<TaskKey> open = new HashSet<>();
+    new NodeClient(node.driver())
+        .eachTask(
+            InternalTasks.PAUSE,
+            (core, task) -> {
+              if (core.ledger().operator(task.creator())
+                  && PauseRequest.of(task).machines().stream()
+                      .filter(core.ledger()::mayWrite)
+                      .anyMatch(machine -> PauseRequest.answer(task, machine).isEmpty())) {
+                open.add(task.id().key());
+              }
+            });
+    return open;
   }
 
   private String apply(TaskView task) throws IOException {

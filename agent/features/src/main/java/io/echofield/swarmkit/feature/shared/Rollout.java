@@ -144,6 +144,20 @@ record Rollout(
     return content(node).flatMap(read -> read.fold(Optional::of, reason -> Optional.empty()));
   }
 
+  /** Returns its own task and those of all parts that can be found. On the node's thread. */
+  List<TaskKey> tasks(SwarmNode node) {
+    List<TaskKey> all = new ArrayList<>(parts);
+    all.add(key);
+    for (Optional<TaskKey> first : List.of(lines, scripts)) {
+      Optional<TaskKey> next = first;
+      for (int i = 0; i < TextParts.CHAINED_PARTS_MAX && next.isPresent(); i++) {
+        all.add(next.get());
+        next = part(node, next.get()).flatMap(part -> key(part.get(TextParts.NEXT)));
+      }
+    }
+    return all;
+  }
+
   private Optional<Decoded<String>> chained(SwarmNode node, Optional<TaskKey> first) {
     List<SortedMap<String, String>> found = new ArrayList<>();
     Optional<TaskKey> next = first;

@@ -2,12 +2,14 @@ package io.echofield.swarmkit.feature.shared;
 
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Shares settings, and applies those of operators while a member of a closed swarm runs. */
 final class SharedSettingsFeature implements Feature {
@@ -55,6 +57,11 @@ final class SharedSettingsFeature implements Feature {
   @Override
   public List<Reason> problems() {
     return service.map(SharedSettingsService::problems).orElse(List.of());
+  }
+
+  @Override
+  public Set<TaskKey> neededTasks(long afterArrival) {
+    return NeededSettings.of(node.driver());
   }
 
   @Override

@@ -46,6 +46,14 @@ final class MemoryLedger implements LedgerReader {
             key -> byTask.computeIfAbsent(key, k -> new TreeMap<>()).put(stored.arrival(), stored));
   }
 
+  void remove(long arrival) {
+    Entry entry = byArrival.remove(arrival).entry();
+    byId.remove(entry.id());
+    ids.remove(entry.id());
+    byLog.get(entry.log()).get(entry.seq()).remove(entry.id());
+    entry.key().ifPresent(key -> byTask.get(key).remove(arrival));
+  }
+
   void live(TaskKey key, List<EntryId> entries) {
     if (entries.isEmpty()) {
       live.remove(key);

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.ledger.StoredFloor;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.store.NodeStore;
@@ -40,6 +41,7 @@ public final class MemoryStore implements NodeStore {
   private final Applier applier = new Applier();
   private LiveDigest digest = LiveDigest.EMPTY;
   private HealingState healing = HealingState.NOTHING;
+  private StoredFloor floor = StoredFloor.NONE;
   private boolean open;
 
   @Override
@@ -61,7 +63,8 @@ public final class MemoryStore implements NodeStore {
         List.copyOf(peers.values()),
         counters,
         ledger.lastArrival(),
-        healing);
+        healing,
+        floor);
   }
 
   @Override
@@ -179,6 +182,18 @@ public final class MemoryStore implements NodeStore {
     @Override
     public Boolean forgetPeer(Write.ForgetPeer forget) {
       return peers.remove(forget.author()) != null;
+    }
+
+    @Override
+    public Boolean putFloor(Write.PutFloor put) {
+      floor = put.floor();
+      return true;
+    }
+
+    @Override
+    public Boolean remove(Write.Remove remove) {
+      remove.arrivals().forEach(ledger::remove);
+      return true;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.show;
 
 import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.core.text.Texts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
@@ -338,10 +339,33 @@ public final class SwarmFormatter {
         .fit(colours);
   }
 
-  /**
-   * Returns the reachable or the absent members that have not said that they can read encrypted
-   * messages.
-   */
+  /** Reports what the swarm keeps, and which members hold that back. */
+  public static List<String> retention(AnswerFields answer, Colours colours) {
+    return new Lines()
+        .add(
+            answer.has("keep")
+                ? Texts.format(
+                    "The swarm keeps its newest %,d finished tasks.", answer.number("keep"))
+                : "The swarm forgets no tasks. To set a limit: echofield swarm keep 100000")
+        .add(Texts.format("  tasks here  %,d", answer.number("tasks")))
+        .addIf(
+            answer.has("archive"),
+            Texts.format(
+                "  archive     %.1f MB in %s",
+                answer.number("archive_bytes") / 1e6, answer.text("archive")))
+        .addIf(
+            !answer.docs("waiting_for").isEmpty(),
+            "Nothing is forgotten until these members answer or are removed:")
+        .labelled(
+            "  away, so they answer when they return: ",
+            String.join(", ", unanswered(answer, false)))
+        .labelled(
+            "  of an earlier version, or on a slow link: ",
+            String.join(", ", unanswered(answer, true)))
+        .fit(colours);
+  }
+
+  /** Returns the reachable or the absent members that have not answered a poll. */
   public static List<String> unanswered(AnswerFields answer, boolean reachable) {
     return answer.docs("waiting_for").stream()
         .filter(node -> node.flag("reachable") == reachable)

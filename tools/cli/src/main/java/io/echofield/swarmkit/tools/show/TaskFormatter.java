@@ -170,6 +170,7 @@ public final class TaskFormatter {
             .painted(state + reason(task))
             .labelled("  says      ", task.text("summary"))
             .add("  id        " + task.text("id"))
+            .addIf(answer.flag("archived"), "  archived  the swarm has forgotten it")
             .add("  for       " + target(task))
             .add("  added by  " + task.text("creator") + proven(task))
             .addIf(task.has("group"), "  group     " + task.text("group"))
@@ -338,5 +339,12 @@ public final class TaskFormatter {
                   + RepairNote.plain(attempt.text("outcome"))));
     }
     return lines;
+  }
+
+  /** Reports a page of the archive without a task; older pages may follow. */
+  public static List<String> noneArchived(AnswerFields answer) {
+    String where = answer.has("next") ? "this part of the archive" : "the archive";
+    return Stream.concat(Stream.of("no such tasks in " + where), Lists.more(answer).stream())
+        .toList();
   }
 }

@@ -33,6 +33,7 @@ public final class Benchmarks {
           new TaskListCost(),
           new FirstAnswer(),
           new LargeLedger(),
+          new ForgettingLedger(),
           new Footprint(),
           new BusyNode(),
           new HealthCycle(),

@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Whole agents in this process, spread over the servers of a cluster. The first is the operator;
@@ -81,8 +82,7 @@ final class ClusterAgents implements AutoCloseable {
           name + " has reported its script",
           WAIT_MILLIS_MAX,
           () ->
-              operator()
-                  .call("task.actions", Map.of("node", name))
+              read(operator(), "task.actions", Map.of("node", name))
                   .document()
                   .toString()
                   .contains(SCRIPT));
@@ -140,8 +140,25 @@ final class ClusterAgents implements AutoCloseable {
     return seconds;
   }
 
+  /**
+   * Repeats a query that timed out: with hundreds on a few cores, an agent may wait for minutes.
+   */
+  private static ApiAnswer read(AgentCalls agent, String call, Map<String, Object> arguments) {
+    long start = System.nanoTime();
+    while (true) {
+      try {
+        return agent.call(call, arguments);
+      } catch (IllegalStateException e) {
+        if (!(e.getCause() instanceof TimeoutException)
+            || System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX)) {
+          throw e;
+        }
+      }
+    }
+  }
+
   private long done(Map<String, Object> group) {
-    return new AnswerFields(operator().call("task.show", group).document())
+    return new AnswerFields(read(operator(), "task.show", group).document())
         .docs("machines").stream().filter(machine -> machine.text("status").equals("done")).count();
   }
 

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.LiveSelection;
 import io.echofield.swarmkit.core.ledger.LogState;
@@ -20,6 +21,7 @@ import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
@@ -33,11 +35,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 
 /**
  * Appends finished tasks to a stopped node's store, without the work of a node: signatures are
- * random bytes, stored as verified.
+ * random bytes, stored as verified, unless another node is to check them.
  *
  * <p>A task has four entries: create, running, its end and a result. One in a hundred has failed,
  * and one in a thousand is the record of an incident that is over. One thread.
@@ -53,13 +57,18 @@ final class FinishedTaskLoad {
 
   private final SplittableRandom random = new SplittableRandom(1);
   private final EntryCodec codec;
+  private final SwarmHash hash;
+  private final Signer genuine;
   private final Signer writer;
   private final long firstMillis;
   private final List<Write> writes = new ArrayList<>();
+  private final SortedMap<TaskKey, String> notes = new TreeMap<>();
   private LogState log;
   private LiveDigest live = LiveDigest.EMPTY;
   private long arrivals;
   private int tasks;
+  private Bytes chain = SwarmHash.CHAIN_START;
+  private int genuineFrom = Integer.MAX_VALUE;
 
   /**
    * Creates a load whose last task will be of now.
@@ -67,7 +76,9 @@ final class FinishedTaskLoad {
    * @param member creates and runs all tasks
    */
   FinishedTaskLoad(Identity member, int tasksMax) {
-    this.codec = new EntryWire(member.hash());
+    this.hash = member.hash();
+    this.genuine = member.signer();
+    this.codec = new EntryWire(hash);
     this.writer = new RandomSigner(member.signer().author(), member.signer().publicKey(), random);
     this.log = LogState.empty(new LogId(writer.author(), 1));
     this.firstMillis = System.currentTimeMillis() - tasksMax * TASK_MILLIS;
@@ -87,15 +98,31 @@ final class FinishedTaskLoad {
     return Bytes.copyOf(bytes);
   }
 
+  /** Signs the tasks from this number on with the member's key, which is slow. */
+  void signFrom(int task) {
+    genuineFrom = task;
+  }
+
+  /** Lets the next {@link #growTo} begin with a note of the member. */
+  void note(TaskKey task, String text) {
+    notes.put(task, text);
+  }
+
   /** Adds tasks until the store has so many; all count as confirmed on the link. */
   void growTo(int total, Path folder, LinkName link) throws StoreException {
     try (MapDbStore store = new MapDbStore(folder, codec, StoreSettings.of("benchmark"))) {
       Restored restored = store.open();
       live = restored.live();
       arrivals = restored.arrivals();
+      notes.forEach((task, text) -> addNote(task, text, store.reader().live(task)));
+      notes.clear();
       while (tasks < total) {
         for (int i = 0; i < TASKS_A_COMMIT && tasks < total; i++) {
           addTask();
+        }
+        if (tasks == total) {
+          Bytes signature = genuine.sign(hash.headSignInput(log.log(), log.maxSeq(), chain));
+          log = log.proven(new HeadSig(log.log(), log.maxSeq(), chain, signature, Bytes.EMPTY));
         }
         writes.add(new Write.Log(log));
         writes.add(new Write.Digest(live));
@@ -104,6 +131,14 @@ final class FinishedTaskLoad {
         writes.clear();
       }
     }
+  }
+
+  private void addNote(TaskKey task, String text, List<StoredEntry> before) {
+    Entry note = append(task.bytes(), HybridTime.ofWall(firstMillis), new Body.Note(text)).entry();
+    List<EntryId> ids = new ArrayList<>(List.of(note.id()));
+    before.forEach(stored -> ids.add(stored.entry().id()));
+    live = new LiveDigest(live.count() + 1, live.sum().plus(note.id()));
+    writes.add(new Write.Live(task, ids));
   }
 
   private void addTask() {
@@ -148,7 +183,10 @@ final class FinishedTaskLoad {
 
   private StoredEntry append(Bytes task, HybridTime time, Body body) {
     Entry entry =
-        codec.compose(new Draft(log.log(), log.maxSeq() + 1, 0, task, time, body), writer);
+        codec.compose(
+            new Draft(log.log(), log.maxSeq() + 1, 0, task, time, body),
+            tasks >= genuineFrom ? genuine : writer);
+    chain = hash.chain(chain, entry.id());
     StoredEntry stored = new StoredEntry(entry, ++arrivals, body.isSkind());
     log = log.plus(entry);
     writes.add(new Write.Append(stored));

@@ -63,6 +63,12 @@ public final class FieldSwarm {
    * @param folder exists and is empty
    */
   public static FieldSwarm make(Path folder, List<String> names) throws IOException {
+    return make(folder, names, false);
+  }
+
+  /** As {@link #make(Path, List)}; {@code withAuthority}: the first member keeps that key. */
+  public static FieldSwarm make(Path folder, List<String> names, boolean withAuthority)
+      throws IOException {
     FieldSwarm swarm = new FieldSwarm(folder, Build.own());
     SecureRandom random = new SecureRandom();
     List<String> all = new ArrayList<>(names);
@@ -84,6 +90,9 @@ public final class FieldSwarm {
       all.add(BROKER);
       for (String name : all) {
         made.install(swarm.keys(name));
+      }
+      if (withAuthority) {
+        made.keepAuthority(swarm.keys(names.get(0)));
       }
       return swarm;
     } catch (KeyException e) {

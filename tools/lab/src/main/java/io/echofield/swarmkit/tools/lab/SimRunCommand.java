@@ -20,6 +20,7 @@ import io.echofield.swarmkit.tools.sim.SeedRunner;
 import io.echofield.swarmkit.tools.sim.SimRun;
 import io.echofield.swarmkit.tools.sim.check.Checkers;
 import io.echofield.swarmkit.tools.sim.encryption.EncryptionSchedule;
+import io.echofield.swarmkit.tools.sim.retention.RetentionSchedule;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -62,7 +63,8 @@ import picocli.CommandLine.Parameters;
       "  echofield sim run healing --seeds 1..1000     fleets that repair themselves",
       "  echofield sim run alarms --seeds 1..1000      fleets whose machines fall silent",
       "  echofield sim run claims --seeds 1..1000      fleets that share any-node tasks",
-      "  echofield sim run encryption --seeds 1..100   fleets that begin to encrypt"
+      "  echofield sim run encryption --seeds 1..100   fleets that begin to encrypt",
+      "  echofield sim run retention --seeds 1..100    fleets that forget old tasks"
     })
 final class SimRunCommand implements Callable<Integer> {
   private static final String CELLS = "cells";
@@ -71,6 +73,7 @@ final class SimRunCommand implements Callable<Integer> {
   private static final String ALARMS = "alarms";
   private static final String CLAIMS = "claims";
   private static final String ENCRYPTION = "encryption";
+  private static final String RETENTION = "retention";
   private static final int CELLS_NODES = 1_000;
   private static final int REMOVALS_NODES = 10;
   private static final String HELP = "see echofield sim run --help";
@@ -153,6 +156,8 @@ final class SimRunCommand implements Callable<Integer> {
       return story("tasks", ClaimSchedule::run);
     } else if (ENCRYPTION.equals(name)) {
       return story("encrypted frames", EncryptionSchedule::run);
+    } else if (RETENTION.equals(name)) {
+      return story("floors", RetentionSchedule::run);
     } else if (REMOVALS.equals(name)) {
       return removals();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.tools.sim.encryption.EncryptionSchedule;
+import io.echofield.swarmkit.tools.sim.retention.RetentionSchedule;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,24 @@ class ScenarioCampaignTest {
             (seed, passed) -> {});
     assertThat(summary.failures()).isEmpty();
     assertThat(summary.deeds()).isGreaterThan(50L * schedules);
+  }
+
+  /** Five seeds in a row have all five attacks. */
+  @Test
+  @Shows({"N-4", "N-5", "N-6", "N-7", "N-8", "N-9", "V-20", "V-21", "V-22"})
+  void aSwarmThatForgetsRepeatsAndLosesNothing() throws Exception {
+    int schedules = Sizes.of("retention.schedules", 10, 300);
+
+    ScenarioCampaign.Summary summary =
+        ScenarioCampaign.run(
+            RetentionSchedule::run,
+            FIRST,
+            FIRST + schedules - 1,
+            Runtime.getRuntime().availableProcessors(),
+            (seed, passed) -> {});
+
+    assertThat(summary.failures()).isEmpty();
+    assertThat(summary.deeds()).isGreaterThan(5L * schedules);
   }
 
   /** A node starts beside a radio and gets a task before it knows who is behind that. */

@@ -28,6 +28,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Adds a machine to a closed swarm by a file, without any link: one half runs on the member with
@@ -70,14 +71,20 @@ public final class MembershipFile {
         .with("membership", text.text());
   }
 
-  /** Returns the whole roster, or nothing if it is too long or cannot be read now. */
+  /**
+   * Returns the whole roster and the head of the newest floor, or nothing if that is too long or
+   * cannot be read now.
+   */
   private static List<Entry> shortRoster(AgentNode node) {
     return node.driver()
         .query(
             n ->
                 n.roster().items() > RosterFile.ENTRIES_MAX
                     ? List.<Entry>of()
-                    : n.roster().read(n.ledger().reader(), 1, Integer.MAX_VALUE))
+                    : Stream.concat(
+                            n.roster().read(n.ledger().reader(), 1, Integer.MAX_VALUE).stream(),
+                            n.ledger().floors().newestHead().stream())
+                        .toList())
         // The machine is a member already, so it must get its key.
         .handle(
             (all, failure) -> failure == null && MembershipText.holds(all) ? all : List.<Entry>of())

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.membership.calls;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.BrokerSetting;
@@ -24,6 +25,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.feature.retention.KeepPoll;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.security.SecureRandom;
@@ -45,6 +47,10 @@ public final class SwarmCreation {
     if (!ClosedSwarm.isTitle(title)) {
       throw new IllegalArgumentException(
           Texts.format("a swarm's name has 1 to %d characters", ClosedSwarm.TITLE_CHARACTERS_MAX));
+    }
+    long keep = KeepPoll.tasks(arguments, "keep").orElse(KeepPoll.ALL);
+    if (keep != KeepPoll.ALL && arguments.flag("no_authority")) {
+      throw new IllegalArgumentException("a swarm without the authority's key cannot forget tasks");
     }
     AgentNode before = agent.node();
     Optional<ClosedSwarm> closed = before.closed();
@@ -88,6 +94,11 @@ public final class SwarmCreation {
         },
         document);
     AgentNode now = agent.node();
+    if (keep != KeepPoll.ALL) {
+      NodeClient client = new NodeClient(now.driver());
+      client.command(client.ask(node -> KeepPoll.question(node, keep)), "swarm.create").orRefuse();
+      document.put("keep", keep);
+    }
     document.put("swarm_id", now.identity().swarm().swarmId().bytes().hex());
     document.put("node_key", now.identity().signer().publicKey().hex());
     document.put("authority_kept", keepAuthority);

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.InviteCode;
+import io.echofield.swarmkit.app.membership.keys.RosterFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
@@ -19,9 +20,12 @@ import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EnrolMessage;
+import io.echofield.swarmkit.wire.EntryWire;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Joins a closed swarm with an invitation. An existing member of that swarm only gets another link,
@@ -137,6 +142,9 @@ public final class SwarmJoin {
           before,
           fresh -> {
             SwarmKeyFile.write(fresh.keys(), swarm(grant));
+            if (!grant.roster().isEmpty()) {
+              RosterFile.write(fresh.keys(), firstEntries(grant));
+            }
             kept.write(fresh);
           },
           document);
@@ -192,6 +200,14 @@ public final class SwarmJoin {
       asking = Optional.empty();
       routes.tidy();
     }
+  }
+
+  private static List<Entry> firstEntries(EnrolMessage.Grant grant) {
+    EntryWire codec = new EntryWire(new SwarmHash(new SwarmId(grant.swarmId())));
+    return grant.roster().stream()
+        .flatMap(
+            bytes -> codec.decode(bytes).<Stream<Entry>>fold(Stream::of, reason -> Stream.empty()))
+        .toList();
   }
 
   private static ClosedSwarm swarm(EnrolMessage.Grant grant) {

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.feature.retention.ArchiveFolder;
 import io.echofield.swarmkit.feature.shared.SharedFile;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FolderRemoval;
@@ -150,6 +151,7 @@ public final class SwarmMove {
         FolderRemoval.remove(FoldedTasksFile.folderBeside(folders.foldedTasks()));
         move(folders.kept(), past.kept());
         move(SharedFile.in(folders.root()), SharedFile.in(past.root()));
+        move(ArchiveFolder.in(folders.root()), ArchiveFolder.in(past.root()));
         move(folders.entered(), past.entered());
         moveKeys(folders, past);
         if (Files.exists(nodeKey(new NodeFolders(decided)))) {

@@ -21,7 +21,7 @@ import java.util.zip.CRC32C;
  *
  * <p>Format, big-endian: 8 bytes {@code EFROSTR1}, a 32-bit count, for each entry a 32-bit length
  * and its canonical bytes, and the CRC-32C of everything before. Later rosters arrive as entries of
- * the ledger, and so does one that is too long for this file.
+ * the ledger, and so does one that is too long for this file. The head of a floor may follow.
  */
 public final class RosterFile {
   public static final String NAME = "roster.bin";
@@ -81,7 +81,7 @@ public final class RosterFile {
     return entries;
   }
 
-  static void write(Path keysFolder, List<Entry> entries) throws KeyException {
+  public static void write(Path keysFolder, List<Entry> entries) throws KeyException {
     PrivateFiles.write(keysFolder.resolve(NAME), encode(entries));
   }
 

@@ -28,6 +28,10 @@ public record IdSum(long w0, long w1, long w2, long w3) {
     return plus(of(id.bytes()).negated());
   }
 
+  public IdSum minus(IdSum other) {
+    return plus(other.negated());
+  }
+
   public IdSum plus(IdSum o) {
     long s3 = w3 + o.w3;
     long c3 = carry(w3, o.w3, s3);

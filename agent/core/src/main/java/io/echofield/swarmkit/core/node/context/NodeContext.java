@@ -60,7 +60,8 @@ public final class NodeContext {
             parts.reader(),
             restored.logs(),
             restored.live(),
-            restored.arrivals());
+            restored.arrivals(),
+            restored.floor().floor());
     proofs = new Proofs(parts.hash(), ledger, roster, parts.verifier(), parts.signer());
     clock = new HybridClock(new HybridTime(restored.counter(Write.Counter.Name.HYBRID_TIME)));
     own = new OwnLog(parts, ledger, proofs, clock, restored);

@@ -48,6 +48,9 @@ public final class OwnLog {
   // durable: the counters EPOCH and OWN_SEQ
   private int epoch;
   private long lastSeq;
+  // while the process runs: the last number of this epoch at its start
+  private long startSeq;
+
   // from the log; empty if it is in doubt which entries this node wrote
   private Optional<Bytes> chain;
   // older signatures over the beginning of this chain
@@ -64,6 +67,7 @@ public final class OwnLog {
     int before = (int) restored.counter(Write.Counter.Name.EPOCH);
     this.epoch = before == 0 ? freshEpoch() : before;
     this.lastSeq = restored.counter(Write.Counter.Name.OWN_SEQ);
+    this.startSeq = lastSeq;
     this.chain = proofs.chainAt(id(), lastSeq);
   }
 
@@ -78,6 +82,18 @@ public final class OwnLog {
   /** Returns the number of this node's last entry in this epoch; 0 if there is none. */
   public long lastSeq() {
     return lastSeq;
+  }
+
+  /** Takes over from an earlier core of this process. */
+  public void resume(OwnLog earlier) {
+    startSeq = earlier.epoch == epoch ? Math.min(startSeq, earlier.startSeq) : startSeq;
+  }
+
+  /**
+   * Whether this process wrote an entry, in its current epoch. No clock could tell after a restore.
+   */
+  public boolean wroteSinceStart(Entry entry) {
+    return entry.log().equals(id()) && entry.seq() > startSeq && entry.seq() <= lastSeq;
   }
 
   /** Returns the chain value at {@link #lastSeq}; empty if a new epoch must be opened. */
@@ -151,6 +167,7 @@ public final class OwnLog {
     ends.forEach((log, seq) -> addEnd(earlier, log, seq));
     epoch = freshEpoch();
     lastSeq = 0;
+    startSeq = 0;
     own.clear();
     chain = Optional.of(SwarmHash.CHAIN_START);
     return compose(Bytes.EMPTY, new Body.EpochStart(earlier, cause), wallMillis);

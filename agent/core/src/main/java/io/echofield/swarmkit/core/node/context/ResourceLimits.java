@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.health.Resource;
 import io.echofield.swarmkit.core.health.Usage;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.FloorNotes;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -97,7 +98,10 @@ public final class ResourceLimits {
 
   /** Whether the ledger may take an entry that another process wrote. */
   public boolean admits(Entry entry, Ledger ledger) {
-    if (full().isEmpty() || entry.body() instanceof Body.RosterItem) {
+    if (full().isEmpty()
+        || entry.body() instanceof Body.RosterItem
+        || FloorNotes.isOne(entry)
+        || ledger.floor().forgets(entry)) {
       return true;
     } else if (ledger.log(entry.log()).held().ranges().size() > GAPS_MAX) {
       return ledger.reader().contains(entry.id());

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.FloorNotes;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.sync.Message;
@@ -45,6 +46,8 @@ public sealed interface Command {
     Reply.Result recordRun(RecordRun recordRun);
 
     Reply.Result addNote(AddNote addNote);
+
+    Reply.Result addFloor(AddFloor addFloor);
 
     Reply.Result endTransfer(EndTransfer endTransfer);
 
@@ -211,6 +214,18 @@ public sealed interface Command {
     @Override
     public Reply.Result accept(Visitor visitor) {
       return visitor.recordRun(this);
+    }
+  }
+
+  /** Write the notes of a floor, all or none. */
+  record AddFloor(List<FloorNotes.Note> notes) implements Command {
+    public AddFloor {
+      notes = List.copyOf(notes);
+    }
+
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.addFloor(this);
     }
   }
 

@@ -38,6 +38,14 @@ public final class OutcomeBuilder {
     appends.add(write);
   }
 
+  public void remove(Write.Remove write) {
+    appends.add(write);
+  }
+
+  public void floor(Write.PutFloor write) {
+    replacing.put("floor", write);
+  }
+
   public void live(Write.Live write) {
     Write before = replacing.put("live " + write.task(), write);
     liveIds += write.entries().size();

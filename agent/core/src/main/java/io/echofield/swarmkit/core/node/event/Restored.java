@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.ledger.StoredFloor;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
@@ -27,8 +28,10 @@ public record Restored(
     List<Peer> peers,
     Map<Write.Counter.Name, Long> counters,
     long arrivals,
-    HealingState healing) {
+    HealingState healing,
+    StoredFloor floor) {
   public Restored {
+    arrivals = Math.max(arrivals, floor.arrivals());
     logs = List.copyOf(logs);
     due = List.copyOf(due);
     cursors = Collections.unmodifiableSortedMap(new TreeMap<>(cursors));
@@ -38,11 +41,24 @@ public record Restored(
     counters = Collections.unmodifiableMap(copy);
   }
 
+  /** Creates the state of a store without a floor. */
+  public Restored(
+      List<LogState> logs,
+      LiveDigest live,
+      List<TaskKey> due,
+      SortedMap<LinkName, Long> cursors,
+      List<Peer> peers,
+      Map<Write.Counter.Name, Long> counters,
+      long arrivals,
+      HealingState healing) {
+    this(logs, live, due, cursors, peers, counters, arrivals, healing, StoredFloor.NONE);
+  }
+
   /** Returns a copy with the cursors of these links only. */
   public Restored withLinks(Predicate<LinkName> kept) {
     SortedMap<LinkName, Long> some = new TreeMap<>(cursors);
     some.keySet().removeIf(kept.negate());
-    return new Restored(logs, live, due, some, peers, counters, arrivals, healing);
+    return new Restored(logs, live, due, some, peers, counters, arrivals, healing, floor);
   }
 
   /** Returns a counter's value; 0 if it was never written. */

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.StoredFloor;
 import java.util.List;
 
 /** One durable change, in the order in which it must be applied. */
@@ -37,6 +38,10 @@ public sealed interface Write {
     R counter(Counter counter);
 
     R healing(Healing healing);
+
+    R putFloor(PutFloor putFloor);
+
+    R remove(Remove remove);
   }
 
   /** A new entry with its arrival number. */
@@ -114,6 +119,26 @@ public sealed interface Write {
     @Override
     public <R> R accept(Visitor<R> visitor) {
       return visitor.healing(this);
+    }
+  }
+
+  /** The floor in force, replacing the previous one. */
+  record PutFloor(StoredFloor floor) implements Write {
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.putFloor(this);
+    }
+  }
+
+  /** Removes forgotten entries. The same batch takes them out of the live lists. */
+  record Remove(List<Long> arrivals) implements Write {
+    public Remove {
+      arrivals = List.copyOf(arrivals);
+    }
+
+    @Override
+    public <R> R accept(Visitor<R> visitor) {
+      return visitor.remove(this);
     }
   }
 

@@ -231,9 +231,13 @@ final class AnswerPlan implements MessageSender {
    * Sends the requested rest of a large entry; returns an upper bound for the bytes of its frames.
    */
   private int sendRest(EntryId item, long nowMono) {
-    Entry entry = pending.held(item).orElseThrow().entry();
+    Optional<StoredEntry> held = pending.held(item);
+    int offset = pending.take(item);
+    if (held.isEmpty()) {
+      return 0; // a floor has removed it meanwhile
+    }
     int bytes = 0;
-    for (Message.Frag piece : link.packer.pieces(entry, pending.take(item))) {
+    for (Message.Frag piece : link.packer.pieces(held.get().entry(), offset)) {
       link.send(Channel.DELTA, 0, piece, nowMono);
       bytes += link.context.codec().fragOverheadBytes() + piece.bytes().size();
     }

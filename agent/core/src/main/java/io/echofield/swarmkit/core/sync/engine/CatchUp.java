@@ -116,6 +116,9 @@ public final class CatchUp {
     if (live || !heardLive) {
       announcedLive = Math.max(announcedLive, liveCount);
     }
+    if (live && equal && link.context.ledger().floor().exists()) {
+      announcedLive = liveCount; // peers announce more until they have removed what it forgets
+    }
     if (live && equal) {
       shownAll = true;
       compared |= !unsure();

@@ -104,6 +104,10 @@ public final class PendingAnswers {
   /** Adds what this node holds of a request. */
   public void asked(Message.Want want) {
     for (Message.Want.LogRange range : want.logs()) {
+      if (range.from() <= context.ledger().floor().mark(range.log()).seq()) {
+        // The peer may lack the floor, and entries by ID are sent first (N-5).
+        context.ledger().floors().newestHead().ifPresent(head -> add(head.id(), 0));
+      }
       // A range beyond the last stored entry would never be finished.
       long to = Math.min(range.to(), context.ledger().log(range.log()).maxSeq());
       if (range.from() <= to && ranges.size() < RANGES_MAX) {

@@ -22,6 +22,7 @@ import io.echofield.swarmkit.core.sync.SyncHost;
 import io.echofield.swarmkit.core.sync.SyncSettings;
 import io.echofield.swarmkit.core.sync.peers.ConfirmedEntries;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
@@ -240,6 +241,12 @@ public final class SyncEngine {
         .filter(feed -> !feed.peers.isOnly(log.author()))
         .forEach(feed -> feed.signatures.signed(log, nowMono));
     changed(from, true, nowMono);
+  }
+
+  /** Announces that a floor has changed the states of these logs, or the live set. */
+  public void forgot(Collection<LogId> logs, long nowMono) {
+    logs.forEach(context.heads()::changed);
+    changed(Optional.empty(), true, nowMono);
   }
 
   /** Returns the time since something last changed that digests cover. */

@@ -1,7 +1,9 @@
 package io.echofield.swarmkit.core.sync.engine;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.ArrivingFloors;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Message;
 import java.util.List;
@@ -207,9 +209,24 @@ public final class WantPlan implements MessageSender {
     for (Bytes id : ids.next(want.roomBesideLogs(!logs.isEmpty()))) {
       want.item(new Message.Want.Item(id, 0));
     }
+    if (!logs.isEmpty()) {
+      askFloors(want);
+    }
     logs.request(want, nowMono, pauseMillis());
     plan(!want.isEmpty(), nowMono);
     return want;
+  }
+
+  /** Requests a floor before other entries: until it is here, what it forgets looks like gaps. */
+  private void askFloors(WantContent want) {
+    Ledger ledger = link.context.ledger();
+    for (ArrivingFloors.Parts parts : ledger.floors().awaitedParts()) {
+      ledger
+          .log(parts.log())
+          .held()
+          .missing(parts.fromSeq(), parts.toSeq(), want.rangesLeft() / 2)
+          .forEach(gap -> want.range(new Message.Want.LogRange(parts.log(), gap.from(), gap.to())));
+    }
   }
 
   private int room() {

@@ -27,7 +27,10 @@ public final class FormatFile {
   /** The roster may have no live list; see {@link RosterEntries#LISTED_MAX}. */
   static final int LONG_ROSTER = 3;
 
-  public static final int NEWEST = 3;
+  /** A floor has removed entries that the states of logs still count. */
+  static final int FLOOR = 4;
+
+  public static final int NEWEST = 4;
   private static final Pattern LINE = Pattern.compile("echofield-store ([0-9]{1,6})\n(?s:.*)");
 
   private FormatFile() {}

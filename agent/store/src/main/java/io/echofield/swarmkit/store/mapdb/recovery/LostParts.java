@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.LiveSelection;
@@ -77,12 +78,15 @@ public final class LostParts {
 
   private void logs() throws StoreException {
     SortedMap<LogId, LogState> counted = new TreeMap<>();
+    Floor floor = restored.floor().floor();
+    floor.marks().keySet().forEach(log -> counted.put(log, floor.state(log)));
     List<StoredEntry> page = tables.arrivals(0, PAGE_ENTRIES);
     while (!page.isEmpty()) {
       for (StoredEntry stored : page) {
         LogId log = stored.entry().log();
         LogState before = counted.getOrDefault(log, LogState.empty(log));
-        counted.put(log, before.plus(stored.entry()));
+        // The core removes again what was forgotten and has been salvaged.
+        counted.put(log, floor.forgets(stored.entry()) ? before : before.plus(stored.entry()));
       }
       page = tables.arrivals(page.get(page.size() - 1).arrival(), PAGE_ENTRIES);
     }

@@ -72,4 +72,14 @@ public final class ReadableFrom implements Write.Visitor<Integer> {
   public Integer healing(Write.Healing healing) {
     return FormatFile.FIRST;
   }
+
+  @Override
+  public Integer putFloor(Write.PutFloor putFloor) {
+    return FormatFile.FLOOR;
+  }
+
+  @Override
+  public Integer remove(Write.Remove remove) {
+    return FormatFile.FLOOR;
+  }
 }

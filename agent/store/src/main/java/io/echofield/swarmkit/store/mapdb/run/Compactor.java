@@ -28,6 +28,12 @@ public final class Compactor {
    */
   static final int HEAP_BYTES_A_KEY = 25;
 
+  /**
+   * All runs are merged when one cell in so many marks a removed entry. With its indexes and their
+   * marks an entry has about 9 cells, so a fifth of the cells is then useless.
+   */
+  private static final int CELLS_A_REMOVED_ENTRY = 45;
+
   private final RunFiles files;
   private final long heapBytes;
   private final Executor executor;
@@ -62,7 +68,10 @@ public final class Compactor {
     if (running.isPresent() || runs.size() == failedWithRuns) {
       return;
     }
-    int first = Tiers.firstToMerge(runs.stream().map(Run::bytes).toList(), unitBytes);
+    int first =
+        isWasteful(runs) && fitsHeap(runs)
+            ? 0
+            : Tiers.firstToMerge(runs.stream().map(Run::bytes).toList(), unitBytes);
     if (first < runs.size() && fitsHeap(runs.subList(first, runs.size()))) {
       List<BatchRange> chosen = runs.subList(first, runs.size()).stream().map(Run::span).toList();
       running =
@@ -70,6 +79,13 @@ public final class Compactor {
               CompletableFuture.supplyAsync(
                   () -> mergeOrTell(chosen, first == 0, runs.size()), executor));
     }
+  }
+
+  /** Only a merge with the oldest run frees the space of removed entries. */
+  private static boolean isWasteful(List<Run> runs) {
+    return runs.size() > 1
+        && runs.stream().mapToLong(Run::removedEntries).sum() * CELLS_A_REMOVED_ENTRY
+            > runs.stream().mapToLong(Run::count).sum();
   }
 
   private boolean fitsHeap(List<Run> runs) {

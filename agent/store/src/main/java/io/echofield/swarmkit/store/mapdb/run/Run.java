@@ -27,11 +27,15 @@ public final class Run implements AutoCloseable {
   /** Earlier versions neither write nor read it. */
   static final String BLOOM_KEYS = "bloom-keys";
 
+  /** Only in a run that marks entries as removed. */
+  static final String REMOVED_ENTRIES = "removed-entries";
+
   private final BatchRange span;
   private final long bytes;
   private final DB db;
   private final BTreeMap<byte[], byte[]> cells;
   private final long count;
+  private final long removedEntries;
   private final long firstArrival;
   private final long lastArrival;
 
@@ -48,6 +52,8 @@ public final class Run implements AutoCloseable {
             ? Optional.of(Bloom.of(db.atomicVar(BLOOM, Serializer.BYTE_ARRAY).open().get()))
             : Optional.empty();
     this.count = db.atomicLong(COUNT).open().get();
+    this.removedEntries =
+        db.exists(REMOVED_ENTRIES) ? db.atomicLong(REMOVED_ENTRIES).open().get() : 0;
     byte[] first = cells.ceilingKey(CellKeys.first(CellKeys.ENTRY));
     boolean hasEntries = first != null && first[0] == CellKeys.ENTRY;
     this.firstArrival = hasEntries ? CellKeys.arrival(first) : Long.MAX_VALUE;
@@ -96,6 +102,11 @@ public final class Run implements AutoCloseable {
   /** The number of cells, removed ones included. */
   long count() {
     return count;
+  }
+
+  /** The number of entries that it marks as removed. */
+  long removedEntries() {
+    return removedEntries;
   }
 
   /** Returns an upper bound of the number of keys in the Bloom filter. */

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.store.mapdb.run;
 
 import io.echofield.swarmkit.store.mapdb.cell.Bloom;
 import io.echofield.swarmkit.store.mapdb.cell.Cell;
+import io.echofield.swarmkit.store.mapdb.cell.CellKeys;
 import io.echofield.swarmkit.store.mapdb.cell.Memtable;
 import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
 import java.io.IOException;
@@ -47,6 +48,7 @@ public final class RunBuilder {
   private final BooleanSupplier cancelled;
   private long count;
   private long bloomKeys;
+  private long removedEntries;
 
   private RunBuilder(RunFiles files, BatchRange span, BooleanSupplier cancelled) {
     this.files = files;
@@ -138,6 +140,9 @@ public final class RunBuilder {
       db.atomicVar(Run.BLOOM, Serializer.BYTE_ARRAY, bloom.bits()).create();
       db.atomicLong(Run.COUNT, count).create();
       db.atomicLong(Run.BLOOM_KEYS, bloomKeys).create();
+      if (removedEntries > 0) {
+        db.atomicLong(Run.REMOVED_ENTRIES, removedEntries).create();
+      }
       long used = store.getTotalSize();
       db.close();
       file.setLength(used);
@@ -183,6 +188,7 @@ public final class RunBuilder {
       }
       sink.put(cell.key(), cell.value());
       count++;
+      removedEntries += cell.removed() && cell.key()[0] == CellKeys.ENTRY ? 1 : 0;
     }
     BTreeMap<byte[], byte[]> unused = sink.create();
     return true;

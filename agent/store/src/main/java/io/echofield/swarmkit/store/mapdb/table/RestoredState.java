@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.ledger.StoredFloor;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.wire.WriteWire;
@@ -29,6 +30,8 @@ public final class RestoredState implements Write.Visitor<Boolean> {
   private final Map<Write.Counter.Name, Long> counters = new EnumMap<>(Write.Counter.Name.class);
   private LiveDigest live = LiveDigest.EMPTY;
   private HealingState healing = HealingState.NOTHING;
+
+  private StoredFloor floor = StoredFloor.NONE;
 
   private RestoredState() {}
 
@@ -54,7 +57,8 @@ public final class RestoredState implements Write.Visitor<Boolean> {
         collected.peers,
         collected.counters,
         tables.lastArrival(),
-        collected.healing);
+        collected.healing,
+        collected.floor);
   }
 
   @Override
@@ -109,5 +113,16 @@ public final class RestoredState implements Write.Visitor<Boolean> {
   public Boolean counter(Write.Counter counter) {
     counters.put(counter.name(), counter.value());
     return true;
+  }
+
+  @Override
+  public Boolean putFloor(Write.PutFloor put) {
+    floor = put.floor();
+    return true;
+  }
+
+  @Override
+  public Boolean remove(Write.Remove remove) {
+    throw new IllegalStateException("entries are not state");
   }
 }

@@ -64,6 +64,16 @@ final class StateKeys implements Write.Visitor<Optional<Bytes>> {
     return key('h', Bytes.EMPTY);
   }
 
+  @Override
+  public Optional<Bytes> putFloor(Write.PutFloor putFloor) {
+    return key('f', Bytes.EMPTY);
+  }
+
+  @Override
+  public Optional<Bytes> remove(Write.Remove remove) {
+    return Optional.empty();
+  }
+
   private static Optional<Bytes> key(char kind, Bytes about) {
     return Optional.of(Bytes.copyOf(new byte[] {(byte) kind}).concat(about));
   }

@@ -76,6 +76,29 @@ public final class Tables {
     lastArrival = Math.max(lastArrival, arrival);
   }
 
+  /** Removes an entry from all indexes but the live lists; does nothing if it was lost. */
+  void remove(long arrival) {
+    byte[] value = cells.get(CellKeys.entry(arrival));
+    if (value == null) {
+      return;
+    }
+    Entry entry = decode(arrival, value).entry();
+    cells.remove(CellKeys.entry(arrival));
+    byte[] id = CellKeys.id(entry.id().bytes());
+    byte[] same = cells.get(id);
+    long[] others =
+        same == null
+            ? new long[0]
+            : Arrays.stream(arrivals(same, 0)).filter(at -> at != arrival).toArray();
+    if (others.length == 0) {
+      cells.remove(id);
+    } else {
+      cells.put(id, Arrivals.encode(others));
+    }
+    cells.remove(CellKeys.log(entry.log(), entry.seq(), entry.id(), arrival));
+    entry.key().ifPresent(key -> cells.remove(CellKeys.history(key, arrival)));
+  }
+
   /** Returns an entry's arrival number, 0 if it is not stored. */
   public long arrivalOf(EntryId id) {
     byte[] found = cells.get(CellKeys.id(id.bytes()));

@@ -23,6 +23,8 @@ import java.util.Optional;
 public final class WriteBatch {
   private final List<Write.Append> appended = new ArrayList<>();
 
+  private final List<Write.Remove> removed = new ArrayList<>();
+
   /** The last list for each task. */
   private final Map<TaskKey, Write.Live> live = new LinkedHashMap<>();
 
@@ -57,6 +59,8 @@ public final class WriteBatch {
         } else {
           refuse(mistakes, mistake.get());
         }
+      } else if (write instanceof Write.Remove remove) {
+        batch.removed.add(remove);
       } else if (write instanceof Write.Live decided) {
         batch.live.put(decided.task(), decided);
         batch.liveArrivals.put(decided.task(), arrivals(decided, fresh, tables, mistakes));
@@ -71,6 +75,7 @@ public final class WriteBatch {
   /** Returns the writes without those replaced within the batch: the same effect in fewer bytes. */
   public List<Write> writes() {
     List<Write> writes = new ArrayList<>(appended);
+    writes.addAll(removed);
     writes.addAll(live.values());
     writes.addAll(state.values());
     return writes;
@@ -78,6 +83,7 @@ public final class WriteBatch {
 
   public void apply(Tables tables, WriteWire codec) {
     appended.forEach(append -> tables.append(append.stored()));
+    removed.forEach(remove -> remove.arrivals().forEach(tables::remove));
     liveArrivals.forEach(tables::putLive);
     state.forEach(
         (key, write) -> {

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
@@ -56,20 +57,22 @@ final class LogsCheck {
   }
 
   /** {@code all}: the number of entries in all logs. */
-  void check(List<LogState> states, long all) {
+  void check(List<LogState> states, Floor floor, long all) {
     for (LogState log : states) {
       logs++;
       missing += log.maxSeq() - log.held().countTo(log.maxSeq());
-      check(log, all);
+      check(log, floor, all);
     }
     if (entries != all) {
       faults.add("the logs", Texts.format("they have %d entries but there are %d", entries, all));
     }
   }
 
-  private void check(LogState state, long all) {
-    LogState counted = LogState.empty(state.log());
-    Bytes chain = SwarmHash.CHAIN_START;
+  private void check(LogState state, Floor floor, long all) {
+    LogState counted = floor.state(state.log());
+    Floor.Mark mark = floor.mark(state.log());
+    Bytes chain = mark.chain();
+    long chainSeq = mark.seq();
     Optional<HeadSig> proof = state.proof();
     boolean chained = !state.forked();
     long next = 1;
@@ -77,11 +80,14 @@ final class LogsCheck {
     while (!page.isEmpty()) {
       for (StoredEntry stored : page) {
         EntryId id = stored.entry().id();
-        counted = counted.plus(stored.entry());
+        counted = floor.forgets(stored.entry()) ? counted : counted.plus(stored.entry());
         entries++;
-        chained &= stored.entry().seq() == counted.count();
+        if (stored.entry().seq() <= mark.seq()) {
+          continue;
+        }
+        chained &= stored.entry().seq() == ++chainSeq;
         chain = chained ? hash.chain(chain, id) : chain;
-        if (chained && proof.isPresent() && proof.get().seq() == counted.count()) {
+        if (chained && proof.isPresent() && proof.get().seq() == chainSeq) {
           check(state.log(), proof.get(), chain);
         }
       }
@@ -98,12 +104,13 @@ final class LogsCheck {
               "its state counts %d entries up to %d, but there are %d up to %d",
               state.count(), state.maxSeq(), counted.count(), counted.maxSeq()));
     }
-    if (proof.isPresent() && proof.get().seq() > counted.held().prefix()) {
+    long prefix = counted.held().runAfter(mark.seq(), counted.maxSeq());
+    if (proof.isPresent() && proof.get().seq() > prefix) {
       faults.add(
           "log " + name(state.log()),
           Texts.format(
               "its head signature covers %d entries, but only the first %d are held",
-              proof.get().seq(), counted.held().prefix()));
+              proof.get().seq(), prefix));
     }
   }
 

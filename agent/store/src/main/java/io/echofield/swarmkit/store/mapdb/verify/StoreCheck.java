@@ -79,7 +79,8 @@ public final class StoreCheck {
           () -> {
             Restored state = view.restored();
             faults.guard("the entries", () -> entries.check(state.arrivals()));
-            faults.guard("the logs", () -> logs.check(state.logs(), entries.count()));
+            faults.guard(
+                "the logs", () -> logs.check(state.logs(), state.floor().floor(), entries.count()));
             faults.guard("the live lists", () -> live.check(state.live(), entries.count()));
           });
     }

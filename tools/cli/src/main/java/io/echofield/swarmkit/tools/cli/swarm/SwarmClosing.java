@@ -27,6 +27,7 @@ final class SwarmClosing {
   static final AgentRequirement EFFORT = new AgentRequirement(Duration.ofSeconds(45), true);
 
   private static final String CALL = "swarm.create";
+  private static final long USUAL_KEEP = 100_000;
   private static final String SCHEMA = "schema";
 
   private final Globals globals;
@@ -70,6 +71,19 @@ final class SwarmClosing {
               "It is recommended, unless machines of an earlier version must join."));
       if (Prompt.yes(globals, "Encrypt the swarm?")) {
         chosen.put("encrypt", true);
+      }
+    }
+    if (!chosen.containsKey("keep")
+        && !chosen.containsKey("no_authority")
+        && !globals.isYes()
+        && Prompt.isPossible(globals)) {
+      HintPrinter.print(
+          globals,
+          List.of(
+              "Each machine stores all finished tasks, unless the swarm forgets old ones; this",
+              "machine then archives them. Recommended, unless earlier versions must join."));
+      if (Prompt.yes(globals, "Keep only the newest 100,000 finished tasks?")) {
+        chosen.put("keep", USUAL_KEEP);
       }
     }
     ApiAnswer made = ProgressDisplay.call(globals, agent, CALL, chosen, "closing the swarm");

@@ -10,7 +10,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
-    customSynopsis = "echofield swarm create TITLE [--encrypt] [--port N] [--no-authority]",
+    customSynopsis = {
+      "echofield swarm create TITLE [--encrypt] [--keep N] [--port N]",
+      "                              [--no-authority]"
+    },
     description = {
       "Closes the swarm of this machine: from now on only invited machines take part.",
       "This node becomes the first member and keeps its open tasks. Its broker accepts other",
@@ -46,6 +49,13 @@ public final class SwarmCreateCommand extends Subcommand {
           "only members can read tasks and files, and earlier versions cannot join (default: ask at a terminal, else no)")
   private Boolean encrypt;
 
+  @Option(
+      names = "--keep",
+      paramLabel = "N",
+      description =
+          "forget all but N finished tasks, as \"swarm keep\" does (default: ask at a terminal, else all)")
+  private String keep;
+
   @Override
   public Integer call() {
     Map<String, Object> arguments = new LinkedHashMap<>();
@@ -63,6 +73,10 @@ public final class SwarmCreateCommand extends Subcommand {
     if (encrypt != null) {
       arguments.put("encrypt", encrypt);
       command.append(encrypt ? " --encrypt" : " --no-encrypt");
+    }
+    if (keep != null) {
+      arguments.put("keep", SwarmKeepCommand.parse(keep));
+      command.append(" --keep ").append(keep);
     }
     try (AgentCalls agent = globals.agent(SwarmClosing.EFFORT)) {
       return new SwarmClosing(globals, agent, command.toString())

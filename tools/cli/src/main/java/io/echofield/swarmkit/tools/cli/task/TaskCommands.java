@@ -33,7 +33,7 @@ public final class TaskCommands {
   @Command(
       customSynopsis = {
         "echofield task list [--status STATUS] [--on NODE] [--action ACTION]",
-        "                         [--search WORDS] [--all]"
+        "                         [--search WORDS] [--all] [--archived]"
       },
       description = "Lists tasks and their states: open ones first, then the newest.",
       footer = {
@@ -69,6 +69,11 @@ public final class TaskCommands {
         description = "also internal tasks, such as alerts, and each task of a group")
     private boolean all;
 
+    @Option(
+        names = "--archived",
+        description = "the tasks that the swarm has forgotten; on the base")
+    private boolean archived;
+
     /**
      * IDs of listed tasks that were not finished. Such a task may change and appear on a later page
      * again.
@@ -91,6 +96,7 @@ public final class TaskCommands {
               .with("node", node)
               .with("action", action)
               .with("search", search)
+              .withIf(archived, "archived", true)
               .withIf(hidesInternal(), "hide_internal", true);
       return printPages(request.judgedBy(this::judge), "tasks", this::lines);
     }
@@ -105,7 +111,7 @@ public final class TaskCommands {
      */
     private ApiAnswer judge(ApiAnswer answer) {
       boolean filtered = node != null || action != null || search != null;
-      return filtered && !answer.isError() && !answer.document().containsKey("counts")
+      return filtered && !archived && !answer.isError() && !answer.document().containsKey("counts")
           ? ApiAnswer.error(
               Exit.USAGE,
               "this agent does not know --on, --action and --search",
@@ -138,6 +144,9 @@ public final class TaskCommands {
 
     private List<String> lines(AnswerFields answer, Colours colours, Instant now) {
       boolean filtered = status != null || node != null || action != null || search != null;
+      if (archived && answer.docs("tasks").isEmpty()) {
+        return TaskFormatter.noneArchived(answer);
+      }
       return answer.docs("tasks").isEmpty() && filtered
           ? List.of("no such tasks; all: echofield task list --all")
           : TaskFormatter.list(answer, colours, now);

@@ -42,6 +42,7 @@ import io.echofield.swarmkit.tools.cli.swarm.RecoveryCommands;
 import io.echofield.swarmkit.tools.cli.swarm.SwarmCommands;
 import io.echofield.swarmkit.tools.cli.swarm.SwarmCreateCommand;
 import io.echofield.swarmkit.tools.cli.swarm.SwarmEncryptCommand;
+import io.echofield.swarmkit.tools.cli.swarm.SwarmKeepCommand;
 import io.echofield.swarmkit.tools.cli.swarm.SwarmLeaveCommand;
 import io.echofield.swarmkit.tools.cli.task.TaskAddCommand;
 import io.echofield.swarmkit.tools.cli.task.TaskCommands;
@@ -110,6 +111,7 @@ final class CommandTree {
               CommandEntry.of("leave", SwarmLeaveCommand::new),
               CommandEntry.of("rotate", SwarmCommands.Rotate::new),
               CommandEntry.of("encrypt", SwarmEncryptCommand::new),
+              CommandEntry.of("keep", SwarmKeepCommand::new),
               CommandEntry.of("pause", PauseCommands.OfSwarm::new),
               CommandEntry.of("resume", PauseCommands.ResumeSwarm::new),
               CommandEntry.of("backup", RecoveryCommands.Backup::new),

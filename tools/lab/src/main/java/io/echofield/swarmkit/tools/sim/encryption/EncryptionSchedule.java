@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.node.MemberPoll;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.NodeParts;
 import io.echofield.swarmkit.core.node.event.Event;
@@ -201,7 +202,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
     if (base.node.core().roster().encrypts()) {
       return;
     }
-    EncryptionPoll poll = base.poll();
+    MemberPoll poll = base.poll();
     if (!poll.isAsked()) {
       base.node.command(EncryptionPoll.question());
     } else if (poll.missing().isEmpty()) {

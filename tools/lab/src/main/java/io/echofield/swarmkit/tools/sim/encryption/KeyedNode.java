@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.node.MemberPoll;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.feature.encryption.EncryptionPoll;
@@ -115,12 +116,12 @@ final class KeyedNode implements RosterPort {
     }
   }
 
-  EncryptionPoll poll() {
+  MemberPoll poll() {
     boolean indexed = false;
     while (!indexed) {
       indexed = node.core().ledger().recentNext();
     }
-    return new EncryptionPoll(node.core());
+    return EncryptionPoll.of(node.core());
   }
 
   /** Runs something later, unless the process has ended by then. */

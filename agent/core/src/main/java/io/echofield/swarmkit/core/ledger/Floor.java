@@ -1,0 +1,205 @@
+package io.echofield.swarmkit.core.ledger;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.EntryId;
+import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.ledger.tree.IdSum;
+import io.echofield.swarmkit.core.time.HybridTime;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Which entries a swarm has forgotten: of each log those up to a mark, except the ones that it
+ * lists (N-1). Floors only add up, so nodes with the same floors forget the same, in any order.
+ *
+ * @param number one more than that of the floor in force at its author; 0 for none
+ */
+public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
+  public static final Floor NONE = new Floor(0, new TreeMap<>());
+
+  /** Most listed entries. They take 36 bytes each, in every floor and on every link. */
+  public static final int KEPT_MAX = 32_768;
+
+  private static final int TIME_BYTES = Long.BYTES;
+  private static final int MARK_BYTES =
+      LogId.KEY_BYTES + 3 * Integer.BYTES + SwarmHash.CHAIN_BYTES + IdSum.BYTES + TIME_BYTES;
+  private static final int KEPT_BYTES = Integer.BYTES + EntryId.BYTES;
+
+  public Floor {
+    marks = Collections.unmodifiableSortedMap(new TreeMap<>(marks));
+  }
+
+  /**
+   * The part of one log that a floor covers.
+   *
+   * @param chain the chain value at {@code seq}
+   * @param count of all covered entries, the listed ones too
+   * @param sum of their IDs
+   * @param time the latest of their timestamps
+   * @param kept the covered entries that stay, with their sequence numbers
+   */
+  public record Mark(
+      long seq,
+      Bytes chain,
+      long count,
+      IdSum sum,
+      HybridTime time,
+      SortedMap<EntryId, Long> kept) {
+    public static final Mark NONE =
+        new Mark(0, SwarmHash.CHAIN_START, 0, IdSum.ZERO, HybridTime.ZERO, new TreeMap<>());
+
+    private static final Comparator<Mark> ORDER =
+        Comparator.comparingLong(Mark::seq)
+            .thenComparingLong(Mark::count)
+            .thenComparing(mark -> mark.sum().bytes())
+            .thenComparing(Mark::chain)
+            .thenComparing(Mark::time);
+
+    public Mark {
+      kept = Collections.unmodifiableSortedMap(new TreeMap<>(kept));
+    }
+
+    private boolean forgets(EntryId id, long entrySeq) {
+      return entrySeq <= seq && !kept.containsKey(id);
+    }
+
+    private Mark plus(Mark other) {
+      Mark high = ORDER.compare(this, other) >= 0 ? this : other;
+      SortedMap<EntryId, Long> both = new TreeMap<>(high.kept);
+      both.entrySet()
+          .removeIf(
+              e -> forgets(e.getKey(), e.getValue()) || other.forgets(e.getKey(), e.getValue()));
+      return new Mark(high.seq, high.chain, high.count, high.sum, high.time, both);
+    }
+  }
+
+  public boolean exists() {
+    return number > 0;
+  }
+
+  public Mark mark(LogId log) {
+    return marks.getOrDefault(log, Mark.NONE);
+  }
+
+  public boolean forgets(Entry entry) {
+    return exists() && mark(entry.log()).forgets(entry.id(), entry.seq());
+  }
+
+  /** Returns the floor that forgets what either of the two does (N-2). */
+  public Floor plus(Floor other) {
+    SortedMap<LogId, Mark> both = new TreeMap<>(marks);
+    other.marks.forEach((log, mark) -> both.merge(log, mark, Mark::plus));
+    return new Floor(Math.max(number, other.number), both);
+  }
+
+  /** Returns the latest timestamp of the covered entries. */
+  public HybridTime time() {
+    return marks.values().stream()
+        .map(Mark::time)
+        .max(Comparator.naturalOrder())
+        .orElse(HybridTime.ZERO);
+  }
+
+  public int keptEntries() {
+    return marks.values().stream().mapToInt(mark -> mark.kept().size()).sum();
+  }
+
+  public long forgottenEntries() {
+    return marks.values().stream().mapToLong(Mark::count).sum() - keptEntries();
+  }
+
+  /**
+   * Returns the state of a log of which nothing is stored. Forgotten entries count as held, so the
+   * listed ones are ordinary gaps (N-5).
+   */
+  public LogState state(LogId log) {
+    return state(log, Set.of());
+  }
+
+  /** As {@link #state(LogId)}, with some of the listed entries stored. */
+  LogState state(LogId log, Set<EntryId> stored) {
+    Mark mark = mark(log);
+    long count = mark.count();
+    IdSum sum = mark.sum();
+    SortedSet<Long> gaps = new TreeSet<>();
+    for (Map.Entry<EntryId, Long> kept : mark.kept().entrySet()) {
+      if (!stored.contains(kept.getKey())) {
+        count--;
+        sum = sum.minus(kept.getKey());
+        gaps.add(kept.getValue());
+      }
+    }
+    stored.forEach(id -> gaps.remove(mark.kept().get(id)));
+    SeqRanges held =
+        new SeqRanges(SeqRanges.ofAscending(gaps).missing(1, mark.seq(), Integer.MAX_VALUE));
+    return new LogState(log, held, count, sum, Optional.empty());
+  }
+
+  /** Returns the bytes of N-1. */
+  public Bytes encode() {
+    ByteBuffer out =
+        ByteBuffer.allocate(Integer.BYTES + marks.size() * MARK_BYTES + keptEntries() * KEPT_BYTES)
+            .putInt((int) number);
+    marks.forEach(
+        (log, mark) -> {
+          out.put(log.key().toArray()).putInt((int) mark.seq()).put(mark.chain().toArray());
+          out.putInt((int) mark.count()).put(mark.sum().bytes().toArray());
+          out.putLong(mark.time().bits()).putInt(mark.kept().size());
+          mark.kept().forEach((id, seq) -> out.put(id.bytes().toArray()).putInt(seq.intValue()));
+        });
+    return Bytes.copyOf(out.array());
+  }
+
+  /** Returns empty for anything but the result of {@link #encode}. */
+  public static Optional<Floor> decode(Bytes bytes) {
+    ByteBuffer in = ByteBuffer.wrap(bytes.toArray());
+    try {
+      long number = unsigned(in);
+      SortedMap<LogId, Mark> marks = new TreeMap<>();
+      while (in.hasRemaining()) {
+        marks.put(LogId.ofKey(take(in, LogId.KEY_BYTES)), mark(in));
+      }
+      return Optional.of(new Floor(number, marks))
+          .filter(floor -> floor.exists() && floor.encode().equals(bytes));
+    } catch (BufferUnderflowException | IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Mark mark(ByteBuffer in) {
+    long seq = unsigned(in);
+    Bytes chain = take(in, SwarmHash.CHAIN_BYTES);
+    long count = unsigned(in);
+    IdSum sum = IdSum.of(take(in, IdSum.BYTES));
+    HybridTime time = new HybridTime(in.getLong());
+    SortedMap<EntryId, Long> kept = new TreeMap<>();
+    for (long left = unsigned(in); left > 0; left--) {
+      kept.put(new EntryId(take(in, EntryId.BYTES)), unsigned(in));
+    }
+    if (seq < 1
+        || count - kept.size() < seq - kept.values().stream().distinct().count()
+        || kept.values().stream().anyMatch(at -> at < 1 || at > seq)) {
+      throw new IllegalArgumentException("a mark contradicts itself");
+    }
+    return new Mark(seq, chain, count, sum, time, kept);
+  }
+
+  private static long unsigned(ByteBuffer in) {
+    return Integer.toUnsignedLong(in.getInt());
+  }
+
+  private static Bytes take(ByteBuffer in, int length) {
+    byte[] bytes = new byte[length];
+    in.get(bytes);
+    return Bytes.copyOf(bytes);
+  }
+}

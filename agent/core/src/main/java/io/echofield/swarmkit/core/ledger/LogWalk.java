@@ -1,0 +1,56 @@
+package io.echofield.swarmkit.core.ledger;
+
+import io.echofield.swarmkit.core.id.LogId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Reads the stored entries of several logs from their beginnings, a page at a time. One thread. */
+public final class LogWalk {
+  /** Logs that one step begins, so that many empty ones take no long step either. */
+  private static final int LOOK_UPS_MAX = 32;
+
+  private final LedgerReader reader;
+  private final NavigableMap<LogId, Long> left;
+  private final int pageSeqs;
+  private long nextSeq = 1;
+
+  /** {@code ends}: the last sequence number to read of each log. */
+  public LogWalk(LedgerReader reader, SortedMap<LogId, Long> ends, int pageSeqs) {
+    this.reader = reader;
+    this.left = new TreeMap<>(ends);
+    this.pageSeqs = pageSeqs;
+  }
+
+  public boolean isOver() {
+    return left.isEmpty();
+  }
+
+  /** Returns the next entries, perhaps none. Those with one sequence number stay together. */
+  public List<StoredEntry> next() {
+    List<StoredEntry> page = new ArrayList<>();
+    for (int i = 0; i < LOOK_UPS_MAX && page.size() < pageSeqs && !isOver(); i++) {
+      LogId log = left.firstKey();
+      long end = left.get(log);
+      long to = end;
+      for (StoredEntry first : reader.log(log, nextSeq, end, 1)) {
+        to = Math.min(end, first.entry().seq() + pageSeqs - page.size() - 1);
+        page.addAll(reader.log(log, first.entry().seq(), to, Integer.MAX_VALUE));
+      }
+      nextSeq = to + 1;
+      if (to == end) {
+        left.remove(log);
+        nextSeq = 1;
+      }
+    }
+    return page;
+  }
+
+  /** Whether the walk has passed the place of an entry of its logs. */
+  boolean hasPassed(Entry entry) {
+    return !left.containsKey(entry.log())
+        || (entry.log().equals(left.firstKey()) && entry.seq() < nextSeq);
+  }
+}

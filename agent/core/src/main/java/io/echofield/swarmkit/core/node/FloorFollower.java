@@ -1,0 +1,132 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.FloorChange;
+import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.LogWalk;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.StoredFloor;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.core.sync.LinkView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Puts each complete floor in force, and then removes what it forgets, both in small steps (N-4).
+ *
+ * <p>Only the floor is durable: each process looks once for entries that are still to be removed.
+ * One thread.
+ */
+final class FloorFollower {
+  /** Entries whose tasks one step removes: some 10 ms. */
+  private static final int STEP_SEQS = 96;
+
+  private final NodeContext node;
+  private final LedgerWriter writer;
+  private final UndeliveredEntries undelivered;
+
+  // durable
+  private StoredFloor inForce;
+
+  private Optional<LogWalk> removal = Optional.empty();
+
+  FloorFollower(NodeContext node, LedgerWriter writer, StoredFloor restored) {
+    this.node = node;
+    this.writer = writer;
+    this.undelivered = new UndeliveredEntries(node, writer);
+    this.inForce = restored;
+    beginRemoval();
+  }
+
+  /** Whether {@link #step} has something to do. */
+  boolean isBusy() {
+    return removal.isPresent() || node.ledger.floorChange().isPresent();
+  }
+
+  void step() {
+    if (removal.isPresent()) {
+      removeNext(removal.get());
+    } else {
+      node.ledger.floorChange().filter(FloorChange::next).ifPresent(this::raise);
+    }
+  }
+
+  private void raise(FloorChange change) {
+    Ledger ledger = node.ledger;
+    List<LogId> diverged =
+        change.logs().stream()
+            .filter(log -> log.author().equals(node.self))
+            .filter(log -> !change.after(ledger.log(log)).sum().equals(ledger.log(log).sum()))
+            .toList();
+    long confirmed = node.engine.views().stream().mapToLong(LinkView::cursor).max().orElse(0);
+    long ownSeq = change.floor().mark(node.own.id()).seq();
+    if (diverged.contains(node.own.id()) || node.own.lastSeq() < ownSeq) {
+      // The floor would swallow whatever this node writes next in that log.
+      node.incarnations.contradicted(ownSeq, node.now);
+      writer.openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
+    }
+    ledger.raise(change);
+    inForce =
+        new StoredFloor(
+            change.floor(), ledger.arrivals(), diverged.isEmpty() ? ledger.arrivals() : confirmed);
+    node.out.floor(new Write.PutFloor(inForce));
+    for (LogId log : change.logs()) {
+      node.proofs.floorRose(log);
+      node.out.log(new Write.Log(ledger.log(log)));
+    }
+    node.engine.forgot(change.logs(), node.now.monoMillis());
+    writer.runner().lookAgain();
+    beginRemoval();
+  }
+
+  private void beginRemoval() {
+    SortedMap<LogId, Long> ends = new TreeMap<>();
+    inForce.floor().marks().forEach((log, mark) -> ends.put(log, mark.seq()));
+    removal =
+        Optional.of(new LogWalk(node.ledger.reader(), ends, STEP_SEQS))
+            .filter(walk -> !walk.isOver());
+  }
+
+  private void removeNext(LogWalk walk) {
+    SortedSet<TaskKey> tasks = new TreeSet<>();
+    List<Long> removed = new ArrayList<>();
+    for (StoredEntry stored : walk.next()) {
+      if (inForce.floor().forgets(stored.entry()) && stored.entry().key().isPresent()) {
+        tasks.add(stored.entry().key().get());
+      } else if (inForce.floor().forgets(stored.entry())) {
+        node.ledger.remove(stored);
+        removed.add(stored.arrival());
+      }
+    }
+    tasks.forEach(task -> remove(task, removed));
+    if (!removed.isEmpty()) {
+      node.out.remove(new Write.Remove(removed));
+      node.out.digest(new Write.Digest(node.ledger.live()));
+    }
+    if (walk.isOver()) {
+      removal = Optional.empty();
+      node.engine.forgot(Set.of(), node.now.monoMillis());
+    }
+  }
+
+  /** A task goes in one commit: its create alone would look open. */
+  private void remove(TaskKey key, List<Long> removed) {
+    List<StoredEntry> history = node.ledger.reader().history(key, 0, Integer.MAX_VALUE);
+    history.stream()
+        .filter(stored -> inForce.floor().forgets(stored.entry()))
+        .forEach(stored -> removed.add(stored.arrival()));
+    Runnable rescue = undelivered.rescue(history, inForce);
+    node.out.live(new Write.Live(key, node.ledger.remove(key, history)));
+    rescue.run();
+    writer.runner().changed(key);
+  }
+}

@@ -1,0 +1,229 @@
+package io.echofield.swarmkit.feature.retention;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Lookup;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.TaskDocuments;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.feature.FeatureContext;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Answers calls about tasks from the archive. Any thread but the node's. */
+final class ArchiveCalls {
+  private static final Pattern ID = Pattern.compile("[0-9a-f]{4,32}");
+  private static final Pattern PLACE = Pattern.compile("(.+\\.bundle):([0-9]{1,9})");
+  private static final int KEY_DIGITS = 2 * TaskKey.BYTES;
+  private static final int PAGE_MAX = 1_000;
+
+  /** Volumes that one call reads, in some seconds; a further call continues there. */
+  private static final int VOLUMES_MAX = 4;
+
+  private record Listed(int index, TaskView task) {}
+
+  private final FeatureContext node;
+  private final NodeClient client;
+  private final ArchiveFolder archive;
+
+  ArchiveCalls(FeatureContext node, NodeClient client, ArchiveFolder archive) {
+    this.node = node;
+    this.client = client;
+    this.archive = archive;
+  }
+
+  /** See {@link Feature#answer}. */
+  Optional<Map<String, Object>> answer(String call, Arguments arguments) {
+    try {
+      return switch (call) {
+        case "task.list" ->
+            arguments.flag("archived") ? Optional.of(list(arguments)) : Optional.empty();
+        case "task.show",
+            "task.history",
+            "why.task",
+            "task.cancel",
+            "task.retry",
+            "task.reopen",
+            "task.approve" ->
+            find(arguments.text("id").toLowerCase(Locale.ROOT))
+                .map(entries -> client.ask(core -> document(call, arguments, entries, core)));
+        default -> Optional.empty();
+      };
+    } catch (IOException e) {
+      throw new CallRefusal(
+          Exit.FAILED,
+          "cannot read the archive: " + e.getMessage(),
+          "restore that file from a backup, or move it out of the folder",
+          e);
+    }
+  }
+
+  /** Returns the entries of a task that only the archive has, with those that came late. */
+  private Optional<List<StoredEntry>> find(String prefix) throws IOException {
+    if (!ID.matcher(prefix).matches() || client.ask(core -> !mayBeArchived(core, prefix))) {
+      return Optional.empty();
+    }
+    String digits = prefix.substring(0, Math.min(prefix.length(), KEY_DIGITS));
+    int shift = 4 * (KEY_DIGITS - digits.length());
+    long wanted = Long.parseUnsignedLong(digits, 16);
+    List<Entry> found = archive.entries(key -> key >>> shift == wanted);
+    List<TaskKey> keys =
+        found.stream()
+            .filter(
+                entry ->
+                    entry.body() instanceof Body.Create && entry.id().toString().startsWith(prefix))
+            .map(create -> TaskKey.of(create.id()))
+            .toList();
+    if (keys.size() > 1) {
+      throw new CallRefusal(
+          Exit.USAGE, keys.size() + " archived tasks begin with " + prefix, "type more digits");
+    } else if (keys.isEmpty()) {
+      return Optional.empty();
+    }
+    Set<Entry> all = new LinkedHashSet<>();
+    found.stream().filter(entry -> entry.key().equals(Optional.of(keys.get(0)))).forEach(all::add);
+    client.run(
+        core ->
+            core.ledger().reader().history(keys.get(0), 0, PAGE_MAX).stream()
+                .filter(late -> !late.entry().body().isSkind() || core.ledger().proven(late))
+                .forEach(late -> all.add(late.entry())));
+    return Optional.of(stored(all));
+  }
+
+  private static boolean mayBeArchived(SwarmNode core, String prefix) {
+    return core.ledger().floor().exists() && new Lookup(core).tasks(prefix).isEmpty();
+  }
+
+  private static List<StoredEntry> stored(Collection<Entry> entries) {
+    List<StoredEntry> stored = new ArrayList<>();
+    entries.forEach(entry -> stored.add(new StoredEntry(entry, stored.size() + 1L, true)));
+    return stored;
+  }
+
+  private Map<String, Object> document(
+      String call, Arguments arguments, List<StoredEntry> entries, SwarmNode core) {
+    TaskView task = core.ledger().taskOf(entries).orElseThrow();
+    TaskDocuments documents = node.api().tasks().documentsOf(core);
+    int limit = (int) arguments.number("limit", PAGE_MAX, 1, PAGE_MAX);
+    long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
+    Row document =
+        switch (call) {
+          case "task.show" -> documents.show(task);
+          case "why.task" -> documents.why(task);
+          case "task.history" ->
+              documents.history(
+                  task.id().key(), entries.stream().skip(after).limit(limit).toList(), limit);
+          default ->
+              throw new CallRefusal(
+                  Exit.FAILED,
+                  "task " + task.id().key().brief() + " is archived and cannot be changed",
+                  "to run it again, add it again; see: echofield task show "
+                      + task.id().key().brief());
+        };
+    return document.with("archived", true);
+  }
+
+  /** Lists the newest first. A place is a volume and the number of tasks before it there. */
+  private Row list(Arguments arguments) throws IOException {
+    int limit = (int) arguments.number("limit", PAGE_MAX, 1, PAGE_MAX);
+    Predicate<TaskView> wanted = node.api().tasks().selection(arguments);
+    Optional<Matcher> after = arguments.optionalText("after").map(PLACE::matcher);
+    if (after.isPresent() && !after.get().matches()) {
+      throw new IllegalArgumentException(
+          "no page of archived tasks ended at \"" + arguments.text("after") + "\"");
+    }
+    List<Path> volumes = archive.volumes();
+    if (volumes.isEmpty()) {
+      throw new CallRefusal(
+          Exit.FAILED,
+          "this machine has no archive",
+          "only the base has one, once the swarm has forgotten tasks: echofield swarm keep");
+    }
+    List<Listed> found = new ArrayList<>();
+    Optional<String> next = Optional.empty();
+    int read = 0;
+    for (Path volume : volumes) {
+      String name = volume.getFileName().toString();
+      int order = after.map(place -> name.compareTo(place.group(1))).orElse(-1);
+      int before =
+          order < 0 ? Integer.MAX_VALUE : order == 0 ? Integer.parseInt(after.get().group(2)) : 0;
+      if (before == 0) {
+        continue;
+      } else if (read++ == VOLUMES_MAX) {
+        next = Optional.of(name + ":" + 999_999_999);
+        break;
+      }
+      found.addAll(newest(volume, before, limit - found.size(), wanted));
+      if (found.size() == limit) {
+        next = Optional.of(name + ":" + found.get(limit - 1).index());
+        break;
+      }
+    }
+    List<Object> rows = new ArrayList<>();
+    client.inSlices(
+        found,
+        (core, slice) -> {
+          TaskDocuments documents = node.api().tasks().documentsOf(core);
+          slice.forEach(listed -> rows.add(documents.row(listed.task())));
+        });
+    return Documents.of("task.list").with("archived", true).with("tasks", rows).with("next", next);
+  }
+
+  private List<Listed> newest(Path volume, int before, int max, Predicate<TaskView> wanted)
+      throws IOException {
+    Deque<Listed> newest = new ArrayDeque<>();
+    SortedMap<Integer, List<Entry>> slice = new TreeMap<>();
+    Consumer<SwarmNode> fold =
+        core -> {
+          slice.forEach(
+              (index, entries) ->
+                  core.ledger()
+                      .taskOf(stored(entries))
+                      .filter(
+                          task -> wanted.test(task) && core.ledger().floor().forgets(task.create()))
+                      .ifPresent(task -> newest.addFirst(new Listed(index, task))));
+          slice.clear();
+          while (newest.size() > max) {
+            newest.removeLast();
+          }
+        };
+    AtomicInteger tasks = new AtomicInteger();
+    archive.read(
+        volume,
+        entries -> {
+          if (tasks.get() < before) {
+            slice.put(tasks.getAndIncrement(), entries);
+          }
+          if (slice.size() == 4 * NodeClient.SLICE_TASKS) {
+            client.run(fold);
+          }
+        });
+    client.run(fold);
+    return List.copyOf(newest);
+  }
+}

@@ -1,0 +1,255 @@
+package io.echofield.swarmkit.feature.retention;
+
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.HeadSig;
+import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.wire.BundleManifest;
+import io.echofield.swarmkit.wire.BundleReader;
+import io.echofield.swarmkit.wire.BundleWriter;
+import io.echofield.swarmkit.wire.EntryWire;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The archive in the data folder: for each floor a bundle, and beside it the keys of its tasks.
+ *
+ * <p>Each volume is complete in itself, so people may move or delete old ones. A missing or damaged
+ * file of keys only costs time. Any thread; one writer.
+ */
+public final class ArchiveFolder implements Archive {
+  private static final String BUNDLE = ".bundle";
+  private static final String KEYS = ".keys";
+  private static final String DRAFT = "draft.tmp";
+  private static final Pattern NAME = Pattern.compile("[0-9]{6,10}-[0-9a-f]{8}\\.bundle");
+  private static final int BUFFER_BYTES = 1 << 16;
+
+  private final Path folder;
+  private final SwarmId swarm;
+  private final Signer signer;
+
+  public ArchiveFolder(Path dataDir, SwarmId swarm, Signer signer) {
+    this.folder = in(dataDir);
+    this.swarm = swarm;
+    this.signer = signer;
+  }
+
+  /** Returns the archive's place in a data folder. */
+  public static Path in(Path dataDir) {
+    return dataDir.resolve("archive");
+  }
+
+  /** Returns the volumes, the newest first. */
+  List<Path> volumes() throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .filter(file -> NAME.matcher(file.getFileName().toString()).matches())
+          .sorted(Comparator.reverseOrder())
+          .toList();
+    }
+  }
+
+  /**
+   * Passes on the entries of a volume, those of each task together.
+   *
+   * @throws IOException also if it is damaged
+   */
+  void read(Path volume, Consumer<List<Entry>> task) throws IOException {
+    List<Entry> run = new ArrayList<>();
+    BundleReader.Visitor grouping =
+        new BundleReader.Visitor() {
+          @Override
+          public void manifest(BundleManifest manifest) {}
+
+          @Override
+          public void proof(HeadSig proof) {}
+
+          @Override
+          public void entries(List<Entry> entries) {
+            for (Entry entry : entries) {
+              if (!run.isEmpty() && !run.get(0).key().equals(entry.key())) {
+                task.accept(List.copyOf(run));
+                run.clear();
+              }
+              run.add(entry);
+            }
+          }
+        };
+    try (InputStream in = new BufferedInputStream(Files.newInputStream(volume), BUFFER_BYTES)) {
+      if (new BundleReader(in, swarm, new EntryWire(new SwarmHash(swarm))).read(grouping)
+          instanceof BundleReader.Broken broken) {
+        throw new IOException(
+            Texts.format("%s is damaged at byte %d: %s", volume, broken.offset(), broken.reason()));
+      }
+    }
+    if (!run.isEmpty()) {
+      task.accept(run);
+    }
+  }
+
+  /** Returns all entries of the tasks whose keys pass a test, the oldest volume's first. */
+  List<Entry> entries(LongPredicate wanted) throws IOException {
+    Set<Entry> found = new LinkedHashSet<>();
+    List<Path> volumes = volumes();
+    for (int i = volumes.size() - 1; i >= 0; i--) {
+      if (keys(volumes.get(i)).map(keys -> Arrays.stream(keys).anyMatch(wanted)).orElse(true)) {
+        read(
+            volumes.get(i),
+            task -> {
+              if (task.get(0).key().filter(key -> wanted.test(key.bytes().longAt(0))).isPresent()) {
+                found.addAll(task);
+              }
+            });
+      }
+    }
+    return List.copyOf(found);
+  }
+
+  /** A damaged volume must not stop the floors: what it would have let go just stays. */
+  @Override
+  public List<Entry> creates(Set<TaskKey> tasks) {
+    long[] wanted = tasks.stream().mapToLong(key -> key.bytes().longAt(0)).sorted().toArray();
+    try {
+      return wanted.length == 0
+          ? List.of()
+          : entries(key -> Arrays.binarySearch(wanted, key) >= 0).stream()
+              .filter(entry -> entry.body() instanceof Body.Create)
+              .toList();
+    } catch (IOException e) {
+      LoggerFactory.getLogger(ArchiveFolder.class)
+          .warn("archive=unreadable reason=\"{}\"", e.getMessage());
+      return List.of();
+    }
+  }
+
+  private static Path keysFile(Path volume) {
+    return volume.resolveSibling(volume.getFileName().toString().replace(BUNDLE, KEYS));
+  }
+
+  /** The file has the keys in ascending order as signed numbers, then their CRC-32C. */
+  private static Optional<long[]> keys(Path volume) {
+    try {
+      ByteBuffer all = ByteBuffer.wrap(Files.readAllBytes(keysFile(volume)));
+      long[] keys = new long[all.remaining() / Long.BYTES];
+      all.asLongBuffer().get(keys);
+      return Optional.of(keys).filter(read -> encode(read).equals(all));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static ByteBuffer encode(long[] keys) {
+    ByteBuffer all = ByteBuffer.allocate(keys.length * Long.BYTES + Integer.BYTES);
+    Arrays.stream(keys).forEach(all::putLong);
+    CRC32C crc = new CRC32C();
+    crc.update(all.array(), 0, all.position());
+    return all.putInt((int) crc.getValue()).flip();
+  }
+
+  @Override
+  public Volume begin(long floorNumber) throws IOException {
+    PrivateText.folder(folder);
+    FolderSync.force(folder.getParent());
+    return new Unfinished(floorNumber);
+  }
+
+  /** A volume under a temporary name. */
+  private final class Unfinished implements Volume {
+    private final String number;
+    private final Path path = folder.resolve(DRAFT);
+    private final FileOutputStream file = new FileOutputStream(path.toFile());
+    private final OutputStream out = new BufferedOutputStream(file, BUFFER_BYTES);
+    private final BundleWriter bundle;
+    private final LongStream.Builder keys = LongStream.builder();
+
+    Unfinished(long floorNumber) throws IOException {
+      this.number = Texts.format("%06d-", floorNumber);
+      HybridTime now = HybridTime.ofWall(System.currentTimeMillis());
+      this.bundle =
+          new BundleWriter(
+              out,
+              new SwarmHash(swarm),
+              swarm,
+              signer,
+              new BundleManifest(signer.author(), now, 0));
+    }
+
+    @Override
+    public void add(List<Entry> entries) throws IOException {
+      for (Entry entry : entries) {
+        bundle.entry(entry);
+        entry.key().ifPresent(key -> keys.add(key.bytes().longAt(0)));
+      }
+    }
+
+    @Override
+    public void finish() throws IOException {
+      bundle.end();
+      out.flush();
+      file.getFD().sync();
+      long[] sorted = keys.build().sorted().distinct().toArray();
+      ByteBuffer index = encode(sorted);
+      Path volume =
+          folder.resolve(
+              number + Texts.format("%08x", index.getInt(index.limit() - Integer.BYTES)) + BUNDLE);
+      Files.write(keysFile(volume), index.array());
+      Files.move(path, volume, StandardCopyOption.ATOMIC_MOVE);
+      FolderSync.force(folder);
+      removeRepeated(volume, sorted);
+    }
+
+    /** A crash before a floor was signed leaves a volume whose tasks this one has too. */
+    private void removeRepeated(Path volume, long[] sorted) throws IOException {
+      for (Path other : volumes()) {
+        if (!other.equals(volume)
+            && other.getFileName().toString().startsWith(number)
+            && keys(other)
+                .filter(
+                    its ->
+                        Arrays.stream(its).allMatch(key -> Arrays.binarySearch(sorted, key) >= 0))
+                .isPresent()) {
+          Files.delete(other);
+          Files.delete(keysFile(other));
+        }
+      }
+    }
+
+    @Override
+    public void close() throws IOException {
+      file.close();
+      Files.deleteIfExists(path);
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package io.echofield.swarmkit.feature.retention;
+
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.time.HybridTime;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds unsettled tasks that can never start. They are cancelled, so that a later floor forgets
+ * them like any finished task. The node's thread.
+ */
+final class DeadTasks {
+  /** Cancels for one floor; further ones follow with the next. */
+  static final int TASKS_MAX = 16_384;
+
+  private final Map<TaskKey, String> reasons = new LinkedHashMap<>();
+  private final long surelyMillis;
+
+  DeadTasks(SwarmNode node) {
+    long now = node.now().wallMillis();
+    // One clock may read 2099, so an entry of another member must show that the time has come.
+    this.surelyMillis =
+        node.roster().members().size() > 1 ? Math.min(now, othersMillis(node)) : now;
+  }
+
+  private static long othersMillis(SwarmNode node) {
+    Ledger ledger = node.ledger();
+    return ledger.logs().values().stream()
+        .filter(log -> !log.log().author().equals(node.self()))
+        .filter(log -> node.roster().member(log.log().author()).isPresent())
+        .flatMap(
+            log ->
+                Stream.concat(
+                    Stream.of(ledger.floor().mark(log.log()).time()),
+                    ledger.reader().log(log.log(), log.maxSeq(), log.maxSeq(), 1).stream()
+                        .map(last -> last.entry().hlc())))
+        .mapToLong(HybridTime::wallMillis)
+        .max()
+        .orElse(0);
+  }
+
+  /** Looks at an old task; call in the order of arrival, so that whole chains are found. */
+  void look(SwarmNode node, TaskView task) {
+    if (task.settled() || !task.counts()) {
+      return;
+    }
+    long notAfter = task.spec().notAfterSeconds();
+    if (task.target().filter(node.roster().revoked()::containsKey).isPresent()) {
+      add(task.id().key(), "its machine was removed");
+    } else if (!isWaiting(task)) {
+      return;
+    } else if (notAfter != 0 && surelyMillis > HybridTime.BASE_MILLIS + notAfter * 1_000) {
+      add(task.id().key(), "it expired long ago");
+    } else if (earlier(task).flatMap(node.ledger()::task).filter(this::blocks).isPresent()) {
+      add(task.id().key(), "the task before it did not succeed");
+    }
+  }
+
+  private boolean blocks(TaskView earlier) {
+    return reasons.containsKey(earlier.id().key())
+        || (earlier.settled() && earlier.status() != TaskStatus.DONE);
+  }
+
+  static boolean isWaiting(TaskView task) {
+    return task.status() != TaskStatus.CLAIMED && task.status() != TaskStatus.RUNNING;
+  }
+
+  /** Returns the task that must be done before this one. */
+  static Optional<TaskKey> earlier(TaskView task) {
+    return Optional.of(task.body().after())
+        .filter(id -> !id.isEmpty())
+        .map(id -> new TaskId(id).key());
+  }
+
+  void add(TaskKey task, String reason) {
+    if (reasons.size() < TASKS_MAX) {
+      reasons.put(task, reason);
+    }
+  }
+
+  List<Command> cancels() {
+    return reasons.entrySet().stream()
+        .<Command>map(
+            dead -> new Command.CancelTask(dead.getKey(), "cannot start: " + dead.getValue()))
+        .toList();
+  }
+}

@@ -1,0 +1,207 @@
+package io.echofield.swarmkit.feature.retention;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.EntryId;
+import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Floor;
+import io.echofield.swarmkit.core.ledger.FloorNotes;
+import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.ledger.LogWalk;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.tree.IdSum;
+import io.echofield.swarmkit.core.node.ScheduleNote;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.time.HybridTime;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Computes a floor in steps (N-9): first which tasks go, then the mark of each log. Each step
+ * returns the entries that must be archived. The node's thread.
+ */
+final class FloorDraft {
+  private static final int STEP_TASKS = 64;
+  private static final int STEP_SEQS = 512;
+
+  /** A mark while its log is read. */
+  private static final class Growing {
+    final long end;
+    final SortedMap<EntryId, Long> kept;
+
+    /** Known beforehand only in a forked log. */
+    final Optional<Bytes> endChain;
+
+    long seq;
+    long count;
+    Bytes chain;
+    IdSum sum;
+    HybridTime time;
+
+    Growing(Floor.Mark from, long end, Optional<Bytes> endChain) {
+      this.end = end;
+      this.endChain = endChain;
+      this.kept = new TreeMap<>(from.kept());
+      this.seq = from.seq();
+      this.count = from.count();
+      this.chain = from.chain();
+      this.sum = from.sum();
+      this.time = from.time();
+    }
+
+    void add(Entry entry, SwarmHash hash) {
+      if (entry.seq() != seq + 1 && (endChain.isEmpty() || entry.seq() != seq)) {
+        throw new LedgerChanged();
+      }
+      seq = entry.seq();
+      count++;
+      chain = hash.chain(chain, entry.id());
+      sum = sum.plus(entry.id());
+      time = entry.hlc().compareTo(time) > 0 ? entry.hlc() : time;
+    }
+
+    Floor.Mark mark() {
+      return new Floor.Mark(seq, endChain.orElse(chain), count, sum, time, kept);
+    }
+  }
+
+  // fixed
+  private final Floor from;
+  private final long lastArrival;
+  private final Set<TaskKey> needed;
+  private final Set<TaskKey> forgotten;
+  private final SortedMap<LogId, Growing> marks = new TreeMap<>();
+
+  private final Iterator<TaskKey> undecided;
+  private final Set<TaskKey> going = new HashSet<>();
+  private final LogWalk walk;
+  private long goingTasks;
+  private int keptEntries;
+
+  /**
+   * Begins a floor.
+   *
+   * @param needed finished tasks that stay
+   * @param forgotten tasks whose create an earlier floor took, so that their late entries may go
+   */
+  FloorDraft(SwarmNode node, FloorSurvey survey, Set<TaskKey> needed, Set<TaskKey> forgotten) {
+    Ledger ledger = node.ledger();
+    this.from = ledger.floor();
+    this.lastArrival = ledger.arrivals();
+    this.needed = needed;
+    this.forgotten = forgotten;
+    this.undecided = survey.keys.keySet().iterator();
+    from.marks()
+        .forEach((log, mark) -> marks.put(log, new Growing(mark, mark.seq(), Optional.empty())));
+    survey.ends.forEach((log, end) -> raise(node, ledger.log(log), end));
+    SortedMap<LogId, Long> ends = new TreeMap<>();
+    marks.forEach((log, mark) -> ends.put(log, mark.end));
+    this.walk = new LogWalk(ledger.reader(), ends, STEP_SEQS);
+  }
+
+  /** A mark covers only entries that are verified and have no gap before them. */
+  private void raise(SwarmNode node, LogState log, long wanted) {
+    Floor.Mark before = from.mark(log.log());
+    long end = log.held().runAfter(before.seq(), Math.min(wanted, log.provenSeq()));
+    if (end > before.seq()) {
+      Optional<Bytes> chain = log.forked() ? node.verifiedChain(log.log(), end) : Optional.empty();
+      if (chain.isPresent() || !log.forked()) {
+        marks.put(log.log(), new Growing(before, end, chain));
+      }
+    }
+  }
+
+  boolean isOver() {
+    return walk.isOver() || listsTooMany();
+  }
+
+  boolean listsTooMany() {
+    return keptEntries > Floor.KEPT_MAX;
+  }
+
+  long goingTasks() {
+    return goingTasks;
+  }
+
+  /** Takes the next step; returns entries for the archive. */
+  List<Entry> next(SwarmNode node) {
+    List<StoredEntry> gone = new ArrayList<>();
+    if (undecided.hasNext()) {
+      for (int i = 0; i < STEP_TASKS && undecided.hasNext(); i++) {
+        decide(node, undecided.next(), gone);
+      }
+    } else {
+      walk.next().forEach(stored -> cover(node, stored, gone));
+    }
+    // Readers of the archive check no signatures, so a forgery does not get there.
+    return gone.stream()
+        .filter(stored -> !stored.entry().body().isSkind() || node.ledger().proven(stored))
+        .map(StoredEntry::entry)
+        .toList();
+  }
+
+  private void decide(SwarmNode node, TaskKey key, List<StoredEntry> gone) {
+    if (needed.contains(key)) {
+      return;
+    }
+    List<StoredEntry> history = node.ledger().reader().history(key, 0, Integer.MAX_VALUE);
+    Optional<TaskView> task = node.ledger().taskOf(history);
+    // An end that arrived before its create stays, or the task would run again.
+    boolean over = task.map(one -> isOver(node, one)).orElseGet(() -> forgotten.contains(key));
+    if (over && history.stream().allMatch(this::isCovered)) {
+      going.add(key);
+      goingTasks += task.isPresent() ? 1 : 0;
+      gone.addAll(history);
+    }
+  }
+
+  private static boolean isOver(SwarmNode node, TaskView task) {
+    return !task.counts()
+        || (task.settled()
+            && !(task.status() == TaskStatus.FAILED && ScheduleNote.isFailing(node, task)));
+  }
+
+  private boolean isCovered(StoredEntry stored) {
+    Growing mark = marks.get(stored.entry().log());
+    return mark != null && stored.entry().seq() <= mark.end && stored.arrival() <= lastArrival;
+  }
+
+  private void cover(SwarmNode node, StoredEntry stored, List<StoredEntry> gone) {
+    Entry entry = stored.entry();
+    Growing mark = marks.get(entry.log());
+    if (entry.seq() > from.mark(entry.log()).seq()) {
+      mark.add(entry, node.hash());
+    }
+    boolean ofTask = isCovered(stored) && entry.key().filter(going::contains).isPresent();
+    // Below a floor nobody could tell any more which branch of a removed author is accepted.
+    boolean refused =
+        node.roster().revoked().containsKey(entry.author()) && !node.ledger().counts(entry);
+    if (refused && !ofTask) {
+      gone.add(stored);
+    }
+    // This floor includes all earlier ones that are here.
+    if (ofTask || refused || (FloorNotes.isOne(entry) && isCovered(stored))) {
+      mark.kept.remove(entry.id());
+    } else {
+      mark.kept.put(entry.id(), entry.seq());
+      keptEntries++;
+    }
+  }
+
+  Floor floor(long number) {
+    SortedMap<LogId, Floor.Mark> all = new TreeMap<>();
+    marks.forEach((log, mark) -> all.put(log, mark.mark()));
+    return new Floor(number, all);
+  }
+}

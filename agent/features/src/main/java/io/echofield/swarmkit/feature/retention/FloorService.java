@@ -1,0 +1,170 @@
+package io.echofield.swarmkit.feature.retention;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.OnDemandTimer;
+import io.echofield.swarmkit.machine.FileErrors;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers the question of {@code swarm keep} on every member, and writes floors on the base. It has
+ * no thread while no entries arrive.
+ */
+final class FloorService implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(FloorService.class);
+
+  /** Entries that arrive within this time are read together. */
+  private static final long GATHER_MILLIS = 1_000;
+
+  private static final long FAILED_MILLIS = 60_000;
+
+  /** A member that was away has the head of a floor long before this time has passed. */
+  private static final Duration IGNORED = Duration.ofMinutes(10);
+
+  // fixed
+  private final FeatureContext node;
+  private final NodeClient client;
+  private final RetentionPort port;
+  private final Archive archive;
+  private final OnDemandTimer timer = new OnDemandTimer("floors", this::run);
+
+  // the timer's thread
+  private Optional<FloorWriter> writer = Optional.empty();
+  private List<Object> answered = List.of();
+  private long pausedUntilNanos = System.nanoTime();
+
+  private volatile Optional<Reason> problem = Optional.empty();
+
+  /** Since when members do not say that they follow the floor, by {@link System#nanoTime}. */
+  private final Map<Author, Long> withoutFloor = new ConcurrentSkipListMap<>();
+
+  FloorService(FeatureContext node, NodeClient client, RetentionPort port, Archive archive) {
+    this.node = node;
+    this.client = client;
+    this.port = port;
+    this.archive = archive;
+  }
+
+  void start() {
+    node.driver().addHook(timer.onEntries(GATHER_MILLIS, () -> true));
+  }
+
+  private void run() {
+    client.untilTrue(core -> core.ledger().recentNext());
+    if (!client.ask(core -> KeepPoll.of(core).isAsked())) {
+      return;
+    }
+    answer();
+    watchMembers();
+    writer =
+        writer.or(() -> port.authority().map(key -> new FloorWriter(new Base(), key, archive)));
+    if (System.nanoTime() - pausedUntilNanos < 0) {
+      timer.plan(FAILED_MILLIS);
+    } else {
+      writer.ifPresent(this::write);
+    }
+  }
+
+  /** Reads the answers of all members only if there is a new question or log. */
+  private void answer() {
+    List<Object> now =
+        client.ask(
+            core -> List.of(KeepPoll.of(core).questions(), core.epoch(), core.roster().version()));
+    if (!now.equals(answered)) {
+      client
+          .ask(core -> KeepPoll.of(core).dueAnswer())
+          .ifPresent(note -> client.command(note, "swarm.keep").orRefuse());
+      answered = now;
+    }
+  }
+
+  private void write(FloorWriter floors) {
+    try {
+      FloorWriter.Result result = floors.run();
+      if (result != FloorWriter.Result.UNFINISHED) {
+        problem =
+            Optional.of(RetentionProblem.TOO_MANY_KEPT.reason())
+                .filter(any -> result == FloorWriter.Result.TOO_MANY_KEPT);
+      }
+      if (result == FloorWriter.Result.WRITTEN) {
+        LOG.info(
+            "floor={} state=written",
+            client.<Long>ask(core -> core.ledger().floors().newestNumber()));
+      } else if (result == FloorWriter.Result.UNFINISHED) {
+        timer.plan(GATHER_MILLIS);
+      }
+    } catch (IOException e) {
+      LOG.warn("archive=failed reason=\"{}\"", FileErrors.of(e));
+      problem = Optional.of(RetentionProblem.ARCHIVE_FAILS.reason().with("text", FileErrors.of(e)));
+      pausedUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(FAILED_MILLIS);
+      timer.plan(FAILED_MILLIS);
+    }
+  }
+
+  private void watchMembers() {
+    List<Author> now =
+        client.ask(
+            core -> core.ledger().floor().exists() ? core.withoutFloor() : List.<Author>of());
+    withoutFloor.keySet().retainAll(now);
+    now.forEach(member -> withoutFloor.putIfAbsent(member, System.nanoTime()));
+  }
+
+  List<Reason> problems() {
+    List<Reason> problems = new ArrayList<>(problem.stream().toList());
+    if (!withoutFloor.isEmpty()) {
+      watchMembers();
+    }
+    withoutFloor.forEach(
+        (member, since) -> {
+          if (System.nanoTime() - since > IGNORED.toNanos()) {
+            problems.add(
+                RetentionProblem.FLOOR_IGNORED
+                    .reason()
+                    .with("node", client.<String>ask(core -> core.nameOf(member))));
+          }
+        });
+    return problems;
+  }
+
+  @Override
+  public void close() {
+    timer.close();
+  }
+
+  private final class Base implements FloorWriter.Base {
+    @Override
+    public <T> T ask(Function<SwarmNode, T> question) {
+      return client.ask(question);
+    }
+
+    @Override
+    public void write(List<Command> commands) {
+      client.commands(commands, "swarm.keep").stream()
+          .filter(answer -> answer.exit() != Exit.FAILED)
+          .forEach(ApiAnswer::orRefuse);
+    }
+
+    @Override
+    public Set<TaskKey> neededTasks(long afterArrival) {
+      return port.neededTasks(afterArrival);
+    }
+  }
+}

@@ -1,0 +1,190 @@
+package io.echofield.swarmkit.feature.retention;
+
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Floor;
+import io.echofield.swarmkit.core.ledger.FloorNotes;
+import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Writes a floor when enough finished tasks have gathered: archives what will go, then signs.
+ *
+ * <p>Nothing of its work is durable but the archive and the floor, in this order. So after a crash
+ * it simply begins again. One thread, not the node's.
+ */
+public final class FloorWriter {
+  /** A floor is due when this part of the wanted number has gathered beyond it. */
+  private static final int STEP_DIVISOR = 4;
+
+  /** Bounds the heap and the size of an archive's volume; a longer backlog takes several floors. */
+  private static final int TASKS_MAX = 40_000;
+
+  /** A floor must forget so many entries for each of its own. */
+  private static final int GAIN_MIN = 2;
+
+  /** The node that has the authority's key. */
+  public interface Base {
+    <T> T ask(Function<SwarmNode, T> question);
+
+    /** Runs commands; one that is no longer legal is left out, any other refusal throws. */
+    void write(List<Command> commands);
+
+    /** See {@link Feature#neededTasks}. */
+    Set<TaskKey> neededTasks(long afterArrival);
+  }
+
+  /** The result of one look. */
+  public enum Result {
+    /** Too few tasks can go, or a member has not answered. */
+    NOT_DUE,
+    /** Look again soon. */
+    UNFINISHED,
+    WRITTEN,
+    /** More old entries must stay than a floor can list. */
+    TOO_MANY_KEPT
+  }
+
+  private record Start(Ledger ledger, Floor floor, long keep, long tasks) {}
+
+  /** After a floor, the number of tasks that it left, and what that depends on. */
+  private record Rest(long keep, long floorNumber, long tasks, Result result) {}
+
+  private final Base base;
+  private final Signer authority;
+  private final Archive archive;
+
+  private Rest rest = new Rest(0, 0, 0, Result.NOT_DUE);
+  private int tasksMax = TASKS_MAX;
+
+  public FloorWriter(Base base, Signer authority, Archive archive) {
+    this.base = base;
+    this.authority = authority;
+    this.archive = archive;
+  }
+
+  /**
+   * Writes a floor if one is due.
+   *
+   * @throws IOException if the archive fails; nothing is forgotten then
+   */
+  public Result run() throws IOException {
+    if (base.ask(node -> node.isForgetting() || !node.ledger().listNext())) {
+      return Result.UNFINISHED;
+    }
+    Start start =
+        base.ask(
+            node ->
+                new Start(
+                    node.ledger(),
+                    node.ledger().floor(),
+                    KeepPoll.tasks(node),
+                    node.ledger().taskCount()));
+    boolean same = rest.keep() == start.keep() && rest.floorNumber() == start.floor().number();
+    long due = Math.max(start.keep(), same ? rest.tasks() : 0) + step(start.keep());
+    if (start.keep() == KeepPoll.ALL || start.tasks() < due) {
+      return same ? rest.result() : Result.NOT_DUE;
+    }
+    try {
+      return ask(start, node -> mayWrite(node, start)) ? write(start) : Result.NOT_DUE;
+    } catch (LedgerChanged e) {
+      return Result.UNFINISHED;
+    }
+  }
+
+  private static long step(long keep) {
+    return Math.max(1, Math.min(keep / STEP_DIVISOR, TASKS_MAX * 3L / 4));
+  }
+
+  /** A floor on its way goes first, unless it takes so long that its author must be gone. */
+  private static boolean mayWrite(SwarmNode node, Start start) {
+    return node.ledger().mayWrite(node.self())
+        && KeepPoll.of(node).missing().isEmpty()
+        && (node.ledger().floors().awaitedParts().isEmpty() || start.tasks() >= 2 * start.keep());
+  }
+
+  private Result write(Start start) throws IOException {
+    FloorSurvey survey = ask(start, node -> new FloorSurvey(node, start.keep(), tasksMax));
+    untilTrue(start, survey::nextOld);
+    Set<TaskKey> needed = new HashSet<>(base.neededTasks(survey.cut()));
+    untilTrue(start, node -> node.ledger().listNext() && survey.nextUnsettled(node));
+    needed.addAll(survey.awaited);
+    needed.addAll(ask(start, node -> KeepPoll.of(node).questions()));
+    Set<TaskKey> forgotten =
+        archive.creates(survey.unknown()).stream()
+            .filter(start.floor()::forgets)
+            .map(create -> TaskKey.of(create.id()))
+            .collect(Collectors.toSet());
+    survey.behindUnknown.forEach(
+        (task, earlier) -> {
+          if (forgotten.contains(earlier)) {
+            survey.dead.add(task, "the swarm has forgotten the task before it; add it again");
+          }
+        });
+    FloorDraft draft = ask(start, node -> new FloorDraft(node, survey, needed, forgotten));
+    long number = ask(start, node -> node.ledger().floors().newestNumber()) + 1;
+    Result result = sign(start, draft, number);
+    base.write(survey.dead.cancels());
+
+    boolean written = result == Result.WRITTEN;
+    if (survey.isPartial()) {
+      // If nothing could go, the oldest tasks may have ended beyond the cut.
+      tasksMax = written ? TASKS_MAX : 2 * tasksMax;
+      return written ? result : Result.UNFINISHED;
+    }
+    tasksMax = TASKS_MAX;
+    rest =
+        written
+            ? new Rest(start.keep(), number, start.tasks() - draft.goingTasks(), Result.NOT_DUE)
+            : new Rest(start.keep(), start.floor().number(), start.tasks(), result);
+    return result;
+  }
+
+  private Result sign(Start start, FloorDraft draft, long number) throws IOException {
+    Floor floor;
+    try (Archive.Volume volume = archive.begin(number)) {
+      while (!draft.isOver()) {
+        volume.add(ask(start, draft::next));
+      }
+      floor = draft.floor(number);
+      long gain = floor.forgottenEntries() - start.floor().forgottenEntries();
+      if (draft.listsTooMany() || FloorNotes.parts(floor) > FloorNotes.PARTS_MAX) {
+        return Result.TOO_MANY_KEPT;
+      } else if (draft.goingTasks() == 0 || gain < GAIN_MIN * (FloorNotes.parts(floor) + 1L)) {
+        return Result.NOT_DUE;
+      }
+      volume.finish();
+    }
+    SwarmHash hash = ask(start, SwarmNode::hash);
+    base.write(List.of(new Command.AddFloor(FloorNotes.write(floor, hash, authority))));
+    return Result.WRITTEN;
+  }
+
+  private void untilTrue(Start start, Function<SwarmNode, Boolean> step) {
+    boolean done = false;
+    while (!done) {
+      done = ask(start, step);
+    }
+  }
+
+  private <T> T ask(Start start, Function<SwarmNode, T> question) {
+    return base.ask(
+        node -> {
+          if (!node.ledger().equals(start.ledger())
+              || node.isForgetting()
+              || node.ledger().lacksRoom()
+              || !node.ledger().floor().equals(start.floor())) {
+            throw new LedgerChanged();
+          }
+          return question.apply(node);
+        });
+  }
+}

@@ -1,0 +1,153 @@
+package io.echofield.swarmkit.feature.retention;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.feature.Call;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.MemberRows;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Answers {@code swarm.keep} and calls about archived tasks, and adds to {@code status}. */
+final class RetentionFeature implements Feature {
+  private static final String CALL = "swarm.keep";
+
+  /** Those of some 100,000 tasks, which take 80 MB. */
+  private static final long SUGGESTED_FROM_LIVE_ENTRIES = 300_000;
+
+  private final FeatureContext node;
+  private final RetentionPort port;
+  private final NodeClient client;
+  private final ArchiveFolder archive;
+  private final ArchiveCalls archived;
+  private final FloorService floors;
+
+  RetentionFeature(FeatureContext node, RetentionPort port) {
+    this.node = node;
+    this.port = port;
+    this.client = new NodeClient(node.driver());
+    this.archive = new ArchiveFolder(node.dataDir(), node.swarmId(), node.signer());
+    this.archived = new ArchiveCalls(node, client, archive);
+    this.floors = new FloorService(node, client, port, archive);
+  }
+
+  @Override
+  public void start() {
+    if (node.isLive() && node.swarmTitle().isPresent()) {
+      floors.start();
+    }
+  }
+
+  @Override
+  public List<Call> calls() {
+    CallSignature keep =
+        CallSignature.of(
+            CALL, CallSignature.Argument.number("tasks"), CallSignature.Argument.flag("check"));
+    return List.of(
+        Call.of(keep.changing("set how many finished tasks the swarm keeps"), this::keep));
+  }
+
+  /** Without {@code tasks} it only reports, and with {@code check} it only refuses or not. */
+  private Map<String, Object> keep(Arguments arguments) throws IOException {
+    if (node.swarmTitle().isEmpty()) {
+      throw new CallRefusal(
+          Exit.DENIED,
+          "an open swarm keeps all tasks",
+          "echofield swarm create TITLE --keep 100000");
+    }
+    client.untilTrue(core -> core.ledger().recentNext());
+    long tasks = KeepPoll.tasks(arguments, "tasks").orElse(-1);
+    if (tasks >= 0 && port.authority().isEmpty()) {
+      throw new CallRefusal(
+          Exit.DENIED,
+          "only the node with the authority key can change what the swarm keeps",
+          "type it on the node that created the swarm");
+    } else if (tasks >= 0
+        && !arguments.flag("check")
+        && tasks != client.<Long>ask(KeepPoll::tasks)) {
+      client.command(client.ask(core -> KeepPoll.question(core, tasks)), CALL).orRefuse();
+    }
+    List<Path> volumes = archive.volumes();
+    return client
+        .ask(core -> state(core, Documents.of(CALL)).with("tasks", core.ledger().taskCount()))
+        .withSaid("archive", volumes.isEmpty() ? "" : volumes.get(0).getParent().toString())
+        .with("archive_bytes", volumes.stream().mapToLong(file -> file.toFile().length()).sum());
+  }
+
+  private static Row state(SwarmNode core, Row row) {
+    long tasks = KeepPoll.tasks(core);
+    List<Author> missing = tasks == KeepPoll.ALL ? List.of() : KeepPoll.of(core).missing();
+    return row.with("keep", Optional.of(tasks).filter(any -> tasks != KeepPoll.ALL))
+        .with("floor", core.ledger().floor().number())
+        .with("waiting_for", MemberRows.of(core, missing));
+  }
+
+  @Override
+  public Optional<Map<String, Object>> answer(String call, Arguments arguments) {
+    return archived.answer(call, arguments);
+  }
+
+  @Override
+  public void describe(String call, Map<String, Object> answer) {
+    if (call.equals("status")
+        && node.swarmTitle().isPresent()
+        && answer.get("next_steps") instanceof List<?> steps) {
+      client
+          .ask(RetentionFeature::advice)
+          .filter(any -> port.authority().isPresent())
+          .ifPresent(
+              step ->
+                  answer.put(
+                      "next_steps", Stream.concat(steps.stream(), Stream.of(step)).toList()));
+    }
+  }
+
+  /** Does not wait for the index: until that is built, it advises nothing. */
+  private static Optional<Row> advice(SwarmNode core) {
+    if (core.ledger().unreadEntries() > 0) {
+      return Optional.empty();
+    } else if (!KeepPoll.of(core).isAsked()) {
+      return Optional.of(
+              new Row()
+                  .with(
+                      "what", "every machine keeps all finished tasks for ever, and there are many")
+                  .with("type", "echofield swarm keep 100000"))
+          .filter(any -> core.ledger().live().count() >= SUGGESTED_FROM_LIVE_ENTRIES);
+    }
+    List<String> names = KeepPoll.of(core).missing().stream().map(core::nameOf).sorted().toList();
+    return names.isEmpty() || KeepPoll.tasks(core) == KeepPoll.ALL
+        ? Optional.empty()
+        : Optional.of(
+            new Row()
+                .with(
+                    "what",
+                    "old tasks stay because of "
+                        + MessageCatalog.names(names)
+                        + ": away, or of an earlier version")
+                .with("type", "echofield swarm keep"));
+  }
+
+  @Override
+  public List<Reason> problems() {
+    return floors.problems();
+  }
+
+  @Override
+  public void stop() {
+    floors.close();
+  }
+}

@@ -1,0 +1,52 @@
+package io.echofield.swarmkit.feature.shared;
+
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.SettingsTasks;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.driver.NodeDriver;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Finds the tasks of shared settings that no floor may forget. Any thread but the node's. */
+final class NeededSettings {
+  /**
+   * For each label the current settings, and the earlier ones for {@code config share --previous}.
+   */
+  private static final int NEWEST = 3;
+
+  private NeededSettings() {}
+
+  static Set<TaskKey> of(NodeDriver driver) {
+    NodeClient client = new NodeClient(driver);
+    // A part stays until its head is known and goes: that may still be on its way.
+    Set<TaskKey> needed = new HashSet<>();
+    client.eachTask(SettingsTasks.PART, (node, part) -> needed.add(part.id().key()));
+    client.eachTask(
+        SettingsTasks.HEAD,
+        (node, head) ->
+            Rollout.of(head).ifPresent(share -> share.tasks(node).forEach(needed::remove)));
+    for (List<Rollout> shares : SharedVersions.read(driver).byLabel().values()) {
+      // A machine that refuses the newest ones goes on with the last that it has applied.
+      Set<Author> served = new HashSet<>();
+      for (int i = 0; i < shares.size(); i++) {
+        Rollout share = shares.get(i);
+        if (served.addAll(client.ask(node -> appliedBy(share, node))) || i < NEWEST) {
+          needed.addAll(client.ask(share::tasks));
+        }
+      }
+    }
+    return needed;
+  }
+
+  private static List<Author> appliedBy(Rollout share, SwarmNode node) {
+    return RolloutAnswer.to(share, node).entrySet().stream()
+        .filter(answer -> answer.getValue().state() == RolloutAnswer.State.APPLIED)
+        .map(Map.Entry::getKey)
+        .filter(node.ledger()::mayWrite)
+        .toList();
+  }
+}

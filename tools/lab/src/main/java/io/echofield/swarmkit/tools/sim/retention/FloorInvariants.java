@@ -1,0 +1,208 @@
+package io.echofield.swarmkit.tools.sim.retention;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.ArrivingFloors;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Floor;
+import io.echofield.swarmkit.core.ledger.FloorNotes;
+import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.ledger.Phase;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Outcome;
+import io.echofield.swarmkit.core.node.event.Restored;
+import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Watches a swarm that forgets: V-20 to V-22. */
+final class FloorInvariants implements SwarmWatcher {
+  private record Run(TaskKey task, int gen) {}
+
+  final List<String> violations = new ArrayList<>();
+
+  /** The nodes that run a release without floors. */
+  final Set<VirtualNode> released = new TreeSet<>();
+
+  private final VirtualSwarm swarm;
+  private final Map<TaskKey, Entry> creates = new HashMap<>();
+
+  /** What nodes have made durable of their own, and have not lost with a disk. */
+  private final Set<Entry> acknowledged = new LinkedHashSet<>();
+
+  /** Each floor as its author follows it, by its head. */
+  private final Map<Entry, Floor> floors = new LinkedHashMap<>();
+
+  private final Map<VirtualNode, Map<Run, Author>> knownDone = new HashMap<>();
+  private final Map<VirtualNode, Set<TaskKey>> createdSinceStart = new HashMap<>();
+  private final Set<Author> restored = new HashSet<>();
+
+  FloorInvariants(VirtualSwarm swarm) {
+    this.swarm = swarm;
+  }
+
+  int floorsWritten() {
+    return floors.size();
+  }
+
+  /** Notes the first violation; later ones mostly follow from it. */
+  void violated(String format, Object... values) {
+    if (violations.isEmpty()) {
+      violations.add(Texts.format(format, values) + " at " + swarm.nowMillis() / 1_000 + " s");
+    }
+  }
+
+  @Override
+  public void began(VirtualNode node) {
+    createdSinceStart.put(node, new HashSet<>());
+  }
+
+  @Override
+  public void committed(VirtualNode node, Event event, Outcome outcome) {
+    for (Write write : outcome.writes()) {
+      if (write instanceof Write.Append append) {
+        appended(node, append.stored().entry());
+      }
+    }
+    if (event instanceof Event.CommandReceived given
+        && given.command() instanceof Command.AddFloor) {
+      ArrivingFloors own = node.core().ledger().floors();
+      own.newestHead().ifPresent(head -> floors.put(head, own.sum()));
+    }
+  }
+
+  private void appended(VirtualNode node, Entry entry) {
+    if (entry.body() instanceof Body.Life life && life.phase() == Phase.DONE) {
+      knownDone
+          .computeIfAbsent(node, any -> new HashMap<>())
+          .put(new Run(entry.key().orElseThrow(), life.gen()), entry.author());
+    }
+    if (entry.log().equals(new LogId(node.author(), (int) node.core().epoch()))
+        && entry.key().isPresent()
+        && !FloorNotes.isOne(entry)) {
+      acknowledged.add(entry);
+    }
+  }
+
+  @Override
+  public void composed(VirtualNode node, Entry entry) {
+    if (entry.body() instanceof Body.Create) {
+      creates.put(TaskKey.of(entry.id()), entry);
+      createdSinceStart.get(node).add(TaskKey.of(entry.id()));
+    }
+  }
+
+  @Override
+  public void restored(VirtualNode node, boolean shown) {
+    restored.add(node.author());
+    knownDone.remove(node);
+    acknowledged.removeIf(
+        entry ->
+            entry.author().equals(node.author()) && !node.store().reader().contains(entry.id()));
+  }
+
+  @Override
+  public void started(VirtualNode node, Job.RunRemedy job) {
+    TaskKey key = job.task().key();
+    Entry create = creates.get(key);
+    Ledger ledger = node.core().ledger();
+    boolean named =
+        !released.contains(node)
+            && !createdSinceStart.get(node).contains(key)
+            && floors.entrySet().stream()
+                .filter(floor -> floor.getValue().number() >= ledger.floors().sum().number())
+                .filter(floor -> ledger.reader().contains(floor.getKey().id()))
+                .anyMatch(floor -> floor.getValue().forgets(create));
+    if (ledger.floor().forgets(create) || named) {
+      violated("%s starts %s, which a floor that it knows has closed", node, key.brief());
+    }
+    // A floor may swallow the end that a restored machine wrote, until that writes it again.
+    Author finisher = knownDone.getOrDefault(node, Map.of()).get(new Run(key, job.gen()));
+    if (finisher != null && !restored.contains(finisher)) {
+      violated("%s starts %s, which it knew as done", node, key.brief());
+    }
+  }
+
+  @Override
+  public void fell(VirtualNode node, Event event, RuntimeException why) {
+    violated("%s failed: %s in %s", node, why, why.getStackTrace()[0]);
+  }
+
+  /** Checks a swarm that has converged. */
+  void end(Set<Entry> archived) {
+    swarm.nodes().forEach(this::checkStore);
+    Set<Entry> all = new HashSet<>(archived);
+    swarm
+        .node(0)
+        .store()
+        .reader()
+        .arrivals(0, Integer.MAX_VALUE)
+        .forEach(one -> all.add(one.entry()));
+    acknowledged.stream()
+        .filter(entry -> !all.contains(entry))
+        .filter(entry -> !restored.contains(entry.author()) || !isRescued(entry, all))
+        .limit(1)
+        .forEach(
+            entry ->
+                violated(
+                    "entry %d of log %s is in no ledger or archive: %s",
+                    entry.seq(), entry.log(), entry.body()));
+  }
+
+  /** Whether its author has written it again, or has recorded its task as undelivered. */
+  private static boolean isRescued(Entry lost, Set<Entry> all) {
+    String task = lost.key().orElseThrow().toString();
+    return all.stream()
+        .filter(entry -> entry.author().equals(lost.author()))
+        .anyMatch(
+            entry ->
+                entry.body() instanceof Body.Create record
+                    ? record.spec().parameters().getOrDefault("task", "").startsWith(task)
+                    : entry.task().equals(lost.task()) && entry.body().equals(lost.body()));
+  }
+
+  /** The states of logs and the digest must be what the floor and the stored entries give. */
+  private void checkStore(VirtualNode node) {
+    Restored stored = node.store().restored();
+    Floor floor = stored.floor().floor();
+    if (!floor.equals(swarm.node(0).core().ledger().floor())) {
+      violated("%s has another floor than %s", node, swarm.node(0));
+    }
+    SortedMap<LogId, LogState> counted = new TreeMap<>();
+    for (StoredEntry each : node.store().reader().arrivals(0, Integer.MAX_VALUE)) {
+      LogId log = each.entry().log();
+      counted.put(log, counted.getOrDefault(log, floor.state(log)).plus(each.entry()));
+      if (floor.forgets(each.entry())) {
+        violated("%s still has a forgotten entry of %s", node, log);
+        return;
+      }
+    }
+    for (LogState log : stored.logs()) {
+      LogState expected = counted.getOrDefault(log.log(), floor.state(log.log()));
+      if (!log.held().equals(expected.held())
+          || log.count() != expected.count()
+          || !log.sum().equals(expected.sum())) {
+        violated("%s miscounts the log %s", node, log.log());
+      }
+    }
+  }
+}

@@ -1,0 +1,395 @@
+package io.echofield.swarmkit.tools.sim.retention;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Floor;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.Verifier;
+import io.echofield.swarmkit.core.node.context.NodeParts;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.feature.retention.KeepPoll;
+import io.echofield.swarmkit.lab.swarm.CrashPoint;
+import io.echofield.swarmkit.lab.swarm.LinkQuality;
+import io.echofield.swarmkit.lab.swarm.Tamper;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.tools.sim.ScenarioCampaign;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+
+/**
+ * Simulates a fleet that forgets every few dozen tasks, drawn from a seed. Between its work
+ * machines crash, lose links, are away for a year, get old USB drives, are restored from images,
+ * have wrong clocks or run an earlier release, and a second base writes floors too.
+ */
+public final class RetentionSchedule implements Tamper {
+  private static final long SECOND = 1_000;
+  private static final long MINUTE = 60_000;
+  private static final long YEAR = 365 * 86_400_000L;
+  private static final long KEEP = 24;
+  private static final int STEPS = 8;
+  private static final int ATTACKS = 5;
+  private static final long PATIENCE_MILLIS = 30 * MINUTE;
+  private static final Bytes FLOOR_DOMAIN = Bytes.copyOf("echofield floor v1".getBytes(US_ASCII));
+
+  private final long seed;
+  private final SplittableRandom random;
+  private final VirtualSwarm swarm;
+  private final FloorInvariants invariants;
+  private final List<VirtualBase> bases = new ArrayList<>();
+  private final List<TaskId> tasks = new ArrayList<>();
+
+  private RetentionSchedule(long seed) {
+    this.seed = seed;
+    this.random = new SplittableRandom(seed);
+    this.swarm = VirtualSwarm.closed(seed);
+    this.invariants = new FloorInvariants(swarm);
+    VirtualCell lan = swarm.cell("lan");
+    VirtualCell far = random.nextInt(3) == 0 ? swarm.cell("far") : lan;
+    bases.add(new VirtualBase(swarm.node(lan), random));
+    bases.add(new VirtualBase(far.equals(lan) ? swarm.node(lan) : swarm.node(lan, far), random));
+    for (int i = random.nextInt(2, 5); i > 0; i--) {
+      swarm.node(random.nextBoolean() ? lan : far);
+    }
+    if (random.nextInt(4) == 0) {
+      far.quality = new LinkQuality(0.05, 0.05, 1, 300);
+    }
+  }
+
+  /** Runs one seed; its deeds are the floors. */
+  public static ScenarioCampaign.Result run(long seed) {
+    return new RetentionSchedule(seed).run();
+  }
+
+  /** An earlier release stores the notes of floors, and nothing tells it what they mean. */
+  @Override
+  public NodeParts parts(VirtualNode node, NodeParts parts) {
+    Verifier real = parts.verifier();
+    Verifier unaware =
+        new Verifier() {
+          @Override
+          public boolean verify(Bytes publicKey, Bytes message, Bytes signature) {
+            return !message.startsWith(FLOOR_DOMAIN) && real.verify(publicKey, message, signature);
+          }
+
+          @Override
+          public Author author(Bytes publicKey) {
+            return real.author(publicKey);
+          }
+        };
+    return new NodeParts(
+        parts.hash(),
+        parts.entryCodec(),
+        parts.frameCodec(),
+        parts.signer(),
+        invariants.released.contains(node) ? unaware : real,
+        parts.authorityKey(),
+        parts.reader(),
+        parts.gate(),
+        parts.random(),
+        parts.card());
+  }
+
+  private ScenarioCampaign.Result run() {
+    swarm.watch(invariants);
+    swarm.tamper(this);
+    VirtualNode late = van();
+    invariants.released.add(late);
+    swarm.startAll();
+    swarm.run(5 * SECOND);
+    VirtualNode base = swarm.node(0);
+    base.command(KeepPoll.question(base.core(), KEEP));
+    work(random.nextInt(4) == 0 ? 4 : 1);
+    if (invariants.floorsWritten() > 0) {
+      invariants.violated("a floor was written before %s had answered", late);
+    }
+    List<List<Write>> oldRelease = late.backup();
+    upgrade(late);
+    int attackAt = random.nextInt(STEPS);
+    for (int step = 0; step < STEPS && invariants.violations.isEmpty(); step++) {
+      switch (step == attackAt ? (int) (seed % ATTACKS) : random.nextInt(16)) {
+        case 0 -> returnsAfterAYear(van());
+        case 1 -> joinsWithOldDrive(van(late));
+        case 2 -> isRestored(random.nextInt(4) == 0 ? base : van(late));
+        case 3 -> endComesFirst();
+        case 4 -> returnsAsOldRelease(late, oldRelease);
+        default -> mishap();
+      }
+    }
+    finish();
+    return new ScenarioCampaign.Result(
+        seed, swarm.nodes().size(), invariants.floorsWritten(), invariants.violations);
+  }
+
+  // ------------------------------------------------------------- ordinary life
+
+  private VirtualNode van() {
+    return swarm.node(random.nextInt(2, swarm.nodes().size()));
+  }
+
+  private VirtualNode van(VirtualNode but) {
+    VirtualNode van = van();
+    return van.equals(but) ? van(but) : van;
+  }
+
+  private List<VirtualNode> running() {
+    return swarm.nodes().stream().filter(VirtualNode::running).toList();
+  }
+
+  private VirtualNode any() {
+    return running().get(random.nextInt(running().size()));
+  }
+
+  /** Adds a dozen tasks for each round, and lets the first base write floors. */
+  private void work(int rounds) {
+    for (int round = 0; round < rounds; round++) {
+      for (int i = 0; i < 12; i++) {
+        add(any());
+        swarm.run(random.nextLong(100));
+      }
+      swarm.run(random.nextLong(SECOND, 4 * SECOND));
+      answer();
+      look(bases.get(0));
+    }
+  }
+
+  private void add(VirtualNode creator) {
+    int kind = random.nextInt(40);
+    Optional<TaskId> earlier =
+        tasks.isEmpty()
+            ? Optional.empty()
+            : Optional.of(tasks.get(Math.max(0, tasks.size() - 1 - random.nextInt(60))));
+    if (kind == 0 && earlier.isPresent()) {
+      creator.reopen(earlier.get());
+    } else if (kind == 1 && earlier.isPresent()) {
+      creator.cancel(earlier.get());
+    } else {
+      creator
+          .add(
+              kind % 4 == 2 ? Optional.empty() : Optional.of(kind % 2 == 0 ? creator : any()),
+              kind == 3 ? "broken" : "noop",
+              1,
+              earlier.filter(first -> kind < 8 && creator.task(first).isPresent()),
+              false)
+          .ifPresent(tasks::add);
+    }
+  }
+
+  private void answer() {
+    for (VirtualNode node : running()) {
+      if (!invariants.released.contains(node) && node.core().ledger().listNext()) {
+        KeepPoll.of(node.core()).dueAnswer().ifPresent(node::command);
+      }
+    }
+  }
+
+  private void look(VirtualBase base) {
+    if (base.node.running()) {
+      base.look();
+    }
+  }
+
+  private void mishap() {
+    VirtualNode node = any();
+    switch (random.nextInt(6)) {
+      case 0 -> node.clock.skewMillis = random.nextBoolean() ? 73 * YEAR : -56 * YEAR;
+      case 1 -> {
+        node.restartMillis = random.nextLong(3 * SECOND);
+        // The next writes after a floor are mostly those of its removal.
+        work(1);
+        node.crashes.add(random.nextBoolean() ? CrashPoint.BEFORE_COMMIT : CrashPoint.AFTER_COMMIT);
+        swarm.run(5 * SECOND);
+        node.crashes.clear();
+        swarm.run(3 * SECOND);
+      }
+      case 2 -> {
+        node.diskFull = true;
+        work(2);
+        node.freeDisk();
+      }
+      case 3 -> {
+        cut(node);
+        work(random.nextInt(1, 5));
+        look(bases.get(1));
+        heal(node);
+      }
+      default -> look(bases.get(1));
+    }
+    work(1);
+    node.clock.skewMillis = 0;
+  }
+
+  private static void cut(VirtualNode node) {
+    node.cells().stream().filter(cell -> !node.isCut(cell)).forEach(node::cut);
+  }
+
+  private static void heal(VirtualNode node) {
+    node.cells().stream().filter(node::isCut).forEach(node::heal);
+  }
+
+  private void upgrade(VirtualNode node) {
+    node.crash();
+    invariants.released.remove(node);
+    node.start();
+  }
+
+  // ------------------------------------------------------------- the five attacks
+
+  /** It holds open tasks that the others finish and forget, and results that nobody has seen. */
+  private void returnsAfterAYear(VirtualNode van) {
+    for (int i = 0; i < 3; i++) {
+      swarm.node(0).addForAny("noop", 1).ifPresent(tasks::add);
+    }
+    swarm.run(random.nextLong(30));
+    cut(van);
+    add(van);
+    van.add(van, "noop");
+    swarm.run(SECOND);
+    van.crash();
+    work(random.nextInt(4, 8));
+    swarm.leap(YEAR);
+    heal(van);
+    van.start();
+    work(1);
+  }
+
+  /** A new machine knows the floor's head from its invitation, and gets creates without ends. */
+  private void joinsWithOldDrive(VirtualNode van) {
+    VirtualNode base = swarm.node(0);
+    base.addForAny("noop", 1).ifPresent(tasks::add);
+    List<Entry> drive = entries(base).filter(entry -> entry.body() instanceof Body.Create).toList();
+    work(5);
+    van.crash();
+    van.restore(List.of());
+    cut(van);
+    van.start();
+    List<Entry> head = base.core().ledger().floors().newestHead().stream().toList();
+    van.importEntries(head);
+    Floor named = base.core().ledger().floors().sum();
+    van.importEntries(drive.stream().filter(named::forgets).toList());
+    TaskId own = van.add(van, "noop").orElseThrow();
+    swarm.run(SECOND);
+    if (van.task(own).orElseThrow().status() != TaskStatus.DONE) {
+      invariants.violated("%s is alone, and its own task waits", van);
+    }
+    swarm.run(5 * MINUTE);
+    heal(van);
+    work(1);
+  }
+
+  /** An old image of the whole disk writes new entries at sequence numbers below the floor. */
+  private void isRestored(VirtualNode node) {
+    List<List<Write>> image = node.backup();
+    work(random.nextInt(1, 7));
+    node.crash();
+    node.restore(image);
+    cut(node);
+    node.clock.skewMillis = random.nextInt(3) == 0 ? -YEAR : 0;
+    node.start();
+    for (int i = random.nextInt(6); i > 0; i--) {
+      add(node);
+    }
+    work(random.nextInt(2));
+    heal(node);
+    work(1);
+    node.clock.skewMillis = 0;
+  }
+
+  /** The base gets an end long before its create, while a second base writes floors too. */
+  private void endComesFirst() {
+    VirtualNode creator = van();
+    VirtualNode runner = van(creator);
+    cut(creator);
+    TaskId task = creator.add(runner, "noop").orElseThrow();
+    cut(runner);
+    runner.importEntries(
+        entries(creator).filter(e -> e.key().equals(Optional.of(task.key()))).toList());
+    swarm.run(SECOND);
+    LogId log = new LogId(runner.author(), (int) runner.core().epoch());
+    for (VirtualBase base : bases) {
+      base.node.command(
+          new Command.ImportEntries(
+              entries(runner).filter(entry -> entry.log().equals(log)).toList(),
+              runner.core().ledger().log(log).proof().stream().toList()));
+    }
+    work(2);
+    cut(swarm.node(1));
+    for (int i = 0; i < 4; i++) {
+      work(1);
+      look(bases.get(1));
+    }
+    List.of(swarm.node(1), creator, runner).forEach(RetentionSchedule::heal);
+    work(1);
+  }
+
+  /** It stores floors without following them, and new tasks must still reach it. */
+  private void returnsAsOldRelease(VirtualNode van, List<List<Write>> image) {
+    work(4);
+    van.crash();
+    van.restore(image);
+    invariants.released.add(van);
+    van.start();
+    work(2);
+    TaskId task = swarm.node(0).add(van, "noop").orElseThrow();
+    if (swarm.runUntil(() -> van.task(task).filter(TaskView::settled).isPresent(), 5 * MINUTE)
+        < 0) {
+      invariants.violated("a new task does not reach %s, which has an earlier release", van);
+    }
+    upgrade(van);
+  }
+
+  private static Stream<Entry> entries(VirtualNode node) {
+    return node.store().reader().arrivals(0, Integer.MAX_VALUE).stream().map(StoredEntry::entry);
+  }
+
+  // ------------------------------------------------------------- the end
+
+  private void finish() {
+    swarm.nodes().stream().filter(node -> !node.running()).forEach(VirtualNode::start);
+    int before = invariants.floorsWritten();
+    if (settle()) {
+      answer();
+      for (int i = 0; i < 12 && invariants.floorsWritten() == before; i++) {
+        work(1);
+      }
+      if (invariants.floorsWritten() == before) {
+        invariants.violated("the swarm forgets nothing any more");
+      }
+    }
+    if (settle()) {
+      Set<Entry> archived = new HashSet<>();
+      bases.forEach(base -> archived.addAll(base.archived));
+      invariants.end(archived);
+    }
+  }
+
+  private boolean settle() {
+    long end = swarm.nowMillis() + PATIENCE_MILLIS;
+    while (invariants.violations.isEmpty()) {
+      swarm.run(10 * SECOND);
+      if (swarm.converged()
+          && swarm.nodes().stream()
+              .noneMatch(node -> node.core().isForgetting() || node.core().busy())) {
+        return true;
+      } else if (swarm.nowMillis() > end) {
+        invariants.violated("the ledgers stay different");
+      }
+    }
+    return false;
+  }
+}

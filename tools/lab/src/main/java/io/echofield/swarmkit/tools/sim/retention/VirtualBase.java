@@ -1,0 +1,126 @@
+package io.echofield.swarmkit.tools.sim.retention;
+
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.feature.retention.Archive;
+import io.echofield.swarmkit.feature.retention.FloorWriter;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.Function;
+
+/**
+ * Runs the agent's writer of floors on a virtual node, while the swarm goes on between its steps.
+ */
+final class VirtualBase implements FloorWriter.Base, Archive {
+  private static final int STEPS_A_CRASH = 400;
+
+  /** The process ended while it worked on a floor. */
+  private static final class Ended extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+  }
+
+  final VirtualNode node;
+
+  /** Survives crashes and restores, like a folder that is backed up by itself. */
+  final Set<Entry> archived = new LinkedHashSet<>();
+
+  private final SplittableRandom random;
+  private FloorWriter writer;
+  private long process;
+
+  VirtualBase(VirtualNode node, SplittableRandom random) {
+    this.node = node;
+    this.random = random;
+    this.writer = newWriter();
+  }
+
+  private FloorWriter newWriter() {
+    process = node.startsAndStops();
+    return new FloorWriter(this, node.swarm().parts().authority(), this);
+  }
+
+  /** Writes a floor if one is due; the node may crash at any step. */
+  void look() {
+    if (process != node.startsAndStops()) {
+      writer = newWriter();
+    }
+    try {
+      FloorWriter.Result unused = writer.run();
+    } catch (Ended e) {
+      writer = newWriter();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private void between() {
+    node.swarm().run(random.nextInt(4) == 0 ? random.nextLong(200) : 0);
+    if (node.running() && random.nextInt(STEPS_A_CRASH) == 0) {
+      node.restart();
+    }
+    if (!node.running() || process != node.startsAndStops()) {
+      throw new Ended();
+    }
+  }
+
+  @Override
+  public <T> T ask(Function<SwarmNode, T> question) {
+    between();
+    return question.apply(node.core());
+  }
+
+  @Override
+  public void write(List<Command> commands) {
+    for (Command command : commands) {
+      between();
+      if (!(node.command(command).orElseThrow(Ended::new) instanceof Reply.Accepted)
+          && command instanceof Command.AddFloor) {
+        throw new Ended();
+      }
+    }
+  }
+
+  @Override
+  public Set<TaskKey> neededTasks(long afterArrival) {
+    return Set.of();
+  }
+
+  @Override
+  public Archive.Volume begin(long floorNumber) {
+    List<Entry> added = new ArrayList<>();
+    return new Archive.Volume() {
+      @Override
+      public void add(List<Entry> entries) {
+        added.addAll(entries);
+      }
+
+      @Override
+      public void finish() {
+        archived.addAll(added);
+      }
+
+      @Override
+      public void close() {
+        added.clear();
+      }
+    };
+  }
+
+  @Override
+  public List<Entry> creates(Set<TaskKey> tasks) {
+    return archived.stream()
+        .filter(
+            entry -> entry.body() instanceof Body.Create && tasks.contains(TaskKey.of(entry.id())))
+        .toList();
+  }
+}
