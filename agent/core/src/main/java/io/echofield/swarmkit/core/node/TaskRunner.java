@@ -267,6 +267,9 @@ final class TaskRunner {
       if (leases.held(key).filter(claim -> leases.lost(claim, now)).isPresent()) {
         leases.expire(key);
         due.look(key);
+        if (!due.contains(key)) {
+          claims.drop(key); // a failed commit took the task back, and it returned settled or never
+        }
       }
     }
   }

@@ -104,7 +104,7 @@ class RetentionIT extends InLab {
     String id = first.substring(0, 8);
     assertThat(run("task show " + id + " -n base").out())
         .contains("done", "archived", "the very first");
-    assertThat(run("task history " + id + " -n base").out()).contains("done");
+    assertThat(run("task history " + id + " -n base").out()).contains("base completed it");
     assertThat(run("task list --archived --search first -n base").out()).contains(id);
     assertThat(type("task reopen " + id + " -n base").err()).contains("is archived");
     assertThat(type("task show " + id + " -n van").err()).contains("archive on the base");

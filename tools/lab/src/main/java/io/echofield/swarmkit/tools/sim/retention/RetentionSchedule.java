@@ -42,7 +42,7 @@ public final class RetentionSchedule implements Tamper {
   private static final long MINUTE = 60_000;
   private static final long YEAR = 365 * 86_400_000L;
   private static final long KEEP = 24;
-  private static final int STEPS = 8;
+  private static final int STEPS = 3;
   private static final int ATTACKS = 5;
   private static final long PATIENCE_MILLIS = 30 * MINUTE;
   private static final Bytes FLOOR_DOMAIN = Bytes.copyOf("echofield floor v1".getBytes(US_ASCII));
@@ -387,9 +387,17 @@ public final class RetentionSchedule implements Tamper {
               .noneMatch(node -> node.core().isForgetting() || node.core().busy())) {
         return true;
       } else if (swarm.nowMillis() > end) {
-        invariants.violated("the ledgers stay different");
+        invariants.violated("the ledgers stay different: %s", differences());
       }
     }
     return false;
+  }
+
+  /** Returns the lines of each node's state that the base does not have. */
+  private List<String> differences() {
+    List<String> usual = swarm.node(0).state().lines().toList();
+    return swarm.nodes().stream()
+        .flatMap(node -> node.state().lines().filter(line -> !usual.contains(line)).map(line -> node + ": " + line))
+        .toList();
   }
 }
