@@ -110,6 +110,11 @@ final class LedgerCopies {
           }
 
           @Override
+          public long forgottenEntries() {
+            return view.restored().floor().floor().forgottenEntries();
+          }
+
+          @Override
           public List<StoredEntry> after(long arrival) {
             return view.reader().arrivals(arrival, PAGE_ENTRIES);
           }

@@ -70,7 +70,7 @@ public final class ArrivingFloors {
     return Math.max(newestNumber, sum.number());
   }
 
-  /** Whether a floor that has not arrived completely may have closed this task (N-6). */
+  /** Whether a floor that has not arrived completely may have closed this task (O-6). */
   public boolean mayCover(Entry create) {
     return awaited().anyMatch(floor -> create.hlc().compareTo(floor.head.time()) <= 0);
   }

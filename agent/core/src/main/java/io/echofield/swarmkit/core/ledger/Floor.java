@@ -5,7 +5,6 @@ import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import io.echofield.swarmkit.core.time.HybridTime;
-import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Comparator;
@@ -19,7 +18,7 @@ import java.util.TreeSet;
 
 /**
  * Which entries a swarm has forgotten: of each log those up to a mark, except the ones that it
- * lists (N-1). Floors only add up, so nodes with the same floors forget the same, in any order.
+ * lists (O-1). Floors only add up, so nodes with the same floors forget the same, in any order.
  *
  * @param number one more than that of the floor in force at its author; 0 for none
  */
@@ -94,7 +93,7 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
     return exists() && mark(entry.log()).forgets(entry.id(), entry.seq());
   }
 
-  /** Returns the floor that forgets what either of the two does (N-2). */
+  /** Returns the floor that forgets what either of the two does (O-2). */
   public Floor plus(Floor other) {
     SortedMap<LogId, Mark> both = new TreeMap<>(marks);
     other.marks.forEach((log, mark) -> both.merge(log, mark, Mark::plus));
@@ -119,10 +118,10 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
 
   /**
    * Returns the state of a log of which nothing is stored. Forgotten entries count as held, so the
-   * listed ones are ordinary gaps (N-5).
+   * listed ones are ordinary gaps (O-5).
    */
   public LogState state(LogId log) {
-    return state(log, Set.of());
+    return state(log, new TreeSet<>());
   }
 
   /** As {@link #state(LogId)}, with some of the listed entries stored. */
@@ -144,7 +143,7 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
     return new LogState(log, held, count, sum, Optional.empty());
   }
 
-  /** Returns the bytes of N-1. */
+  /** Returns the bytes of O-1. */
   public Bytes encode() {
     ByteBuffer out =
         ByteBuffer.allocate(Integer.BYTES + marks.size() * MARK_BYTES + keptEntries() * KEPT_BYTES)
@@ -170,7 +169,7 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
       }
       return Optional.of(new Floor(number, marks))
           .filter(floor -> floor.exists() && floor.encode().equals(bytes));
-    } catch (BufferUnderflowException | IllegalArgumentException e) {
+    } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
   }
@@ -180,7 +179,7 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
     Bytes chain = take(in, SwarmHash.CHAIN_BYTES);
     long count = unsigned(in);
     IdSum sum = IdSum.of(take(in, IdSum.BYTES));
-    HybridTime time = new HybridTime(in.getLong());
+    HybridTime time = new HybridTime(take(in, TIME_BYTES).longAt(0));
     SortedMap<EntryId, Long> kept = new TreeMap<>();
     for (long left = unsigned(in); left > 0; left--) {
       kept.put(new EntryId(take(in, EntryId.BYTES)), unsigned(in));
@@ -194,10 +193,13 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
   }
 
   private static long unsigned(ByteBuffer in) {
-    return Integer.toUnsignedLong(in.getInt());
+    return Integer.toUnsignedLong(take(in, Integer.BYTES).intAt(0));
   }
 
   private static Bytes take(ByteBuffer in, int length) {
+    if (in.remaining() < length) {
+      throw new IllegalArgumentException("a floor is cut short");
+    }
     byte[] bytes = new byte[length];
     in.get(bytes);
     return Bytes.copyOf(bytes);

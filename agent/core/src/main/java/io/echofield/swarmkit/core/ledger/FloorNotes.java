@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Writes and reads the notes in which a floor travels (N-3). They belong to no task. The authority
+ * Writes and reads the notes in which a floor travels (O-3). They belong to no task. The authority
  * signs the head, which names the first part by its hash, as each part names the next. Pure.
  */
 public final class FloorNotes {

@@ -14,14 +14,13 @@ import io.echofield.swarmkit.core.sync.LinkView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Puts each complete floor in force, and then removes what it forgets, both in small steps (N-4).
+ * Puts each complete floor in force, and then removes what it forgets, both in small steps (O-4).
  *
  * <p>Only the floor is durable: each process looks once for entries that are still to be removed.
  * One thread.
@@ -114,7 +113,7 @@ final class FloorFollower {
     }
     if (walk.isOver()) {
       removal = Optional.empty();
-      node.engine.forgot(Set.of(), node.now.monoMillis());
+      node.engine.forgot(List.of(), node.now.monoMillis());
     }
   }
 

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.node.event.Command;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -77,7 +78,10 @@ public final class MemberPoll {
   /** Returns the other members of which there is no verified answer. */
   public List<Author> missing() {
     Set<Author> able =
-        answers().filter(node.ledger()::isVerified).map(Entry::author).collect(Collectors.toSet());
+        answers()
+            .filter(node.ledger()::isVerified)
+            .map(Entry::author)
+            .collect(Collectors.toCollection(TreeSet::new));
     return node.roster().members().stream()
         .map(member -> member.author())
         .filter(member -> !member.equals(node.self()) && !able.contains(member))

@@ -520,7 +520,7 @@ final class TaskRunner {
         : claims.look(task, isFree(order), runs(task), now);
   }
 
-  /** Whether a floor has closed a task, or may have (N-6). */
+  /** Whether a floor has closed a task, or may have (O-6). */
   private boolean awaitsFloor(TaskView task) {
     Entry create = task.create();
     ArrivingFloors floors = node.ledger.floors();

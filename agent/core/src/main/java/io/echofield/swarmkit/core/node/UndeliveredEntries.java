@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Saves what a floor takes from this node although its author cannot have known it: entries that a
- * restored image wrote at old sequence numbers, and a task that was reopened too late (N-7).
+ * restored image wrote at old sequence numbers, and a task that was reopened too late (O-7).
  * Nothing that it writes starts an action. One thread.
  */
 final class UndeliveredEntries {

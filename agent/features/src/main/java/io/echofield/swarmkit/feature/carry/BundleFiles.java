@@ -64,6 +64,10 @@ public final class BundleFiles {
   public Written write(SeqRanges arrivals, IntFunction<Path> names) throws IOException {
     List<LogState> logs = stock.logs();
     long total = arrivals.countTo(arrivals.max());
+    long forgotten = stock.forgottenEntries();
+    if (forgotten > 0) {
+      total = Math.min(total, logs.stream().mapToLong(LogState::count).sum() - forgotten);
+    }
     long entries = 0;
     long bytes = 0;
     List<Path> files = new ArrayList<>();

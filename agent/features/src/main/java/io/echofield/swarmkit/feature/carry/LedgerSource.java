@@ -13,6 +13,11 @@ public interface LedgerSource {
   /** Returns the state of each log, in any order. */
   List<LogState> logs() throws IOException;
 
+  /** Returns how many of the entries that the logs count a floor has taken. */
+  default long forgottenEntries() throws IOException {
+    return 0;
+  }
+
   /**
    * Returns the next entries in the order of arrival, at most {@value #PAGE_ENTRIES}; none after
    * the last.

@@ -23,6 +23,11 @@ final class RunningLedgerSource implements LedgerSource {
   }
 
   @Override
+  public long forgottenEntries() throws IOException {
+    return answer(driver.query(node -> node.ledger().floor().forgottenEntries()));
+  }
+
+  @Override
   public List<StoredEntry> after(long arrival) throws IOException {
     return answer(driver.query(node -> node.ledger().reader().arrivals(arrival, PAGE_ENTRIES)));
   }

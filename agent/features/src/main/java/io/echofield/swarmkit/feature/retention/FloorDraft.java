@@ -28,7 +28,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Computes a floor in steps (N-9): first which tasks go, then the mark of each log. Each step
+ * Computes a floor in steps (O-9): first which tasks go, then the mark of each log. Each step
  * returns the entries that must be archived. The node's thread.
  */
 final class FloorDraft {

@@ -32,7 +32,7 @@ class RetentionIT extends InLab {
   }
 
   @Test
-  @Shows({"N-8", "N-9"})
+  @Shows({"O-8", "O-9"})
   void aSwarmForgetsOnceAllCanAndKeepsWhatItStillNeeds() throws Exception {
     ReleasedClasses released = ReleasedClasses.unpack(lab, "05d015c2");
     Lab.Node base = start("base");

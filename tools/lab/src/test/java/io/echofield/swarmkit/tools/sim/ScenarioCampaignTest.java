@@ -93,7 +93,7 @@ class ScenarioCampaignTest {
 
   /** Five seeds in a row have all five attacks. */
   @Test
-  @Shows({"N-4", "N-5", "N-6", "N-7", "N-8", "N-9", "V-20", "V-21", "V-22"})
+  @Shows({"O-4", "O-5", "O-6", "O-7", "O-8", "O-9"})
   void aSwarmThatForgetsRepeatsAndLosesNothing() throws Exception {
     int schedules = Sizes.of("retention.schedules", 10, 300);
 

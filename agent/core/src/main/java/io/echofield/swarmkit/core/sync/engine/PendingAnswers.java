@@ -105,7 +105,7 @@ public final class PendingAnswers {
   public void asked(Message.Want want) {
     for (Message.Want.LogRange range : want.logs()) {
       if (range.from() <= context.ledger().floor().mark(range.log()).seq()) {
-        // The peer may lack the floor, and entries by ID are sent first (N-5).
+        // The peer may lack the floor, and entries by ID are sent first (O-5).
         context.ledger().floors().newestHead().ifPresent(head -> add(head.id(), 0));
       }
       // A range beyond the last stored entry would never be finished.

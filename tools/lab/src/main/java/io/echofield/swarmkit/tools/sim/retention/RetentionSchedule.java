@@ -397,7 +397,12 @@ public final class RetentionSchedule implements Tamper {
   private List<String> differences() {
     List<String> usual = swarm.node(0).state().lines().toList();
     return swarm.nodes().stream()
-        .flatMap(node -> node.state().lines().filter(line -> !usual.contains(line)).map(line -> node + ": " + line))
+        .flatMap(
+            node ->
+                node.state()
+                    .lines()
+                    .filter(line -> !usual.contains(line))
+                    .map(line -> node + ": " + line))
         .toList();
   }
 }

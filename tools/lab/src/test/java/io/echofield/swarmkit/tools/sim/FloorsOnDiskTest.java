@@ -1,0 +1,166 @@
+package io.echofield.swarmkit.tools.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Restored;
+import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.feature.retention.ArchiveFolder;
+import io.echofield.swarmkit.feature.retention.FloorWriter;
+import io.echofield.swarmkit.feature.retention.KeepPoll;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.store.Progress;
+import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.store.mapdb.MapDbStore;
+import io.echofield.swarmkit.store.mapdb.disk.Disk;
+import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
+import io.echofield.swarmkit.store.mapdb.verify.StoreCheck;
+import io.echofield.swarmkit.store.mapdb.verify.StoreFault;
+import io.echofield.swarmkit.store.mapdb.verify.StoreView;
+import io.echofield.swarmkit.testing.Shows;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The writes of a node that forgets, on the real store. */
+final class FloorsOnDiskTest {
+  private static final int KEEP = 40;
+
+  private final VirtualSwarm swarm = VirtualSwarm.ofOneCell(1, 2);
+  private final VirtualNode base = swarm.node(0);
+
+  @TempDir private Path folder;
+
+  /** Every prefix of the commits is what a crash may leave. */
+  @Test
+  @Shows("O-4")
+  void theStoreIsSoundAfterEachCommitOfAFloorAndRaisesItsFormatWithTheFirst() throws Exception {
+    forget();
+    boolean hasFloor = false;
+    int checked = 0;
+    try (MapDbStore store = store()) {
+      store.open();
+      for (List<Write> batch : base.backup()) {
+        store.commit(batch);
+        hasFloor |= batch.stream().anyMatch(Write.PutFloor.class::isInstance);
+        assertThat(Files.readString(folder.resolve("store/format")))
+            .startsWith("echofield-store " + (hasFloor ? 4 : 2));
+        if (batch.stream()
+            .anyMatch(w -> w instanceof Write.PutFloor || w instanceof Write.Remove)) {
+          store.close();
+          store.open();
+          assertThat(faults()).isEmpty();
+          checked++;
+        }
+      }
+      assertThat(checked).isGreaterThan(6);
+      store.compact();
+      assertThat(store.restored()).isEqualTo(base.store().restored());
+      assertThat(store.reader().arrivals(0, Integer.MAX_VALUE))
+          .hasSizeLessThan(8 * KEEP)
+          .isEqualTo(base.store().reader().arrivals(0, Integer.MAX_VALUE));
+    }
+  }
+
+  @Test
+  void aStoreThatLostItsOldestRunStillCountsFromTheFloor() throws Exception {
+    forget();
+    try (MapDbStore store = store()) {
+      store.open();
+      for (List<Write> batch : base.backup()) {
+        store.commit(batch);
+      }
+    }
+    Path oldest;
+    try (Stream<Path> files = Files.list(folder.resolve("store/runs"))) {
+      oldest =
+          files.filter(file -> file.toFile().length() > 100_000).sorted().findFirst().orElseThrow();
+    }
+    Files.write(oldest, new byte[64], StandardOpenOption.WRITE);
+
+    try (MapDbStore store = store()) {
+      Restored restored = store.open();
+      assertThat(store.notices()).anyMatch(notice -> notice.contains("are lost"));
+      assertThat(restored.floor()).isEqualTo(base.store().restored().floor());
+      assertThat(restored.logs())
+          .extracting(LogState::sum)
+          .isEqualTo(base.store().restored().logs().stream().map(LogState::sum).toList());
+    }
+    assertThat(faults()).isEmpty();
+  }
+
+  @Test
+  void nothingIsForgottenWhileTheArchiveCannotBeWritten() throws Exception {
+    Files.createFile(ArchiveFolder.in(folder));
+
+    assertThatThrownBy(this::forget).isInstanceOf(IOException.class);
+
+    assertThat(base.core().ledger().floors().newestNumber()).isZero();
+  }
+
+  private void forget() throws IOException {
+    FloorWriter writer =
+        new FloorWriter(
+            new Direct(),
+            swarm.parts().authority(),
+            new ArchiveFolder(folder, swarm.parts().id(), base.keys()));
+    base.command(KeepPoll.question(base.core(), KEEP));
+    for (int round = 0; round < 6; round++) {
+      for (int i = 0; i < KEEP; i++) {
+        base.add(swarm.node(i % 2), "noop");
+      }
+      swarm.run(5_000);
+      assertThat(swarm.node(1).core().ledger().listNext()).isTrue();
+      KeepPoll.of(swarm.node(1).core()).dueAnswer().ifPresent(swarm.node(1)::command);
+      swarm.run(1_000);
+      while (writer.run() == FloorWriter.Result.UNFINISHED) {
+        swarm.run(100);
+      }
+    }
+    swarm.run(1_000);
+  }
+
+  private MapDbStore store() {
+    StoreSettings small = new StoreSettings("test", 65_536, 4_096, 1);
+    return new MapDbStore(
+        folder.resolve("store"), swarm.parts().codec(), small, Disk.real(), Runnable::run);
+  }
+
+  private List<StoreFault> faults() throws StoreException {
+    try (StoreView view =
+        StoreView.open(folder.resolve("store"), swarm.parts().codec(), Progress.NONE)) {
+      return StoreCheck.check(
+              view, swarm.parts().hash(), swarm.parts().keys().verifier(), Progress.NONE)
+          .faults();
+    }
+  }
+
+  private final class Direct implements FloorWriter.Base {
+    @Override
+    public <T> T ask(Function<SwarmNode, T> question) {
+      return question.apply(base.core());
+    }
+
+    @Override
+    public void write(List<Command> commands) {
+      commands.forEach(base::command);
+    }
+
+    @Override
+    public Set<TaskKey> neededTasks(long afterArrival) {
+      return Set.of();
+    }
+  }
+}
