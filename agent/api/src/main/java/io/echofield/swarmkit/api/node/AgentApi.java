@@ -338,7 +338,7 @@ public final class AgentApi implements AgentCalls {
     return Documents.of("ledger.heads")
         .with("heads", node.headsHash().hex())
         .with("logs", node.ledger().logs().size())
-        .with("entries", node.ledger().arrivals())
+        .with("entries", node.ledger().entries())
         .ok();
   }
 

@@ -354,6 +354,11 @@ public final class Ledger implements Trust {
     return liveIndex;
   }
 
+  /** Returns the number of stored entries that are not forgotten. */
+  public long entries() {
+    return logs.values().stream().mapToLong(LogState::count).sum() - floor.forgottenEntries();
+  }
+
   /** Returns the last arrival number. */
   public long arrivals() {
     return arrivals;

@@ -264,12 +264,11 @@ final class TaskRunner {
   /** Call before each event. Gives up claims whose lease has ended, even if a clock steps back. */
   void at(Now now) {
     for (TaskKey key : leases.notStarted()) {
-      if (leases.held(key).filter(claim -> leases.lost(claim, now)).isPresent()) {
+      if (!due.contains(key)) {
+        claims.drop(key); // a failed commit took the task back, and it may never be due again
+      } else if (leases.held(key).filter(claim -> leases.lost(claim, now)).isPresent()) {
         leases.expire(key);
         due.look(key);
-        if (!due.contains(key)) {
-          claims.drop(key); // a failed commit took the task back, and it returned settled or never
-        }
       }
     }
   }

@@ -181,11 +181,17 @@ final class FinishedTaskLoad {
         Bytes.EMPTY);
   }
 
+  /** The record of an incident may stay longer than the tasks around it. */
+  private boolean isChecked() {
+    return tasks >= genuineFrom
+        || (genuineFrom < Integer.MAX_VALUE && tasks % TASKS_AN_INCIDENT == 0);
+  }
+
   private StoredEntry append(Bytes task, HybridTime time, Body body) {
     Entry entry =
         codec.compose(
             new Draft(log.log(), log.maxSeq() + 1, 0, task, time, body),
-            tasks >= genuineFrom ? genuine : writer);
+            isChecked() ? genuine : writer);
     chain = hash.chain(chain, entry.id());
     StoredEntry stored = new StoredEntry(entry, ++arrivals, body.isSkind());
     log = log.plus(entry);
