@@ -14,6 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -41,6 +43,9 @@ final class FloorSurvey {
 
   /** Waiting tasks, each with the unknown one that it must follow. */
   final SortedMap<TaskKey, TaskKey> behindUnknown = new TreeMap<>();
+
+  /** A finished task can go only once the cut has passed its last entry. */
+  private final Queue<Long> endArrivals = new PriorityQueue<>();
 
   private long finishedLeft;
   private long oldLeft;
@@ -79,7 +84,7 @@ final class FloorSurvey {
   boolean nextOld(SwarmNode node) {
     List<StoredEntry> page = node.ledger().reader().arrivals(readArrival, PAGE_ENTRIES);
     for (StoredEntry stored : page) {
-      if (oldLeft <= 0 || isPartial()) {
+      if ((oldLeft <= 0 && finishedLeft <= 0) || isPartial()) {
         return true;
       }
       readArrival = stored.arrival();
@@ -99,10 +104,24 @@ final class FloorSurvey {
           .ifPresent(key -> keys.merge(key, isCreate, Boolean::logicalOr));
     }
     if (isCreate) {
-      TaskView task = node.ledger().task(TaskKey.of(entry.id())).orElseThrow();
-      oldLeft--;
-      finishedLeft -= task.settled() || !task.counts() ? 1 : 0;
+      created(node, TaskKey.of(entry.id()));
+    }
+    for (; !endArrivals.isEmpty() && endArrivals.element() <= readArrival; finishedLeft--) {
+      endArrivals.remove();
+    }
+  }
+
+  private void created(SwarmNode node, TaskKey key) {
+    TaskView task = node.ledger().task(key).orElseThrow();
+    if (oldLeft-- > 0) {
       dead.look(node, task);
+    }
+    if (finishedLeft > 0 && (task.settled() || !task.counts())) {
+      endArrivals.add(
+          node.ledger().reader().live(key).stream()
+              .mapToLong(StoredEntry::arrival)
+              .max()
+              .orElseThrow());
     }
   }
 

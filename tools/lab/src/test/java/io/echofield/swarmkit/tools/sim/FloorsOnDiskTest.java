@@ -69,7 +69,7 @@ final class FloorsOnDiskTest {
       store.compact();
       assertThat(store.restored()).isEqualTo(base.store().restored());
       assertThat(store.reader().arrivals(0, Integer.MAX_VALUE))
-          .hasSizeLessThan(8 * KEEP)
+          .hasSizeLessThan(5 * KEEP)
           .isEqualTo(base.store().reader().arrivals(0, Integer.MAX_VALUE));
     }
   }
@@ -87,6 +87,9 @@ final class FloorsOnDiskTest {
     try (Stream<Path> files = Files.list(folder.resolve("store/runs"))) {
       oldest =
           files.filter(file -> file.toFile().length() > 100_000).sorted().findFirst().orElseThrow();
+    }
+    try (Stream<Path> segments = Files.list(folder.resolve("store/journal"))) {
+      Files.delete(segments.sorted().findFirst().orElseThrow());
     }
     Files.write(oldest, new byte[64], StandardOpenOption.WRITE);
 
