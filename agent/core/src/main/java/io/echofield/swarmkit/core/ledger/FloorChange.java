@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,6 +22,7 @@ public final class FloorChange {
     final Set<EntryId> kept = new TreeSet<>();
     long count;
     IdSum sum = IdSum.ZERO;
+    long forkArrival = Long.MAX_VALUE;
   }
 
   private final Floor from;
@@ -49,7 +51,17 @@ public final class FloorChange {
 
   /** Reads the next entries; returns whether all are read. */
   public boolean next() {
-    walk.next().forEach(stored -> count(stored.entry()));
+    List<StoredEntry> page = walk.next();
+    page.forEach(stored -> count(stored.entry()));
+    for (int i = 1; i < page.size(); i++) {
+      Entry entry = page.get(i).entry();
+      Entry before = page.get(i - 1).entry();
+      if (entry.seq() == before.seq() && entry.log().equals(before.log())) {
+        Below below = logs.get(entry.log());
+        long first = Math.min(page.get(i).arrival(), page.get(i - 1).arrival());
+        below.forkArrival = Math.min(below.forkArrival, first);
+      }
+    }
     return walk.isOver();
   }
 
@@ -75,6 +87,11 @@ public final class FloorChange {
   /** Returns the logs whose marks change. */
   public Set<LogId> logs() {
     return Collections.unmodifiableSet(logs.keySet());
+  }
+
+  /** Returns the first arrival at a forked number below a log's mark; the greatest long if none. */
+  public long forkArrival(LogId log) {
+    return logs.get(log).forkArrival;
   }
 
   /** Returns the new state of one of the {@link #logs}, once all entries are read. */

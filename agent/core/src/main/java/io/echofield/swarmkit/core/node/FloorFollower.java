@@ -67,6 +67,10 @@ final class FloorFollower {
             .filter(log -> !change.after(ledger.log(log)).sum().equals(ledger.log(log).sum()))
             .toList();
     long confirmed = node.engine.views().stream().mapToLong(LinkView::cursor).max().orElse(0);
+    // A peer may have confirmed a fork that the floor's author did not have yet.
+    for (LogId log : diverged) {
+      confirmed = Math.min(confirmed, change.forkArrival(log) - 1);
+    }
     long ownSeq = change.floor().mark(node.own.id()).seq();
     if (diverged.contains(node.own.id()) || node.own.lastSeq() < ownSeq) {
       // The floor would swallow whatever this node writes next in that log.

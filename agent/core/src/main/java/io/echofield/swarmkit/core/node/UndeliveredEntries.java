@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -75,10 +76,26 @@ final class UndeliveredEntries {
   /**
    * A clock may be wrong, and a peer that confirmed an entry may be as far behind: either counts.
    */
-  private static boolean isDoubted(StoredEntry own, StoredFloor stored) {
+  private boolean isDoubted(StoredEntry own, StoredFloor stored) {
     Entry entry = own.entry();
     return entry.hlc().compareTo(stored.floor().mark(entry.log()).time()) > 0
-        || (own.arrival() > stored.doubtedAfter() && own.arrival() <= stored.arrivals());
+        || (own.arrival() > stored.doubtedAfter()
+            && own.arrival() <= stored.arrivals()
+            && own.arrival() < endArrival(entry.log()));
+  }
+
+  /** Returns when this node left one of its logs: later entries of that log came from peers. */
+  private long endArrival(LogId log) {
+    return node.ledger.logs().tailMap(new LogId(node.self, 0)).keySet().stream()
+        .takeWhile(own -> own.author().equals(node.self))
+        .flatMap(own -> node.ledger.reader().log(own, 1, 1, 1).stream())
+        .filter(
+            first ->
+                first.entry().body() instanceof Body.EpochStart start
+                    && start.earlier().stream().anyMatch(end -> end.epoch() == log.epoch()))
+        .mapToLong(StoredEntry::arrival)
+        .min()
+        .orElse(Long.MAX_VALUE);
   }
 
   /** The record of something that was still to take effect is failed, so that people are told. */

@@ -34,6 +34,7 @@ final class FloorService implements AutoCloseable {
   /** Entries that arrive within this time are read together. */
   private static final long GATHER_MILLIS = 1_000;
 
+  private static final long INDEX_MILLIS = 5_000;
   private static final long FAILED_MILLIS = 60_000;
 
   /** A member that was away has the head of a floor long before this time has passed. */
@@ -69,7 +70,10 @@ final class FloorService implements AutoCloseable {
 
   private void run() {
     client.untilTrue(core -> core.ledger().recentNext());
-    if (!client.ask(core -> KeepPoll.of(core).isAsked())) {
+    if (client.ask(core -> core.ledger().unreadEntries() > 0)) {
+      timer.plan(INDEX_MILLIS); // the question may be among the tasks that are not computed yet
+      return;
+    } else if (!client.ask(core -> KeepPoll.of(core).isAsked())) {
       return;
     }
     answer();

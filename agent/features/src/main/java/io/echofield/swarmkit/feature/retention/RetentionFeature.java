@@ -69,7 +69,7 @@ final class RetentionFeature implements Feature {
           "an open swarm keeps all tasks",
           "echofield swarm create TITLE --keep 100000");
     }
-    client.untilTrue(core -> core.ledger().recentNext());
+    client.untilAllTasks(core -> core.ledger().listNext());
     long tasks = KeepPoll.tasks(arguments, "tasks").orElse(-1);
     if (tasks >= 0 && port.authority().isEmpty()) {
       throw new CallRefusal(

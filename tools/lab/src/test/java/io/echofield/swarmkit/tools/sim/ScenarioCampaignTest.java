@@ -109,6 +109,13 @@ class ScenarioCampaignTest {
     assertThat(summary.deeds()).isGreaterThan(5L * schedules);
   }
 
+  /** With a wrong clock, a peer confirms a fork just before a floor swallows it (61). */
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {61})
+  void aRestoredMachineLosesNothingToAFloor(long seed) {
+    assertThat(RetentionSchedule.run(seed).violations()).isEmpty();
+  }
+
   /** A node starts beside a radio and gets a task before it knows who is behind that. */
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {1280, 1615, 1622})
