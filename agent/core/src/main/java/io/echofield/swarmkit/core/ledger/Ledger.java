@@ -285,7 +285,9 @@ public final class Ledger implements Trust {
    */
   public List<EntryId> remove(TaskKey key, List<StoredEntry> history) {
     boolean isRoster = key.equals(TaskKey.ROSTER);
-    List<StoredEntry> before = isRoster ? LiveSelection.byId(history) : reader.live(key);
+    Map<Long, StoredEntry> atHand = new TreeMap<>();
+    history.forEach(stored -> atHand.put(stored.arrival(), stored));
+    List<StoredEntry> before = isRoster ? LiveSelection.byId(history) : reader.live(key, atHand);
     List<StoredEntry> rest = new ArrayList<>();
     for (StoredEntry stored : history) {
       if (floor.forgets(stored.entry())) {

@@ -27,7 +27,7 @@ import java.util.TreeSet;
  */
 final class FloorFollower {
   /** Entries whose tasks one step removes: some 10 ms. */
-  private static final int STEP_SEQS = 96;
+  private static final int STEP_SEQS = 128;
 
   private final NodeContext node;
   private final LedgerWriter writer;

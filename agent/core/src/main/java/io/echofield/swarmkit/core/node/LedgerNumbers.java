@@ -31,13 +31,13 @@ final class LedgerNumbers {
   private long renewedMono;
   private boolean news;
   // as seen last
-  private long arrivals;
+  private long changes;
   private long changedMono;
 
   /** Whether more tasks changed than one step may fold; the numbers stay as they were meanwhile. */
   private boolean folding;
 
-  private long foldingFromArrival;
+  private long foldingFromChange;
 
   LedgerNumbers(Ledger ledger) {
     this.ledger = ledger;
@@ -45,8 +45,8 @@ final class LedgerNumbers {
 
   /** Renews the numbers if that is cheap; returns whether they changed. */
   boolean look(long nowMono) {
-    if (ledger.arrivals() != arrivals) {
-      arrivals = ledger.arrivals();
+    if (changes() != changes) {
+      changes = changes();
       changedMono = nowMono;
     }
     long cost = ledger.hashCost();
@@ -55,7 +55,7 @@ final class LedgerNumbers {
     if (hash.isEmpty() || cost == 0 || nowMono >= dueMono(cost)) {
       renewedMono = cost > 0 ? nowMono : renewedMono;
       folding = !ledger.isHashAtHand();
-      foldingFromArrival = arrivals;
+      foldingFromChange = changes;
       if (!folding) {
         renew(Optional.of(ledger.hash()));
       }
@@ -63,6 +63,11 @@ final class LedgerNumbers {
     boolean changed = news;
     news = false;
     return changed;
+  }
+
+  /** Counts the entries that arrived and those that a floor removed. */
+  private long changes() {
+    return ledger.arrivals() + ledger.removedEntries();
   }
 
   private void renew(Optional<Bytes> newHash) {
@@ -86,7 +91,7 @@ final class LedgerNumbers {
     if (!folding) {
       return;
     }
-    boolean overtaken = ledger.arrivals() - foldingFromArrival > OVERTAKEN_ENTRIES;
+    boolean overtaken = changes() - foldingFromChange > OVERTAKEN_ENTRIES;
     if (overtaken ? ledger.listNext() : ledger.hashNext()) {
       folding = false;
       renew(overtaken ? hash : Optional.of(ledger.hash()));

@@ -147,7 +147,7 @@ final class ForgettingLedger implements Benchmark {
       while (tasks < total) {
         tasks = Math.min(total, tasks + 5 * keep / 2);
         load.growTo(tasks, new NodeFolders(swarm.dataDir(BASE)).store(), new LinkName("none"));
-        try (FieldNode base = swarm.start(BASE)) {
+        try (FieldNode base = swarm.hurried().start(BASE)) {
           await(
               "the base has forgotten",
               () ->

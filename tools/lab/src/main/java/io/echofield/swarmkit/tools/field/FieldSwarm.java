@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * The members of one swarm with their data folders and keys in a scratch folder. The user's own
@@ -46,9 +47,15 @@ public final class FieldSwarm {
 
   private final Path folder;
   private final Build build;
+  private final Map<String, String> variables;
   private final RunningAgents agents;
 
   private FieldSwarm(Path folder, Build build) {
+    this(folder, build, Map.of());
+  }
+
+  private FieldSwarm(Path folder, Build build, Map<String, String> variables) {
+    this.variables = variables;
     this.folder = folder;
     this.build = build;
     this.agents =
@@ -105,6 +112,18 @@ public final class FieldSwarm {
     return new FieldSwarm(folder, other);
   }
 
+  /**
+   * Returns the same members with all compilers and a large heap, for work that is not measured.
+   */
+  public FieldSwarm hurried() {
+    return new FieldSwarm(
+        folder,
+        build,
+        Map.of(
+            "ECHOFIELD_JAVA_OPTS",
+            "-XX:TieredStopAtLevel=4 -Xms1g -Xmx1g -Xmn512m -XX:ReservedCodeCacheSize=128m"));
+  }
+
   /** Deletes a member's data folder except its keys. The member must be stopped. */
   public void forget(String name) throws IOException {
     Path keys = keys(name);
@@ -135,7 +154,9 @@ public final class FieldSwarm {
   }
 
   Map<String, String> environment() {
-    return Map.of("XDG_RUNTIME_DIR", folder.toString(), "HOME", folder.toString());
+    Map<String, String> all = new TreeMap<>(variables);
+    all.putAll(Map.of("XDG_RUNTIME_DIR", folder.toString(), "HOME", folder.toString()));
+    return all;
   }
 
   /** Starts an empty broker for the members. */
