@@ -33,6 +33,12 @@ import org.slf4j.LoggerFactory;
 final class OpenLedger {
   private static final Logger LOG = LoggerFactory.getLogger(OpenLedger.class);
 
+  /**
+   * Bounds the memtable, a little above what new entries take. Removing an entry takes a few bytes
+   * in the journal but hundreds in the heap, so the segment's size alone would not.
+   */
+  private static final long HEAP_A_JOURNAL_BYTE = 5;
+
   // fixed
   private final RunFiles files;
   private final StoreSettings settings;
@@ -90,7 +96,9 @@ final class OpenLedger {
   /** Flushes the memtable if it has reached its limit because earlier flushes failed. */
   void makeRoom() throws IOException {
     long unflushed = journal.bytesAfter(flushed);
-    if (unflushed >= (long) StoreSettings.SEGMENTS_UNFLUSHED_MAX * settings.segmentBytes()) {
+    long limit = (long) StoreSettings.SEGMENTS_UNFLUSHED_MAX * settings.segmentBytes();
+    if (unflushed >= limit
+        || tables.cells().memtable().heapBytes() >= HEAP_A_JOURNAL_BYTE * limit) {
       flush();
     }
   }
@@ -108,10 +116,10 @@ final class OpenLedger {
         replace(merged.get());
       }
       // Each flush waits for the one before, so there are never more than two memtables.
-      if (journal.full() || flush.filter(Flush::isDone).isPresent()) {
+      if (isFull() || flush.filter(Flush::isDone).isPresent()) {
         endFlush();
       }
-      if (journal.full() && journal.bytes() >= retryAtBytes) {
+      if (isFull() && journal.bytes() >= retryAtBytes) {
         beginFlush();
       }
       dropSegments();
@@ -124,6 +132,11 @@ final class OpenLedger {
               .formatted(files.folder().root(), e.getMessage()));
       retryAtBytes = journal.bytes() + settings.allocationBytes();
     }
+  }
+
+  private boolean isFull() {
+    return journal.full()
+        || tables.cells().memtable().heapBytes() >= HEAP_A_JOURNAL_BYTE * settings.segmentBytes();
   }
 
   /** Writes an empty run for each range of lost batches, so that later opens do not report it. */

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.feature.retention.ArchiveFolder;
 import io.echofield.swarmkit.feature.retention.FloorWriter;
 import io.echofield.swarmkit.feature.retention.KeepPoll;
+import io.echofield.swarmkit.lab.RandomWrites;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.store.Progress;
@@ -30,6 +31,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -102,6 +104,24 @@ final class FloorsOnDiskTest {
           .isEqualTo(base.store().restored().logs().stream().map(LogState::sum).toList());
     }
     assertThat(faults()).isEmpty();
+  }
+
+  /** A removal takes a few bytes in the journal, whose size otherwise bounds the heap. */
+  @Test
+  void removalsDoNotFillTheHeap() throws Exception {
+    RandomWrites source = new RandomWrites(1, swarm.parts().codec());
+    try (MapDbStore store = store()) {
+      store.open();
+      while (store.restored().arrivals() < 8_000) {
+        store.commit(source.batch(200).stream().filter(Write.Append.class::isInstance).toList());
+      }
+      for (long from = 1; from < 8_000; from += 100) {
+        store.commit(
+            List.of(new Write.Remove(LongStream.range(from, from + 100).boxed().toList())));
+
+        assertThat(store.bufferBytes()).isLessThan(1_000_000);
+      }
+    }
   }
 
   @Test
