@@ -245,6 +245,7 @@ final class LedgerWriter {
    */
   void openEpoch(Body.EpochStart.Cause cause, Optional<Body.EpochStart.Earlier> known) {
     sign();
+    runner.restore().doubt();
     Entry start = node.own.newEpoch(cause, known, node.now.wallMillis());
     node.out.counter(Write.Counter.Name.EPOCH, node.own.epoch());
     mergeOwn(start);

@@ -418,6 +418,11 @@ public final class SwarmNode {
     return node.engine.pending();
   }
 
+  /** Whether this node was restored, and its peers may be about to return what it lost (C-19). */
+  public boolean awaitsLostEntries() {
+    return core.writer.runner().restore().isHolding();
+  }
+
   public Rejections rejections() {
     return node.rejections;
   }

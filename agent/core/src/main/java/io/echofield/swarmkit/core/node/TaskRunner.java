@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.node.claim.ClaimPlanner;
 import io.echofield.swarmkit.core.node.claim.LeaseTable;
 import io.echofield.swarmkit.core.node.claim.LeaseView;
+import io.echofield.swarmkit.core.node.claim.RestoreGate;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.context.NextStep;
 import io.echofield.swarmkit.core.node.context.NodeContext;
@@ -82,6 +83,7 @@ final class TaskRunner {
   private final NodeContext node;
   private final TargetedTasks bound;
   private final ClaimPlanner claims;
+  private final RestoreGate restore;
   private final LeaseTable leases;
   private final RepairRecorder repairs;
   private final Steps steps;
@@ -108,6 +110,7 @@ final class TaskRunner {
     this.leases = new LeaseTable(node.settings.leaseMillis());
     this.bound = new TargetedTasks(node, gate, repairs);
     this.claims = new ClaimPlanner(node, gate, leases);
+    this.restore = new RestoreGate(node, claims.backlog());
     this.repairs = repairs;
     this.steps = steps;
     this.due = new DueTasks(due);
@@ -142,6 +145,10 @@ final class TaskRunner {
   /** Returns what decides about any-node tasks. */
   ClaimPlanner claims() {
     return claims;
+  }
+
+  RestoreGate restore() {
+    return restore;
   }
 
   /** Examines the claims that wait to settle: a peer has shown what it holds. */
@@ -317,6 +324,7 @@ final class TaskRunner {
     jobs.forEach(job -> running.add(new Run(job.task().key(), job.gen(), job.term(), job.order())));
     leases.resume(earlier.leases, running.stream().map(Run::task).toList());
     claims.resume(earlier.claims);
+    restore.resume(earlier.restore);
   }
 
   /** Call when a job ended. Returns whether it was running. */
@@ -359,7 +367,8 @@ final class TaskRunner {
 
   /** Returns when {@link #pump} has something to do next. */
   long wakeMono(long nowMono) {
-    return wantsPump() ? nowMono : Math.min(due.ringsMono(), claims.backlog().wakeMono(nowMono));
+    long gates = Math.min(claims.backlog().wakeMono(nowMono), restore.wakeMono(nowMono));
+    return wantsPump() ? nowMono : Math.min(due.ringsMono(), gates);
   }
 
   /** Starts the next task if one may run, and takes all other steps that are due. */
@@ -371,6 +380,9 @@ final class TaskRunner {
     due.ring(now.monoMillis());
     if (claims.backlog().update()) {
       BACKLOG.forEach(code -> due.lookAtKinds(code.name() + " "));
+    }
+    if (restore.update()) {
+      due.lookAtKinds(WaitCode.WAIT_RESTORED.name() + " ");
     }
     // Else each of the hundreds of events that wait for the node would work on the backlog.
     boolean whole = tick || !backlog || node.ledger.isSmall();
@@ -496,6 +508,15 @@ final class TaskRunner {
     if (!runs(task) && awaitsFloor(task)) {
       transfers.remove(task.id().key());
       return new NextStep.Waits(WaitCode.WAIT_FLOOR.reason());
+    }
+    Optional<Reason> restored =
+        restore
+            .holds(task)
+            .filter(
+                any -> task.target().isPresent() && !runs(task) && repairs.episode(task).isEmpty());
+    if (restored.isPresent()) {
+      transfers.remove(task.id().key());
+      return new NextStep.Waits(restored.get());
     }
     boolean isTransfer = TransferKind.of(task).isPresent();
     if (isTransfer) {

@@ -233,8 +233,12 @@ public final class BacklogGate {
             .anyMatch(report -> !ResourceLimits.showsFull(report));
   }
 
-  private boolean readsFile() {
+  boolean readsFile() {
     return node.now.monoMillis() < fileUntilMono;
+  }
+
+  long fileUntilMono() {
+    return fileUntilMono;
   }
 
   private boolean awaitsComparison() {

@@ -180,7 +180,7 @@ public final class CatchUp {
   }
 
   /** Whether peers have announced entries that are missing here. */
-  boolean lacks() {
+  public boolean lacks() {
     return missingEntries() > 0;
   }
 

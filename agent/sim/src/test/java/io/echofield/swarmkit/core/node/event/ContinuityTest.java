@@ -407,6 +407,62 @@ class ContinuityTest {
     }
   }
 
+  @ParameterizedTest(name = "seed {0}")
+  @MethodSource("seeds")
+  @Shows("C-19")
+  void aRestoredNodeRepeatsNoTaskThatItsPeersKnowAsDone(long seed) {
+    VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
+    VirtualNode node = restoredWithOpenTask(swarm);
+
+    node.start();
+    TaskId fresh = swarm.node(1).add(node, "noop").orElseThrow();
+    settle(swarm);
+
+    assertThat(node.executed).extracting(Job.RunRemedy::task).containsExactly(fresh);
+  }
+
+  @Test
+  @Shows("C-19")
+  void aRestoredNodeThatIsAloneRunsItsOwnTasksAtOnceAndOldOnesAfterItsWait() {
+    VirtualSwarm swarm = VirtualSwarm.ofOneCell(1, 3);
+    VirtualNode node = restoredWithOpenTask(swarm);
+    node.cut(swarm.cell(0));
+
+    node.start();
+    TaskId own = node.add(node, "noop").orElseThrow();
+    swarm.run(1_000);
+    assertThat(node.executed).extracting(Job.RunRemedy::task).containsExactly(own);
+    swarm.run(5 * MINUTE);
+    assertThat(node.executed).hasSize(2);
+
+    node.heal(swarm.cell(0));
+    settle(swarm);
+    assertThat(node.executed).as("none of the tasks after the backup").hasSize(2);
+  }
+
+  /** One task is open in its backup. It has run that and 40 later ones since, and is stopped. */
+  private static VirtualNode restoredWithOpenTask(VirtualSwarm swarm) {
+    VirtualNode node = swarm.node(0);
+    withHistory(swarm, node);
+    node.remedyMillis = MINUTE;
+    swarm.node(1).add(node, "noop");
+    swarm.run(1_000);
+    swarm.node(1).add(node, "noop");
+    swarm.run(1_000);
+    List<List<Write>> backup = node.backup();
+    node.remedyMillis = 50;
+    for (int i = 0; i < 40; i++) {
+      swarm.node(1).add(node, "noop");
+    }
+    swarm.run(3 * MINUTE);
+    assertThat(node.executed).hasSize(42);
+    node.crash();
+    node.executed.clear();
+    node.restore(backup);
+    node.move(Place.PUT_BACK);
+    return node;
+  }
+
   /** The copy of its folder is recognised, and both nodes continue. */
   private static VirtualNode copyThatGoesOn(VirtualSwarm swarm, VirtualNode original) {
     withHistory(swarm, original);

@@ -1,0 +1,87 @@
+package io.echofield.swarmkit.core.node.claim;
+
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.sync.engine.CatchUp;
+import io.echofield.swarmkit.core.sync.engine.ClaimLink;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.WaitCode;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.LongStream;
+
+/**
+ * Holds back targeted tasks after this node has found that its log was restored: it may have
+ * finished them in the lost part, which peers return (C-19). One thread; times are monotonic
+ * milliseconds.
+ */
+public final class RestoreGate {
+  private static final long NEVER = Long.MAX_VALUE;
+
+  // fixed
+  private final NodeContext node;
+  private final BacklogGate backlog;
+
+  // while the process runs
+  private boolean doubted;
+  private long firstSyncByMono;
+  private boolean holding;
+
+  public RestoreGate(NodeContext node, BacklogGate backlog) {
+    this.node = node;
+    this.backlog = backlog;
+  }
+
+  /** Takes over from an earlier core of this process. */
+  public void resume(RestoreGate earlier) {
+    if (!doubted) {
+      doubted = earlier.doubted;
+      firstSyncByMono = earlier.firstSyncByMono;
+    }
+  }
+
+  /** Call when this node opens an epoch because its log may lack entries that it wrote. */
+  public void doubt() {
+    doubted = backlog.hasRivals();
+    firstSyncByMono = node.now.monoMillis() + (node.settings.links().isEmpty() ? 0 : limitMillis());
+  }
+
+  /** Returns why a task that is not one of this node's rules may not start yet. */
+  public Optional<Reason> holds(TaskView task) {
+    return holding && !node.own.wroteSinceStart(task.create())
+        ? Optional.of(WaitCode.WAIT_RESTORED.reason().withSpan("limit", limitMillis()))
+        : Optional.empty();
+  }
+
+  /** Whether the lost part of the log is expected now. */
+  public boolean isHolding() {
+    return holding;
+  }
+
+  /** Follows the links; returns whether tasks are held now and were not, or the reverse. */
+  public boolean update() {
+    boolean before = holding;
+    if (doubted) {
+      List<CatchUp> links = node.engine.claimLinks().stream().map(ClaimLink::catchUp).toList();
+      boolean arriving = backlog.readsFile() || links.stream().anyMatch(CatchUp::behind);
+      // A node that gave up waiting still holds its tasks when a link brings the backlog later.
+      doubted = arriving || links.stream().noneMatch(link -> link.compared() && !link.lacks());
+      holding = doubted && (arriving || node.now.monoMillis() < firstSyncByMono);
+    }
+    return holding != before;
+  }
+
+  /** Returns when {@link #update} has something to do although nothing arrives. */
+  public long wakeMono(long nowMono) {
+    return holding
+        ? LongStream.of(firstSyncByMono, backlog.fileUntilMono())
+            .filter(mono -> mono > nowMono)
+            .min()
+            .orElse(NEVER)
+        : NEVER;
+  }
+
+  private long limitMillis() {
+    return CatchUp.giveUpMillis(node.settings.sync());
+  }
+}
