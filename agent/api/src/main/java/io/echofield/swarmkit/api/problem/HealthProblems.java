@@ -31,9 +31,6 @@ import java.util.Optional;
 
 /** Finds the problems of machines that report: readings, repairs, tasks that wait, and pauses. */
 final class HealthProblems {
-  /** Tasks that failed earlier are no news. */
-  private static final long FAILED_MILLIS = 7 * 86_400_000L;
-
   private final NodeSnapshot snapshot;
   private final SwarmNode node;
   private final Map<Author, List<RepairUnderWay>> repairs;
@@ -47,7 +44,8 @@ final class HealthProblems {
     boolean listed = node.ledger().recentNext();
     this.repairs = listed ? RepairUnderWay.all(node) : Map.of();
     if (listed) {
-      stalledTasks.addAll(StalledTask.all(node, snapshot.nowMillis() - FAILED_MILLIS));
+      stalledTasks.addAll(
+          StalledTask.all(node, snapshot.nowMillis() - StalledTask.FAILED_SHOWN_MILLIS));
     }
     // The ledger does not show that a task for any node waits here.
     for (TaskKey key : node.waiting(WaitCode.WAIT_APPROVAL)) {

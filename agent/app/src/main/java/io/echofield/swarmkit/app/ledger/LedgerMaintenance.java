@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.carry.BundleFiles;
+import io.echofield.swarmkit.feature.retention.ArchiveFolder;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.store.NodeStore;
@@ -81,6 +82,12 @@ public final class LedgerMaintenance {
               StoreCheck.check(view, identity.hash(), new Ed25519Verifier(), progress);
           return report.good() || !view.stale() ? Optional.of(report) : Optional.empty();
         });
+  }
+
+  /** Reads the archive of forgotten tasks, if this node has one; returns its faults. */
+  public List<String> verifyArchive(Progress progress) {
+    return new ArchiveFolder(folder.getParent(), identity.swarm().swarmId(), identity.signer())
+        .faults(progress);
   }
 
   /** A snapshot that was written. */

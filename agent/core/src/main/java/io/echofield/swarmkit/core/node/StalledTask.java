@@ -30,6 +30,9 @@ public record StalledTask(
     String reason,
     long sinceMillis,
     boolean mine) {
+  /** How long {@code status} shows a failure; no floor forgets it meanwhile. */
+  public static final long FAILED_SHOWN_MILLIS = 7 * 86_400_000L;
+
   /** Unsettled and failed tasks that are searched, of each the newest. */
   private static final int TASKS_MAX = 50;
 

@@ -72,6 +72,10 @@ final class ArchiveCalls {
             "task.approve" ->
             find(arguments.text("id").toLowerCase(Locale.ROOT))
                 .map(entries -> client.ask(core -> document(call, arguments, entries, core)));
+        case "task.add", "task.check" -> {
+          refuseArchived(arguments.optionalText("after").orElse(""));
+          yield Optional.empty();
+        }
         default -> Optional.empty();
       };
     } catch (IOException e) {
@@ -80,6 +84,15 @@ final class ArchiveCalls {
           "cannot read the archive: " + e.getMessage(),
           "restore that file from a backup, or move it out of the folder",
           e);
+    }
+  }
+
+  private void refuseArchived(String earlier) throws IOException {
+    if (find(earlier.toLowerCase(Locale.ROOT)).isPresent()) {
+      throw new CallRefusal(
+          Exit.FAILED,
+          "task " + earlier + " is archived, so no task can wait for it",
+          "leave out --after; for its result: echofield task show " + earlier);
     }
   }
 

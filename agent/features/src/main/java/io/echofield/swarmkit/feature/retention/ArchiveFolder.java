@@ -5,12 +5,15 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
+import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.store.Progress;
 import io.echofield.swarmkit.wire.BundleManifest;
 import io.echofield.swarmkit.wire.BundleReader;
 import io.echofield.swarmkit.wire.BundleWriter;
@@ -79,6 +82,38 @@ public final class ArchiveFolder implements Archive {
           .sorted(Comparator.reverseOrder())
           .toList();
     }
+  }
+
+  /** Returns the numbers of the floors up to this one that have no volume here. */
+  List<SeqRanges.Range> missing(long floorNumber) throws IOException {
+    List<Long> numbers =
+        volumes().stream()
+            .map(volume -> Long.parseLong(volume.getFileName().toString().split("-", 2)[0]))
+            .filter(number -> number > 0)
+            .sorted()
+            .distinct()
+            .toList();
+    return SeqRanges.ofAscending(numbers).missing(1, floorNumber, Integer.MAX_VALUE);
+  }
+
+  /** Reads all volumes, and returns what is wrong with each that cannot be read to its end. */
+  public List<String> faults(Progress progress) {
+    List<String> faults = new ArrayList<>();
+    List<Path> volumes = List.of();
+    try {
+      volumes = volumes();
+    } catch (IOException e) {
+      faults.add(FileErrors.of(e));
+    }
+    for (int i = 0; i < volumes.size(); i++) {
+      progress.at("checking the archive", i, volumes.size());
+      try {
+        read(volumes.get(i), task -> {});
+      } catch (IOException e) {
+        faults.add(FileErrors.of(e));
+      }
+    }
+    return faults;
   }
 
   /**

@@ -59,7 +59,7 @@ final class DeadTasks {
     } else if (!isWaiting(task)) {
       return;
     } else if (notAfter != 0 && surelyMillis > HybridTime.BASE_MILLIS + notAfter * 1_000) {
-      add(task.id().key(), "it expired long ago");
+      add(task.id().key(), "it has expired");
     } else if (earlier(task).flatMap(node.ledger()::task).filter(this::blocks).isPresent()) {
       add(task.id().key(), "the task before it did not succeed");
     }

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.ledger.FloorNotes;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import java.io.IOException;
@@ -53,16 +54,16 @@ public final class FloorWriter {
     TOO_MANY_KEPT
   }
 
-  private record Start(Ledger ledger, Floor floor, long keep, long tasks) {}
+  private record Start(Ledger ledger, Floor floor, long keep, long tasks, long open) {}
 
   /** After a floor, the number of tasks that it left, and what that depends on. */
-  private record Rest(long keep, long floorNumber, long tasks, Result result) {}
+  private record Rest(long keep, long floorNumber, long tasks, long open, Result result) {}
 
   private final Base base;
   private final Signer authority;
   private final Archive archive;
 
-  private Rest rest = new Rest(0, 0, 0, Result.NOT_DUE);
+  private Rest rest = new Rest(0, 0, 0, 0, Result.NOT_DUE);
   private int tasksMax = TASKS_MAX;
 
   public FloorWriter(Base base, Signer authority, Archive archive) {
@@ -77,7 +78,9 @@ public final class FloorWriter {
    * @throws IOException if the archive fails; nothing is forgotten then
    */
   public Result run() throws IOException {
-    if (base.ask(node -> node.isForgetting() || !node.ledger().listNext())) {
+    // A restored base may lack its own later floors, and would forget more than was asked.
+    if (base.ask(
+        node -> node.awaitsLostEntries() || node.isForgetting() || !node.ledger().listNext())) {
       return Result.UNFINISHED;
     }
     Start start =
@@ -87,10 +90,14 @@ public final class FloorWriter {
                     node.ledger(),
                     node.ledger().floor(),
                     KeepPoll.tasks(node),
-                    node.ledger().taskCount()));
+                    node.ledger().taskCount(),
+                    node.ledger().openTasks()));
     boolean same = rest.keep() == start.keep() && rest.floorNumber() == start.floor().number();
-    long due = Math.max(start.keep(), same ? rest.tasks() : 0) + step(start.keep());
-    if (start.keep() == KeepPoll.ALL || start.tasks() < due) {
+    // The open tasks of a burst stay in one floor, and make the next one due when they end.
+    boolean due =
+        hasGrown(start, start.tasks(), same ? rest.tasks() : 0)
+            || hasGrown(start, start.tasks() - start.open(), same ? rest.tasks() - rest.open() : 0);
+    if (start.keep() == KeepPoll.ALL || !due) {
       return same ? rest.result() : Result.NOT_DUE;
     }
     try {
@@ -100,8 +107,9 @@ public final class FloorWriter {
     }
   }
 
-  private static long step(long keep) {
-    return Math.max(1, Math.min(keep / STEP_DIVISOR, TASKS_MAX * 3L / 4));
+  private static boolean hasGrown(Start start, long tasks, long before) {
+    long step = Math.max(1, Math.min(start.keep() / STEP_DIVISOR, TASKS_MAX * 3L / 4));
+    return tasks >= Math.max(start.keep(), before) + step;
   }
 
   /** A floor on its way goes first, unless it takes so long that its author must be gone. */
@@ -118,6 +126,7 @@ public final class FloorWriter {
     untilTrue(start, node -> node.ledger().listNext() && survey.nextUnsettled(node));
     needed.addAll(survey.awaited);
     needed.addAll(ask(start, node -> KeepPoll.of(node).questions()));
+    needed.addAll(ask(start, FloorWriter::shownFailures));
     Set<TaskKey> forgotten =
         archive.creates(survey.unknown()).stream()
             .filter(start.floor()::forgets)
@@ -143,9 +152,21 @@ public final class FloorWriter {
     tasksMax = TASKS_MAX;
     rest =
         written
-            ? new Rest(start.keep(), number, start.tasks() - draft.goingTasks(), Result.NOT_DUE)
-            : new Rest(start.keep(), start.floor().number(), start.tasks(), result);
+            ? new Rest(
+                start.keep(),
+                number,
+                start.tasks() - draft.goingTasks(),
+                start.open(),
+                Result.NOT_DUE)
+            : new Rest(start.keep(), start.floor().number(), start.tasks(), start.open(), result);
     return result;
+  }
+
+  /** At most a few dozen, so a wrong clock keeps little. */
+  private static List<TaskKey> shownFailures(SwarmNode node) {
+    return StalledTask.all(node, node.now().wallMillis() - StalledTask.FAILED_SHOWN_MILLIS).stream()
+        .map(StalledTask::task)
+        .toList();
   }
 
   private Result sign(Start start, FloorDraft draft, long number) throws IOException {

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.MemberRows;
+import io.echofield.swarmkit.machine.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -85,7 +86,24 @@ final class RetentionFeature implements Feature {
     return client
         .ask(core -> state(core, Documents.of(CALL)).with("tasks", core.ledger().taskCount()))
         .withSaid("archive", volumes.isEmpty() ? "" : volumes.get(0).getParent().toString())
-        .with("archive_bytes", volumes.stream().mapToLong(file -> file.toFile().length()).sum());
+        .with("archive_bytes", volumes.stream().mapToLong(file -> file.toFile().length()).sum())
+        .with("archive_missing", port.authority().isPresent() ? missingVolumes() : List.of())
+        .with(
+            "problems",
+            problems().stream()
+                .map(
+                    problem ->
+                        new Row()
+                            .with("what", MessageCatalog.of(problem))
+                            .with("next", MessageCatalog.of(problem, "next")))
+                .toList());
+  }
+
+  /** Returns the numbers in the names of the files, such as {@code 10 to 21}. */
+  private List<String> missingVolumes() throws IOException {
+    return archive.missing(client.ask(core -> core.ledger().floor().number())).stream()
+        .map(gap -> gap.from() + (gap.to() > gap.from() ? " to " + gap.to() : ""))
+        .toList();
   }
 
   private static Row state(SwarmNode core, Row row) {
@@ -143,7 +161,27 @@ final class RetentionFeature implements Feature {
 
   @Override
   public List<Reason> problems() {
-    return floors.problems();
+    return Stream.concat(floors.problems().stream(), lostByRestore().stream()).toList();
+  }
+
+  /** At other times a gap is no problem: people move old files, and a second base has its own. */
+  private Optional<Reason> lostByRestore() {
+    boolean restored =
+        client.ask(
+            core ->
+                core.ledger().floor().exists()
+                    && core.continuity(core.now().wallMillis()).shown().isPresent());
+    try {
+      List<String> missing =
+          restored && port.authority().isPresent() ? missingVolumes() : List.of();
+      return Optional.of(
+              RetentionProblem.ARCHIVE_INCOMPLETE
+                  .reason()
+                  .with("files", String.join(", ", missing)))
+          .filter(any -> !missing.isEmpty());
+    } catch (IOException e) {
+      return Optional.of(RetentionProblem.ARCHIVE_FAILS.reason().with("text", FileErrors.of(e)));
+    }
   }
 
   @Override

@@ -31,6 +31,13 @@ public final class LedgerFormatter {
                 ? colours.green("The ledger is intact.")
                 : colours.red(answer.fill("{fault_count} faults."))
                     + " next: echofield ledger repair")
+        .all(
+            answer.texts("archive_faults").stream()
+                .map(fault -> colours.red("fault") + "  " + fault)
+                .toList())
+        .addIf(
+            answer.has("archive_faults"),
+            "The archive is damaged. next: restore these files from a backup")
         .list();
   }
 

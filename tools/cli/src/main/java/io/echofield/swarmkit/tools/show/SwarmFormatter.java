@@ -55,6 +55,12 @@ public final class SwarmFormatter {
     String first = answer.fill(" is closed. Its first member is {node}.");
     Lines lines = new Lines().painted("The swarm " + colours.bold(title(answer)) + first);
     lines.addIf(answer.flag("encrypted"), "Only members can read its tasks and files.");
+    lines.addIf(
+        answer.has("keep"),
+        Texts.format(
+            "It keeps its newest %,d finished tasks, and archives older ones here.",
+            answer.number("keep")),
+        "Once it has forgotten some, earlier versions of EchoField cannot join.");
     AnswerFields broker = answer.doc("broker");
     String address = broker.text("address").replaceFirst("(.*:.*)", "[$1]");
     lines.addIf(
@@ -351,8 +357,15 @@ public final class SwarmFormatter {
         .addIf(
             answer.has("archive"),
             Texts.format(
-                "  archive     %.1f MB in %s",
-                answer.number("archive_bytes") / 1e6, answer.text("archive")))
+                "  archive     %s in %s",
+                Texts.size(answer.number("archive_bytes")), answer.text("archive")))
+        .labelled(
+            "  not here    archive files number ",
+            String.join(", ", answer.texts("archive_missing")))
+        .add(
+            answer.docs("problems").stream()
+                .flatMap(problem -> problem.lines("{what}", "  {next}").stream())
+                .toArray(String[]::new))
         .addIf(
             !answer.docs("waiting_for").isEmpty(),
             "Nothing is forgotten until these members answer or are removed:")

@@ -107,16 +107,58 @@ class RetentionIT extends InLab {
     assertThat(run("task history " + id + " -n base").out()).contains("base completed it");
     assertThat(run("task list --archived --search first -n base").out()).contains(id);
     assertThat(type("task reopen " + id + " -n base").err()).contains("is archived");
+    assertThat(type("task add notify --param text=next --after " + id + " -n base").err())
+        .contains("is archived");
     assertThat(type("task show " + id + " -n van").err()).contains("archive on the base");
     assertThat(type("task list --archived -n van").err()).contains("no archive");
     assertThat(run("swarm keep -n base").out()).contains("newest 100 ", "archive");
+  }
+
+  @Test
+  void aRestoredBaseNamesTheArchiveFilesThatItLacksAndVerifyTheDamagedOnes() throws Exception {
+    Lab.Node base = start("base");
+    run("swarm create Depot --keep 100 --yes -n base");
+    Lab.Node van = member(base, "van");
+    base.stop();
+    Path backup = folder.resolve("backup");
+    assertThat(
+            lab.runProgram(List.of("cp", "-a", lab.data("base").toString(), backup.toString()))
+                .exit())
+        .isZero();
+    base = start("base");
+    String first = base.addNotify("the very first");
+    fill(van, 150);
+    awaitForgotten(base, first, van);
+    base.stop();
+    Path volume = archived().get(0);
+    Path old = Files.move(lab.data("base"), folder.resolve("old"));
+    Files.move(backup, lab.data("base"));
+
+    start("base");
+
+    await("status names the gap", Lab.START_MAX)
+        .untilAsserted(
+            () -> assertThat(type("status -n base").out()).contains("its archive lacks"));
+    assertThat(run("swarm keep -n base").out()).contains("archive files number 1");
+    assertThat(archived()).as("it wrote no floor of its own").isEmpty();
+    Files.move(old.resolve("archive"), lab.data("base").resolve("archive"));
+    assertThat(type("status -n base").out()).doesNotContain("its archive lacks");
+    run("ledger verify -n base");
+
+    byte[] bytes = Files.readAllBytes(volume);
+    bytes[bytes.length / 2] ^= 1;
+    Files.write(volume, bytes);
+    Lab.Result verified = type("ledger verify -n base");
+    assertThat(verified.exit()).isEqualTo(Exit.FAILED);
+    assertThat(verified.out()).contains("The ledger is intact", volume + " is damaged");
   }
 
   /** The kills come at growing delays, so that they hit archiving, signing and removal. */
   @Test
   void killsWhileItForgetsLoseAndRepeatNoTask() throws Exception {
     Lab.Node base = start("base");
-    run("swarm create Depot --keep 100000 --yes -n base");
+    assertThat(run("swarm create Depot --keep 100000 --yes -n base").out())
+        .contains("newest 100,000", "earlier versions");
     List<String> all = fill(base, 3_000);
     base.ask("swarm.keep", Map.of("tasks", 2_000));
     await("the first tasks are archived", Lab.START_MAX)

@@ -3,8 +3,12 @@ package io.echofield.swarmkit.tools.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Restored;
@@ -133,7 +137,60 @@ final class FloorsOnDiskTest {
     assertThat(base.core().ledger().floors().newestNumber()).isZero();
   }
 
-  private void forget() throws IOException {
+  @Test
+  void aFailureStaysAsLongAsStatusShowsIt() throws Exception {
+    base.remedyMillis = 60_000;
+    TaskId failed = base.add(base, "noop", 1).orElseThrow();
+    swarm.run(1_000);
+    base.remedyMillis = 50;
+    base.restart();
+    forget();
+    assertThat(base.task(failed).map(TaskView::status)).contains(TaskStatus.FAILED);
+
+    swarm.leap(StalledTask.FAILED_SHOWN_MILLIS);
+    forget();
+
+    assertThat(base.task(failed)).isEmpty();
+  }
+
+  @Test
+  void aBurstGoesWhenItEndsAlthoughNoTaskFollows() throws Exception {
+    FloorWriter writer = forget();
+    for (int i = 0; i < 5 * KEEP; i++) {
+      base.add(base, "noop");
+    }
+    write(writer);
+    swarm.run(60_000);
+
+    write(writer);
+
+    assertThat(base.core().ledger().taskCount()).isLessThanOrEqualTo(KEEP * 5 / 4);
+  }
+
+  @Test
+  void forgottenEntriesAreNotPendingOnALinkThatWasAway() throws Exception {
+    FloorWriter writer = forget();
+    base.cut(swarm.cell(0));
+    for (int i = 0; i < 10 * KEEP; i++) {
+      base.add(base, "noop");
+    }
+    swarm.run(60_000);
+
+    write(writer);
+
+    assertThat(base.link(swarm.cell(0)).pending())
+        .isEqualTo(base.store().reader().arrivals(0, Integer.MAX_VALUE).size())
+        .isLessThan(5L * KEEP);
+  }
+
+  private void write(FloorWriter writer) throws IOException {
+    while (writer.run() == FloorWriter.Result.UNFINISHED) {
+      swarm.run(100);
+    }
+    swarm.run(1_000);
+  }
+
+  private FloorWriter forget() throws IOException {
     FloorWriter writer =
         new FloorWriter(
             new Direct(),
@@ -148,11 +205,9 @@ final class FloorsOnDiskTest {
       assertThat(swarm.node(1).core().ledger().listNext()).isTrue();
       KeepPoll.of(swarm.node(1).core()).dueAnswer().ifPresent(swarm.node(1)::command);
       swarm.run(1_000);
-      while (writer.run() == FloorWriter.Result.UNFINISHED) {
-        swarm.run(100);
-      }
+      write(writer);
     }
-    swarm.run(1_000);
+    return writer;
   }
 
   private MapDbStore store() {

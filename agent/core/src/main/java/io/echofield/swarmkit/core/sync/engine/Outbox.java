@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.sync.engine;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
@@ -109,6 +110,15 @@ final class Outbox implements MessageSender {
   /** Returns the arrival number up to which every entry is delivered. */
   long cursor() {
     return cursor;
+  }
+
+  /**
+   * Returns how many entries follow the cursor; after a floor an upper bound, as it leaves gaps.
+   */
+  long backlog() {
+    Ledger ledger = link.context.ledger();
+    long arrived = ledger.arrivals() - cursor;
+    return arrived > 0 && ledger.floor().exists() ? Math.min(arrived, ledger.entries()) : arrived;
   }
 
   /** Returns whether an entry did not come over this link and no peer there has confirmed it. */

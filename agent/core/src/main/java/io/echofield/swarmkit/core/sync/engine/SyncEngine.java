@@ -499,7 +499,7 @@ public final class SyncEngine {
           new LinkView(
               link.name,
               link.up,
-              context.ledger().arrivals() - link.outbox.cursor(),
+              link.outbox.backlog(),
               link.outbox.cursor(),
               link.outbox.resync(),
               link.peers.authors()));
@@ -648,7 +648,7 @@ public final class SyncEngine {
       if (isGone(link.name)) {
         continue;
       }
-      long pending = context.ledger().arrivals() - link.outbox.cursor();
+      long pending = link.outbox.backlog();
       if (link.up && link.peers.count() == 0) {
         withoutPeers = Math.max(withoutPeers, pending);
       } else {

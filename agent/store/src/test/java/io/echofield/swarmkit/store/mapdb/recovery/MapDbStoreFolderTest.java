@@ -62,7 +62,7 @@ final class MapDbStoreFolderTest {
     String newer = FormatFile.text(FormatFile.NEWEST + 1);
     Files.writeString(folder.resolve("format"), newer);
     List<Path> before = TestFolders.files(folder);
-    assertRefused(store(folder, "alpha"), StoreException.Reason.TOO_NEW, "has format 4");
+    assertRefused(store(folder, "alpha"), StoreException.Reason.TOO_NEW, "has format 5");
     assertThat(folder.resolve("format")).hasContent(newer);
     assertThat(TestFolders.files(folder)).isEqualTo(before);
     Files.writeString(folder.resolve("format"), "echofield-store 1\n");

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.LedgerFormatter;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -35,7 +36,7 @@ public final class LedgerMaintenanceCommands {
         "Checks that everything in the ledger is intact and consistent.",
         "It compares checksums, entries and their IDs, indexes, logs and their chains, and the",
         "lists behind the task states. It changes nothing, may run while the agent runs, and",
-        "reports each fault with its place."
+        "reports each fault with its place. On the base it also reads the archive."
       },
       footerHeading = "%nExit code 0 if the ledger is intact, 1 if not.%n%nExamples%n",
       footer = "  echofield ledger verify -n node-a")
@@ -46,7 +47,13 @@ public final class LedgerMaintenanceCommands {
       StoreCheck.Report report = LedgerOpener.read(globals, (care, line) -> care.verify(line::at));
       Map<String, Object> document = AnswerPrinter.document("ledger.verify");
       document.putAll(of(report));
-      ApiAnswer answer = new ApiAnswer(report.good() ? Exit.OK : Exit.FAILED, document);
+      List<String> archive =
+          LedgerOpener.read(globals, (care, line) -> care.verifyArchive(line::at));
+      if (!archive.isEmpty()) {
+        document.put("archive_faults", archive);
+      }
+      ApiAnswer answer =
+          new ApiAnswer(report.good() && archive.isEmpty() ? Exit.OK : Exit.FAILED, document);
       return print(answer, "faults", (doc, colours, now) -> LedgerFormatter.verified(doc, colours));
     }
   }
