@@ -99,6 +99,20 @@ export function spanOf(past) {
   return Math.max(0, ...spans) / 1000;
 }
 
+/** The values that a small chart has room for. A tiny change must not fill its height. */
+function scaleOf(reading, low, high) {
+  if (isUpOrDown(reading)) {
+    return { middle: 0.5, height: 1 };
+  }
+  const least = reading.endsWith('_pct') ? 10 : Math.max(Math.abs(low), Math.abs(high)) / 10;
+  return { middle: (low + high) / 2, height: Math.max(high - low, least) || 1 };
+}
+
+const rangeText = (reading, low, high) =>
+  isUpOrDown(reading) && low < 1 && high > 0
+    ? 'down at times'
+    : [...new Set([low, high].map((value) => valued(reading, value)))].join(' to ');
+
 /**
  * A small chart, with its lowest and highest value.
  *
@@ -112,16 +126,8 @@ export function sparkline(points, span, reading) {
   const [low, high] = [Math.min(...values), Math.max(...values)];
   const end = rows[rows.length - 1].time;
   const x = (time) => 96 * (1 - (end - time) / (span * 1000));
-  const isSwitch = isUpOrDown(reading);
-  // A tiny change must not fill the height.
-  const least = reading.endsWith('_pct') ? 10 : Math.max(Math.abs(low), Math.abs(high)) / 10;
-  const height = isSwitch ? 1 : Math.max(high - low, least) || 1;
-  const middle = isSwitch ? 0.5 : (low + high) / 2;
+  const { middle, height } = scaleOf(reading, low, high);
   const y = (value) => 12 - (20 * (value - middle)) / height;
-  const range =
-    isSwitch && low < 1 && high > 0
-      ? 'down at times'
-      : [...new Set([low, high].map((value) => valued(reading, value)))].join(' to ');
   let pen = 'M';
   const path = rows.map(({ time, value }) => {
     if (value === null) {
@@ -135,7 +141,7 @@ export function sparkline(points, span, reading) {
   return html`<svg class="day" viewBox="0 0 96 24" preserveAspectRatio="none" aria-hidden="true">
     <path d="${path.join('')}" />
   </svg>
-  <small>${range}</small>`;
+  <small>${rangeText(reading, low, high)}</small>`;
 }
 
 /**
