@@ -72,6 +72,11 @@ public final class Proofs {
     return Optional.of(ledger.prove(new HeadSig(own, seq, chain, signature, publicKey)));
   }
 
+  /** Whether a log may have more branches than a node follows: each second entry doubles them. */
+  public static boolean hasTooManyBranches(LogState log) {
+    return log.branched() > Integer.numberOfTrailingZeros(BRANCHES_MAX);
+  }
+
   /**
    * Returns the chain value of a log at {@code seq}; empty if there is a gap or more than one
    * branch.

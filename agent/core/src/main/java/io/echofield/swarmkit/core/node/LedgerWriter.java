@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.ledger.Proofs;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
@@ -48,6 +49,7 @@ final class LedgerWriter {
   private long signDueMono;
   private final Map<Author, String> makers = new TreeMap<>();
   private long alarms;
+  private boolean leftBranches;
   private long clockSuspects;
 
   LedgerWriter(NodeContext node, RepairRecorder repairs, Restored restored) {
@@ -96,6 +98,10 @@ final class LedgerWriter {
   /** Begins a new epoch if this node's log cannot be continued with what is here. */
   void checkContinuity() {
     if (node.own.chain().isEmpty()) {
+      openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
+    } else if (!leftBranches && Proofs.hasTooManyBranches(node.ledger.log(node.own.id()))) {
+      // Peers could verify nothing more in it. Only once, so that a forger cannot spend epochs.
+      leftBranches = true;
       openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
     }
   }

@@ -82,6 +82,30 @@ class ForgeryTest {
   }
 
   @Test
+  @Shows("I-3")
+  void aLogWithMoreBranchesThanPeersFollowIsLeftButOnlyOnce() {
+    List<LogId> logs = new ArrayList<>();
+    for (int forgeries : new int[] {4, 5, 5}) {
+      for (int i = 0; i < 5; i++) {
+        victim.add(peer, "noop");
+      }
+      swarm.run(MINUTE);
+      LogId log = ownLog(victim);
+      Body life = new Body.Life(0, 9, Phase.CLAIMED, "forged");
+      tellAll(
+          new Message.Entries(
+              LongStream.rangeClosed(1, forgeries)
+                  .mapToObj(seq -> compose(attacker.forging(victim.author()), log, seq, life))
+                  .toList()));
+      swarm.run(MINUTE);
+      logs.add(ownLog(victim));
+    }
+
+    assertThat(logs.get(1)).isNotEqualTo(logs.get(0)).isEqualTo(logs.get(2));
+    assertThat(swarm.converged()).isTrue();
+  }
+
+  @Test
   void aForgedForkThatIsNotYetSignedOpensANewEpochAtTheNextStart() {
     victim.add(peer, "noop");
     swarm.run(MINUTE);

@@ -71,7 +71,7 @@ class ScenarioCampaignTest {
 
   /** A member's answer is lost in a log that ended with a restore or a fork. */
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {28, 46, 1321, 2190})
+  @ValueSource(longs = {28, 46, 1321, 2190, 2947})
   void aRestoredOrClonedMemberDoesNotHoldBackEncryption(long seed) {
     assertThat(EncryptionSchedule.run(seed).violations()).isEmpty();
   }
