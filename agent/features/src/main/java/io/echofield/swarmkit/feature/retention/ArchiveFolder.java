@@ -199,18 +199,18 @@ public final class ArchiveFolder implements Archive {
       ByteBuffer all = ByteBuffer.wrap(Files.readAllBytes(keysFile(volume)));
       long[] keys = new long[all.remaining() / Long.BYTES];
       all.asLongBuffer().get(keys);
-      return Optional.of(keys).filter(read -> encode(read).equals(all));
+      return Optional.of(keys).filter(read -> ByteBuffer.wrap(encode(read)).equals(all));
     } catch (IOException e) {
       return Optional.empty();
     }
   }
 
-  private static ByteBuffer encode(long[] keys) {
+  private static byte[] encode(long[] keys) {
     ByteBuffer all = ByteBuffer.allocate(keys.length * Long.BYTES + Integer.BYTES);
     Arrays.stream(keys).forEach(all::putLong);
     CRC32C crc = new CRC32C();
     crc.update(all.array(), 0, all.position());
-    return all.putInt((int) crc.getValue()).flip();
+    return all.putInt((int) crc.getValue()).array();
   }
 
   @Override
@@ -255,11 +255,10 @@ public final class ArchiveFolder implements Archive {
       out.flush();
       file.getFD().sync();
       long[] sorted = keys.build().sorted().distinct().toArray();
-      ByteBuffer index = encode(sorted);
-      Path volume =
-          folder.resolve(
-              number + Texts.format("%08x", index.getInt(index.limit() - Integer.BYTES)) + BUNDLE);
-      Files.write(keysFile(volume), index.array());
+      byte[] index = encode(sorted);
+      int checksum = ByteBuffer.wrap(index).getInt(index.length - Integer.BYTES);
+      Path volume = folder.resolve(number + Texts.format("%08x", checksum) + BUNDLE);
+      Files.write(keysFile(volume), index);
       Files.move(path, volume, StandardCopyOption.ATOMIC_MOVE);
       FolderSync.force(folder);
       removeRepeated(volume, sorted);
