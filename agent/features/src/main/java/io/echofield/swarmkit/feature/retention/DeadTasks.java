@@ -54,7 +54,7 @@ final class DeadTasks {
       return;
     }
     long notAfter = task.spec().notAfterSeconds();
-    if (task.target().filter(node.roster().revoked()::containsKey).isPresent()) {
+    if (task.target().filter(target -> node.roster().revoked().containsKey(target)).isPresent()) {
       add(task.id().key(), "its machine was removed");
     } else if (!isWaiting(task)) {
       return;
