@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.tools.sim.retention;
 
+import com.google.errorprone.annotations.FormatMethod;
+import com.google.errorprone.annotations.FormatString;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -65,7 +67,8 @@ final class FloorInvariants implements SwarmWatcher {
   }
 
   /** Notes the first violation; later ones mostly follow from it. */
-  void violated(String format, Object... values) {
+  @FormatMethod
+  void violated(@FormatString String format, Object... values) {
     if (violations.isEmpty()) {
       violations.add(Texts.format(format, values) + " at " + swarm.nowMillis() / 1_000 + " s");
     }
