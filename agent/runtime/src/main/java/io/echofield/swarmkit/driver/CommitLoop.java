@@ -240,6 +240,7 @@ final class CommitLoop implements NodeLoop {
       return;
     }
     try {
+      node.unreadFrames(inbox.frames());
       Outcome outcome = node.apply(event.apply(clocks.get()));
       long bytes = WriteBytes.of(outcome.writes());
       if (bytes > OUTCOME_BYTES_MAX) {

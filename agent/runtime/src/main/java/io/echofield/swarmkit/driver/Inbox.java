@@ -65,6 +65,10 @@ final class Inbox {
     notifyAll();
   }
 
+  synchronized int frames() {
+    return frames;
+  }
+
   synchronized boolean isEmpty() {
     return ofLinks.isEmpty() && others.isEmpty();
   }

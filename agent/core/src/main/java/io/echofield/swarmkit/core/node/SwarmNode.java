@@ -208,6 +208,11 @@ public final class SwarmNode {
     core.writer.runner().resume(earlier.writer.runner(), running);
   }
 
+  /** Call before an event, with the number of frames that wait behind it. */
+  public void unreadFrames(int frames) {
+    node.engine.unreadFrames(frames);
+  }
+
   /** Call when the writes of all outcomes so far are durable and visible to the reader. */
   public void committed(Now now) {
     node.ledger.settled();

@@ -33,6 +33,12 @@ public final class LinkSession {
 
   private static final long SMALL_BACKOFF_MILLIS = 250;
 
+  /** From so many unread frames on, what a node would request or answer may be among them. */
+  private static final int UNREAD_FRAMES = 16;
+
+  /** A node that never catches up still repairs, this much later. */
+  private static final long UNREAD_DELAY_MILLIS = 60_000;
+
   /** The time in which {@link Crowding} counts, in longest random waits. */
   private static final long CROWDING_WAITS = 4;
 
@@ -90,6 +96,9 @@ public final class LinkSession {
 
   // on a metered link: how many times as long the pauses are
   int slower = 1;
+
+  // of all links: frames that have arrived, and that the node has not read yet
+  int unreadFrames;
 
   // while the link is up
   boolean up;
@@ -307,7 +316,22 @@ public final class LinkSession {
   }
 
   private boolean isDue(MessageSender sender, long nowMono, boolean storing) {
-    return sender.dueMono() <= nowMono && (storing || !fetches(sender));
+    return dueMono(sender) <= nowMono && (storing || !fetches(sender));
+  }
+
+  /** In a large group, repairs wait until the node has read what the others have sent. */
+  private long dueMono(MessageSender sender) {
+    long due = sender.dueMono();
+    boolean waits = unreadFrames >= UNREAD_FRAMES && !small() && !limits.radio() && repairs(sender);
+    return waits && due != MessageSender.NEVER ? due + UNREAD_DELAY_MILLIS : due;
+  }
+
+  private boolean repairs(MessageSender sender) {
+    return sender == wants
+        || sender == answers
+        || sender == reports
+        || sender == live
+        || sender == heads;
   }
 
   private boolean fetches(MessageSender sender) {
@@ -318,7 +342,7 @@ public final class LinkSession {
   long wakeMono(long nowMono, boolean storing) {
     long due = MessageSender.NEVER;
     for (MessageSender sender : senders) {
-      due = storing || !fetches(sender) ? Math.min(due, sender.dueMono()) : due;
+      due = storing || !fetches(sender) ? Math.min(due, dueMono(sender)) : due;
     }
     long own = due == MessageSender.NEVER ? due : Math.max(due, share.whenAllowed(nowMono));
     return Math.min(

@@ -487,6 +487,11 @@ public final class SyncEngine {
     return wake;
   }
 
+  /** Notes how many frames have arrived behind the event at hand. */
+  public void unreadFrames(int frames) {
+    links.values().forEach(link -> link.unreadFrames = frames);
+  }
+
   public boolean isAnyLinkUp() {
     return links.values().stream().anyMatch(link -> link.up);
   }

@@ -2,11 +2,18 @@ package io.echofield.swarmkit.core.sync.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Shows;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A large cell stays quiet after a burst of tasks, also if its transport is too slow for the burst.
@@ -40,6 +47,36 @@ class CrowdedCellTest {
 
     assertThat(swarm.converged()).isTrue();
     assertThat(swarm.cell(0).frames.get(Channel.HEAD)).isLessThan(NODES / 2);
+  }
+
+  @ParameterizedTest(name = "{0} unread")
+  @CsvSource({"0, true", "100, false"})
+  @Shows("X-53")
+  void aNodeRequestsLaterWhileManyFramesWaitUnread(int unread, boolean soon) {
+    VirtualSwarm swarm = cell();
+    VirtualNode slow = swarm.node(1);
+    swarm.cell(0).deaf(slow, true);
+    swarm.node(0).add(swarm.node(2), "noop");
+    swarm.run(20_000);
+    slow.core().unreadFrames(unread);
+    swarm.cell(0).deaf(slow, false);
+    List<Long> requests = new ArrayList<>();
+    swarm.watch(
+        new SwarmWatcher() {
+          @Override
+          public void sent(
+              VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+            if (node.equals(slow) && channel == Channel.SYNC) {
+              requests.add(swarm.nowMillis());
+            }
+          }
+        });
+
+    swarm.node(0).add(swarm.node(3), "noop");
+    swarm.run(MINUTE_MILLIS / 2);
+
+    assertThat(!requests.isEmpty()).isEqualTo(soon);
+    assertThat(swarm.runUntil(swarm::converged, 10 * MINUTE_MILLIS)).isNotNegative();
   }
 
   private static VirtualSwarm cell() {
