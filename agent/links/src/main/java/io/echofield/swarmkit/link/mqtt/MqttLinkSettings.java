@@ -34,6 +34,9 @@ public record MqttLinkSettings(
   /** The link notices a vanished broker within 20 s, at the price of one 2-byte ping every 10 s. */
   public static final long KEEP_ALIVE_MILLIS = 10_000;
 
+  /** Sets another keep-alive, for a benchmark whose agents must wait minutes for a CPU. */
+  public static final String KEEP_ALIVE_PROPERTY = "echofield.mqtt.keep-alive-ms";
+
   public static final long BACKOFF_BASE_MILLIS = 500;
 
   /** The link finds a broker that returns within this time. */
@@ -193,7 +196,10 @@ public record MqttLinkSettings(
         new Broker(List.of(new Address(host, port)), Optional.empty(), Optional.empty()),
         new Naming("", topicRoot, CELL, "", Optional.empty()),
         Optional.empty(),
-        new Times(KEEP_ALIVE_MILLIS, BACKOFF_BASE_MILLIS, BACKOFF_CAP_MILLIS),
+        new Times(
+            Long.getLong(KEEP_ALIVE_PROPERTY, KEEP_ALIVE_MILLIS),
+            BACKOFF_BASE_MILLIS,
+            BACKOFF_CAP_MILLIS),
         Optional.empty(),
         Optional.empty(),
         true);

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
 import io.echofield.swarmkit.tools.field.FieldSwarm;
 import io.echofield.swarmkit.tools.field.NatsCluster;
 import io.echofield.swarmkit.tools.field.Wait;
@@ -45,6 +46,9 @@ final class ClusterAgents implements AutoCloseable {
    */
   private static final int BATCH = 20;
 
+  /** With the usual 10 s they would take their own wait for a dead server, and reconnect. */
+  private static final String CROWDED_KEEP_ALIVE_MILLIS = "120000";
+
   private final Path folder;
   private final List<Agent> agents = new ArrayList<>();
 
@@ -59,6 +63,9 @@ final class ClusterAgents implements AutoCloseable {
   void start(List<String> names, NatsCluster cluster)
       throws IOException, InterruptedException, AgentException {
     FieldSwarm swarm = FieldSwarm.make(folder, names);
+    if (names.size() > USUAL_CHECKS_AGENTS_MAX) {
+      System.setProperty(MqttLinkSettings.KEEP_ALIVE_PROPERTY, CROWDED_KEEP_ALIVE_MILLIS);
+    }
     for (String name : names) {
       Path data = swarm.dataDir(name);
       addScript(data);
@@ -179,5 +186,6 @@ final class ClusterAgents implements AutoCloseable {
   @Override
   public void close() {
     agents.parallelStream().forEach(Agent::close);
+    System.clearProperty(MqttLinkSettings.KEEP_ALIVE_PROPERTY);
   }
 }
