@@ -59,7 +59,7 @@ public final class JoinMessages {
   }
 
   /** Builds an answer that fits one request only, since a link may still hold old answers. */
-  static Bytes answer(
+  public static Bytes answer(
       Invitation invitation,
       EnrolMessage.JoinRequest request,
       Bytes joinerKey,

@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -68,6 +69,7 @@ final class JoinClient {
   private final Set<LinkName> preferred;
   private final Supplier<List<Link>> more;
   private final Predicate<Map<LinkName, LinkStatus>> settled;
+  private final Set<LinkName> met = ConcurrentHashMap.newKeySet();
   private final BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
 
   /**
@@ -75,8 +77,14 @@ final class JoinClient {
    *
    * @param link that received it
    * @param links all that were tried, with their states at that time
+   * @param met those whose server has answered at any time. After the last use of an invitation the
+   *     broker lets no guest stay, so the states do not show that.
    */
-  record Answer(LinkName link, EnrolMessage.Grant grant, Map<LinkName, LinkStatus> links) {}
+  record Answer(
+      LinkName link,
+      EnrolMessage.Grant grant,
+      Map<LinkName, LinkStatus> links,
+      Set<LinkName> met) {}
 
   /**
    * Uses new links that were never started.
@@ -202,7 +210,8 @@ final class JoinClient {
   private Answer withStates(Answer answer) {
     Map<LinkName, LinkStatus> states = new TreeMap<>();
     links.forEach(link -> states.put(link.name(), link.status()));
-    return new Answer(answer.link(), answer.grant(), states);
+    links.stream().filter(link -> link.denial().isPresent()).forEach(link -> met.add(link.name()));
+    return new Answer(answer.link(), answer.grant(), states, Set.copyOf(met));
   }
 
   /** Returns the words of those that do not let this node in, by their addresses. */
@@ -272,7 +281,7 @@ final class JoinClient {
 
     @Override
     public void up() {
-      // the loop sees it
+      met.add(link);
     }
 
     @Override
@@ -286,7 +295,7 @@ final class JoinClient {
           && EnrolWire.decode(incoming.payload()) instanceof Decoded.Accepted<EnrolMessage> message
           && message.value() instanceof EnrolMessage.JoinAnswer answer) {
         Optional<EnrolMessage.Grant> grant = JoinMessages.grant(invitation, request, self, answer);
-        grant.ifPresent(given -> answers.add(new Answer(link, given, Map.of())));
+        grant.ifPresent(given -> answers.add(new Answer(link, given, Map.of(), Set.of())));
       }
       return true;
     }

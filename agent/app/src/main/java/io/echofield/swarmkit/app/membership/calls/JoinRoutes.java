@@ -345,14 +345,15 @@ final class JoinRoutes {
    * Returns what is known for choosing the links to store.
    *
    * @param states of the links now
+   * @param met the links whose server has answered earlier
    */
-  LinkRetention toKeep(Map<LinkName, LinkStatus> states, boolean member) {
+  LinkRetention toKeep(Map<LinkName, LinkStatus> states, Set<LinkName> met, boolean member) {
     Map<String, LinkStatus> byAddress = new HashMap<>();
     Set<String> reached = new HashSet<>();
     states.forEach(
         (name, state) -> {
           byAddress.merge(addresses.get(name), state, this::moreTelling);
-          if (inviters.contains(name) && isUp(state)) {
+          if (inviters.contains(name) && (isUp(state) || met.contains(name))) {
             reached.add(addresses.get(name));
           }
         });

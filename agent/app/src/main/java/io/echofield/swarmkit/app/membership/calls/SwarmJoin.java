@@ -109,7 +109,7 @@ public final class SwarmJoin {
     if (elsewhere) {
       past = SwarmLeave.withoutLinks(past, routes.addressOf(answer.link())::equals);
     }
-    LinkRetention choice = routes.toKeep(answer.links(), member.isPresent());
+    LinkRetention choice = routes.toKeep(answer.links(), answer.met(), member.isPresent());
     List<String> links = choice.choose(routes.fresh(answer.link()), grant, past);
     StoredSettings kept =
         past.withName(new NodeId(grant.node()))
@@ -192,7 +192,7 @@ public final class SwarmJoin {
             routes.links(),
             routes.preferred(),
             () -> routes.announced(node),
-            states -> routes.toKeep(states, member.isPresent()).isSettled());
+            states -> routes.toKeep(states, Set.of(), member.isPresent()).isSettled());
     asking = Optional.of(client);
     try {
       return client.ask(node.settings().nodeId(), member, ANSWER_MILLIS_MAX, agent::isClosed);
