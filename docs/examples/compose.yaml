@@ -1,6 +1,7 @@
 # A base and two nodes; container.md in the manual has the three commands that start them.
 x-node: &node
   image: echofield
+  pull_policy: never
   read_only: true
   cap_drop: [ALL]
   restart: unless-stopped
