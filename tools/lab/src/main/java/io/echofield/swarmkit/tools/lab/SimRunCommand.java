@@ -40,8 +40,8 @@ import picocli.CommandLine.Parameters;
       "              [--tasks N] [--seeds N] [--report FILE]",
       "       echofield sim run removals [--members N] [--removals N] [--nodes N]",
       "              [--seeds N]",
-      "       echofield sim run healing|alarms|claims|encryption [--seeds A..B]",
-      "              [--jobs N]"
+      "       echofield sim run healing|alarms|claims|encryption|retention",
+      "              [--seeds A..B] [--jobs N]"
     },
     description = {
       "Runs a scenario or random schedules, and checks every invariant.",
