@@ -81,6 +81,8 @@ final class RetentionFeature implements Feature {
         && !arguments.flag("check")
         && tasks != client.<Long>ask(KeepPoll::tasks)) {
       client.command(client.ask(core -> KeepPoll.question(core, tasks)), CALL).orRefuse();
+      // The answer reads the new limit from the index.
+      client.untilAllTasks(core -> core.ledger().listNext());
     }
     List<Path> volumes = archive.volumes();
     return client

@@ -45,7 +45,7 @@ class RetentionIT extends InLab {
     assertThat(type("swarm keep 5 --yes -n base").exit()).isEqualTo(Exit.USAGE);
     assertThat(type("swarm keep 100 -n base").err()).contains("earlier version", "--yes");
     assertThat(type("swarm keep 100 --yes -n van").exit()).isEqualTo(Exit.DENIED);
-    base.ask("swarm.keep", Map.of("tasks", 100));
+    assertThat(base.ask("swarm.keep", Map.of("tasks", 100)).number("keep")).isEqualTo(100);
     await("only old is missing", Lab.START_MAX)
         .until(() -> keep(base).docs("waiting_for").size() == 1);
     away.stop();
