@@ -109,7 +109,8 @@ public final class FloorWriter {
 
   private static boolean hasGrown(Start start, long tasks, long before) {
     long step = Math.max(1, Math.min(start.keep() / STEP_DIVISOR, TASKS_MAX * 3L / 4));
-    return tasks >= Math.max(start.keep(), before) + step;
+    // A few tasks that must stay do not raise the limit; with many, floors still keep a distance.
+    return tasks >= Math.max(start.keep() + step, before + (step + 1) / 2);
   }
 
   /** A floor on its way goes first, unless it takes so long that its author must be gone. */

@@ -52,6 +52,7 @@ final class FloorsOnDiskTest {
   /** Every prefix of the commits is what a crash may leave. */
   @Test
   @Shows("O-4")
+  @SuppressWarnings("try") // it is closed and opened again
   void theStoreIsSoundAfterEachCommitOfAFloorAndRaisesItsFormatWithTheFirst() throws Exception {
     forget();
     boolean hasFloor = false;
