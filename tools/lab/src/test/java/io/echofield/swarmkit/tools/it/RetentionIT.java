@@ -4,6 +4,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -37,7 +38,7 @@ class RetentionIT extends InLab {
     ReleasedClasses released = ReleasedClasses.unpack(lab, "05d015c2");
     Lab.Node base = start("base");
     assertThat(type("swarm keep 100 --yes -n base").err()).contains("an open swarm keeps all");
-    base.ask("swarm.create", Map.of("title", "Depot"));
+    base.ask("swarm.create", Map.of("title", "Depot", "port", FreePort.find()));
     Lab.Node van = member(base, "van");
     member(base, "old").stop();
     Lab.Node old = released(released, "old");
@@ -117,7 +118,7 @@ class RetentionIT extends InLab {
   @Test
   void aRestoredBaseNamesTheArchiveFilesThatItLacksAndVerifyTheDamagedOnes() throws Exception {
     Lab.Node base = start("base");
-    run("swarm create Depot --keep 100 --yes -n base");
+    run("swarm create Depot --keep 100 --yes -n base --port " + FreePort.find());
     Lab.Node van = member(base, "van");
     base.stop();
     Path backup = folder.resolve("backup");
@@ -157,7 +158,8 @@ class RetentionIT extends InLab {
   @Test
   void killsWhileItForgetsLoseAndRepeatNoTask() throws Exception {
     Lab.Node base = start("base");
-    assertThat(run("swarm create Depot --keep 100000 --yes -n base").out())
+    assertThat(
+            run("swarm create Depot --keep 100000 --yes -n base --port " + FreePort.find()).out())
         .contains("newest 100,000", "earlier versions");
     List<String> all = fill(base, 3_000);
     base.ask("swarm.keep", Map.of("tasks", 2_000));
