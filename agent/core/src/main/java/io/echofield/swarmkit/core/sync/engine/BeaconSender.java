@@ -209,10 +209,10 @@ final class BeaconSender implements MessageSender {
   void changed(boolean learnedHere, long nowMono) {
     if (trickle.isPresent()) {
       trickle.get().inconsistent(nowMono);
-    } else {
-      boolean wait = learnedHere && !link.small();
-      long delay = wait ? spreadMillis() : times.gatherMillis();
-      soon(nowMono + delay, wait);
+    } else if (!learnedHere || link.small()) {
+      soon(nowMono + times.gatherMillis(), false);
+    } else if (!link.keepsWait(soonMono, nowMono + LARGE_GROUP_WAITS * link.backoffMaxMillis())) {
+      soon(nowMono + spreadMillis(), true);
     }
   }
 

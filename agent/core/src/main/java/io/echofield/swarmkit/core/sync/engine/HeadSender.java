@@ -99,9 +99,8 @@ public final class HeadSender implements MessageSender {
     if (!silent() && !onlyIfAsked()) {
       boolean lazy = learnedHere && !link.small();
       // In a large group all members learned it together: let few of them report it, and later.
-      long pause = lazy ? LARGE_GROUP_CHANGE_MILLIS : CHANGE_MILLIS;
-      long wait = lazy ? LARGE_GROUP_WAITS * link.backoffMillis() : 0;
-      soon(Math.max(nowMono, lastMono + pause) + wait, lazy);
+      long from = Math.max(nowMono, lastMono + (lazy ? LARGE_GROUP_CHANGE_MILLIS : CHANGE_MILLIS));
+      soon(lazy ? afterWaits(from, LARGE_GROUP_WAITS) : from, lazy);
     }
   }
 
@@ -140,12 +139,19 @@ public final class HeadSender implements MessageSender {
    */
   void prompt(long nowMono) {
     if (!silent() && (link.small() || namesAll())) {
-      long wait =
+      long at =
           link.small()
-              ? link.context.random().nextLong(CHANGE_MILLIS)
-              : CHANGE_MILLIS + link.backoffMillis();
-      soon(Math.max(nowMono + wait, lastMono + PROMPT_MILLIS), true);
+              ? nowMono + link.context.random().nextLong(CHANGE_MILLIS)
+              : afterWaits(nowMono + CHANGE_MILLIS, 1);
+      soon(Math.max(at, lastMono + PROMPT_MILLIS), true);
     }
+  }
+
+  /** Returns when a member of a large group publishes, after a multiple of the random wait. */
+  private long afterWaits(long fromMono, int waits) {
+    return link.keepsWait(dueMono, fromMono + waits * link.backoffMaxMillis())
+        ? dueMono
+        : fromMono + waits * link.backoffMillis();
   }
 
   private void soon(long atMono, boolean becausePrompted) {

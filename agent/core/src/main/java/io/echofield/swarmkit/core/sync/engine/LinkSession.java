@@ -411,6 +411,16 @@ public final class LinkSession {
     return RepairBackoff.millis(context.random(), maxMillis, RepairBackoff.group(peers.count()));
   }
 
+  /**
+   * Returns whether a message keeps its planned time when another reason for it arrives (X-54). The
+   * earliest of many random waits is early for every member, so none would replace another's.
+   *
+   * @param latestMono the latest time that a new wait could give
+   */
+  boolean keepsWait(long plannedMono, long latestMono) {
+    return !small() && !limits.radio() && plannedMono <= latestMono;
+  }
+
   /** Returns the silence after which a member counts as new when it is heard again. */
   public long silenceMillisMax() {
     long settings = context.settings().healthMaxAgeMillis();

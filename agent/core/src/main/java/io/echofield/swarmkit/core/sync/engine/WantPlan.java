@@ -87,7 +87,8 @@ public final class WantPlan implements MessageSender {
     if (resting) {
       // A peer still shows it: request it once more, after the pause that is due.
       dueMono = Math.min(dueMono, Math.max(fromMono, againMono));
-    } else if (news || dueMono == NEVER) {
+    } else if (dueMono == NEVER
+        || (news && !link.keepsWait(dueMono, fromMono + link.backoffMaxMillis()))) {
       long wait =
           link.small() ? link.context.random().nextLong(JITTER_MILLIS) : link.backoffMillis();
       dueMono = Math.min(dueMono, fromMono + wait);

@@ -10,7 +10,9 @@ import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +79,32 @@ class CrowdedCellTest {
 
     assertThat(!requests.isEmpty()).isEqualTo(soon);
     assertThat(swarm.runUntil(swarm::converged, 10 * MINUTE_MILLIS)).isNotNegative();
+  }
+
+  @Test
+  @Shows("X-54")
+  void manyEntriesMakeNoMoreMembersReportEarlyThanOneEntry() {
+    VirtualSwarm swarm = cell();
+    VirtualNode author = swarm.node(0);
+    // As on a slow transport, no member hears in time that another one has reported.
+    swarm.nodes().subList(1, NODES).forEach(node -> swarm.cell(0).mute(node, true));
+    Set<VirtualNode> early = new HashSet<>();
+    swarm.watch(
+        new SwarmWatcher() {
+          @Override
+          public void sent(
+              VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+            early.add(node);
+          }
+        });
+    for (int i = 0; i < 100; i++) {
+      author.add(author, "noop");
+    }
+    swarm.run(3_000);
+
+    assertThat(early).contains(author).hasSizeLessThan(NODES / 4);
+    swarm.run(MINUTE_MILLIS / 2);
+    assertThat(early).as("all report in the end").hasSize(NODES);
   }
 
   private static VirtualSwarm cell() {
