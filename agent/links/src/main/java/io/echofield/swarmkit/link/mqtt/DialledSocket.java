@@ -21,6 +21,7 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -38,6 +39,9 @@ import javax.net.ssl.SSLSocket;
 final class DialledSocket extends Socket {
   /** Wait for a server that does not answer a SYN. */
   static final int DIAL_MILLIS_MAX = 5_000;
+
+  /** Longest wait for Paho's threads, which never start if the process may have no more. */
+  private static final long CLIENT_START_MILLIS_MAX = 60_000;
 
   private final Socket socket;
   private final PacketLimiter input;
@@ -125,6 +129,18 @@ final class DialledSocket extends Socket {
   /** Returns the broker's answer to CONNECT, once it has arrived. */
   Optional<Connack> connack() {
     return input.connack();
+  }
+
+  /**
+   * Waits until Paho has sent CONNECT or closed this socket. On an overloaded machine its threads
+   * take long to start, and a client that is abandoned meanwhile leaves them running for ever.
+   */
+  void awaitClientStart() {
+    try {
+      boolean unused = clientSpoke.await(CLIENT_START_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Tells whether the broker still answers. */

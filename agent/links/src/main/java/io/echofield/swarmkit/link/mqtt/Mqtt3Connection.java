@@ -49,6 +49,7 @@ final class Mqtt3Connection implements BrokerConnection {
       client.setCallback(new Callback(listener));
       IMqttToken token = client.connect(options(socket, hello));
       PahoThreads.hurryConnector(token::isComplete);
+      socket.awaitClientStart();
       token.waitForCompletion(answerMillisMax);
     } catch (MqttException e) {
       throw Paho.failure(e.getReasonCode(), e);

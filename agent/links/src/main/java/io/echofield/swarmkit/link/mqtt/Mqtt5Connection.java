@@ -53,6 +53,7 @@ final class Mqtt5Connection implements BrokerConnection {
       client.setCallback(new Callback(listener));
       IMqttToken token = client.connect(options(socket, hello));
       PahoThreads.hurryConnector(token::isComplete);
+      socket.awaitClientStart();
       token.waitForCompletion(answerMillisMax);
       receiveMaximum = socket.connack().map(Connack::receiveMaximum).orElse(1);
     } catch (MqttException e) {

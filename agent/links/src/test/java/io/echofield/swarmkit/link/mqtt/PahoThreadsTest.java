@@ -2,13 +2,16 @@ package io.echofield.swarmkit.link.mqtt;
 
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.link.Traffic;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.util.List;
@@ -19,6 +22,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PahoThreadsTest {
   private static final String SENDER = "MQTT Snd: node-a~swarm-mast";
@@ -88,6 +93,36 @@ class PahoThreadsTest {
     assertThat(failures).containsExactly(ours);
   }
 
+  @ParameterizedTest(name = "MQTT {0}")
+  @ValueSource(ints = {3, 5})
+  void aClientIsNotGivenUpWhileItsThreadsStart(int version) throws Exception {
+    BrokerConnection connection = version == 3 ? new Mqtt3Connection() : new Mqtt5Connection();
+    try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        SlowStart socket = new SlowStart(silent.getLocalSocketAddress())) {
+      assertThatThrownBy(() -> open(connection, socket, 1))
+          .isInstanceOf(BrokerConnection.ConnectException.class);
+
+      assertThat(socket.sent.size()).as("bytes of CONNECT").isPositive();
+    } finally {
+      connection.abandon();
+    }
+  }
+
+  private static void open(BrokerConnection connection, Socket socket, long answerMillisMax)
+      throws IOException, BrokerConnection.ConnectException {
+    connection.open(
+        DialledSocket.dial(
+            socket,
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 1),
+            1_000,
+            new DialledSocket.Way(null, Optional.empty(), Optional.empty(), Optional.empty()),
+            new Traffic()),
+        new BrokerConnection.Hello(
+            "node-a", Optional.empty(), Optional.empty(), 60, true, Optional.empty()),
+        new Deaf(),
+        answerMillisMax);
+  }
+
   private static List<Throwable> failuresOfALatePacket(Function<String, ThreadGroup> groups)
       throws InterruptedException {
     return failuresIn(
@@ -96,18 +131,7 @@ class PahoThreadsTest {
           SlowBroker broker = new SlowBroker();
           Mqtt3Connection connection = new Mqtt3Connection();
           try {
-            connection.open(
-                DialledSocket.dial(
-                    broker,
-                    new InetSocketAddress(InetAddress.getLoopbackAddress(), 1),
-                    1_000,
-                    new DialledSocket.Way(
-                        null, Optional.empty(), Optional.empty(), Optional.empty()),
-                    new Traffic()),
-                new BrokerConnection.Hello(
-                    "node-a", Optional.empty(), Optional.empty(), 60, true, Optional.empty()),
-                new Deaf(),
-                BrokerConnection.ANSWER_MILLIS_MAX);
+            open(connection, broker, BrokerConnection.ANSWER_MILLIS_MAX);
             Thread receiver = broker.reader.join();
             connection.abandon();
             broker.late.complete(null);
@@ -175,6 +199,31 @@ class PahoThreadsTest {
           return next < 0 ? -1 : 1;
         }
       };
+    }
+  }
+
+  /** Holds Paho up for a second before it starts its threads, as an overloaded machine does. */
+  private static final class SlowStart extends Socket {
+    private final SocketAddress server;
+    private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
+
+    SlowStart(SocketAddress server) {
+      this.server = server;
+    }
+
+    @Override
+    public void connect(SocketAddress ignored, int timeout) throws IOException {
+      super.connect(server, timeout);
+    }
+
+    @Override
+    public synchronized void setSoTimeout(int timeout) {
+      new CompletableFuture<Void>().completeOnTimeout(null, 1, TimeUnit.SECONDS).join();
+    }
+
+    @Override
+    public OutputStream getOutputStream() {
+      return sent;
     }
   }
 
