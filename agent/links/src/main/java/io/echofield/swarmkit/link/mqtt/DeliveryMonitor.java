@@ -13,8 +13,21 @@ final class DeliveryMonitor {
    */
   static final long RETURN_MILLIS_MAX = 10_000;
 
+  /**
+   * Longest wait for the answer to any publish while some are in flight. The link notices a broker
+   * behind a dead network by then.
+   */
+  static final long ANSWER_MILLIS_MAX = 20_000;
+
+  /** The same while messages keep arriving. */
+  private static final long BACKLOG_MILLIS_MAX = 120_000;
+
+  /** A backlog has ended when no message has arrived for this long. */
+  private static final long BACKLOG_GAP_MILLIS = 10_000;
+
   private boolean taken;
   private boolean heard;
+  private long heardMillis;
   private long beaconMillis = Long.MAX_VALUE;
 
   /**
@@ -28,8 +41,21 @@ final class DeliveryMonitor {
   }
 
   /** Reports that the broker delivered a message. */
-  synchronized void heard() {
+  synchronized void heard(long monoMillis) {
     heard = true;
+    heardMillis = monoMillis;
+  }
+
+  /**
+   * Whether publishes have had no answer for too long. An answer waits behind all that the broker
+   * sent before, such as the retained messages of a large fleet. A new connection would get these
+   * again, so the timeout is longer while messages arrive.
+   *
+   * @param sinceMillis when the last answer came, or nothing was in flight
+   */
+  synchronized boolean isStalled(long sinceMillis, long monoMillis) {
+    boolean backlog = heard && monoMillis - heardMillis < BACKLOG_GAP_MILLIS;
+    return monoMillis - sinceMillis > (backlog ? BACKLOG_MILLIS_MAX : ANSWER_MILLIS_MAX);
   }
 
   /**

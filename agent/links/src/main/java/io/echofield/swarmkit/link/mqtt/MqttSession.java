@@ -20,12 +20,6 @@ import org.slf4j.LoggerFactory;
 final class MqttSession implements BrokerConnection.Listener {
   private static final Logger log = LoggerFactory.getLogger(MqttSession.class);
 
-  /**
-   * Longest wait for the answer to any publish while some are in flight. The link notices a broker
-   * behind a dead network by then.
-   */
-  static final long PROGRESS_MILLIS_MAX = 20_000;
-
   /** How often the session checks the connection when nothing happens. */
   private static final long LOOK_MILLIS = 1_000;
 
@@ -297,11 +291,11 @@ final class MqttSession implements BrokerConnection.Listener {
       }
       if (link.queue.isIdle()) {
         progressMillis = LinkThread.monoMillis();
-      } else if (LinkThread.monoMillis() - progressMillis > PROGRESS_MILLIS_MAX) {
+      } else if (delivery.isStalled(progressMillis, LinkThread.monoMillis())) {
         loss =
             new Loss(
                 pingSchedule.isPresent() ? SILENT : -1,
-                "no answer to a publish for " + PROGRESS_MILLIS_MAX / 1_000 + " s");
+                "no answer to a publish for " + DeliveryMonitor.ANSWER_MILLIS_MAX / 1_000 + " s");
         continue;
       }
       if (link.isGone(liveness)) {
@@ -370,7 +364,7 @@ final class MqttSession implements BrokerConnection.Listener {
 
   @Override
   public void arrived(String topic, byte[] payload, boolean retained) {
-    delivery.heard();
+    delivery.heard(LinkThread.monoMillis());
     link.peerBeacons.arrived(topic, retained);
     receiver.arrived(topic, payload, retained);
     if (pingSchedule.isPresent() && !ownReturned && isOwnBeacon(topic)) {
