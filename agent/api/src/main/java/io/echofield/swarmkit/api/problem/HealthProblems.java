@@ -72,9 +72,12 @@ final class HealthProblems {
     for (PeerView view : peers) {
       Optional<HealthReport> report = view.peer().flatMap(Peer::report);
       if (view.state().isThere() && report.isPresent()) {
-        unwell(snapshot.machine(view), report.get(), view.reportedWallMillis())
-            .ifPresent(found::add);
-        report.get().readings().forEach(reading -> pause(view, reading).ifPresent(found::add));
+        Problem.Machine machine = snapshot.machine(view);
+        unwell(machine, report.get(), view.reportedWallMillis()).ifPresent(found::add);
+        report
+            .get()
+            .readings()
+            .forEach(reading -> pause(machine, view, reading).ifPresent(found::add));
       }
     }
     stalledTasks.forEach(stalled -> found.add(waiting(stalled)));
@@ -323,8 +326,7 @@ final class HealthProblems {
   }
 
   /** Returns the pause that a reading of a peer stands for. One without an end may be forgotten. */
-  private Optional<Problem> pause(PeerView view, Reading reading) {
-    Problem.Machine machine = snapshot.machine(view);
+  private Optional<Problem> pause(Problem.Machine machine, PeerView view, Reading reading) {
     return new PeerPauses(snapshot.alarmIndex())
         .of(view, reading)
         .map(reason -> reason.with("node", machine.name()).with("type_on", machine.name()))

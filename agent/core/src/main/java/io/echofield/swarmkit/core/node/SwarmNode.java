@@ -285,11 +285,14 @@ public final class SwarmNode {
    * members do not report on others.
    */
   public boolean needsNoReport(PeerView view) {
-    boolean onlyRadio =
-        !links().isEmpty() && links().stream().allMatch(link -> isRadio(link.name()));
     return view.peer().isEmpty()
         && view.author().isPresent()
-        && (onlyRadio || node.ledger.hasLogOf(view.author().get()));
+        && (node.ledger.hasLogOf(view.author().get()) || hasOnlyRadios());
+  }
+
+  private boolean hasOnlyRadios() {
+    List<LinkView> links = links();
+    return !links.isEmpty() && links.stream().allMatch(link -> isRadio(link.name()));
   }
 
   /** Returns the time of the newest event, by which all other times here are right. */

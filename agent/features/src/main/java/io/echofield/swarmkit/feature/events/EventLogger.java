@@ -25,6 +25,11 @@ final class EventLogger {
   private static final long KEPT_MILLIS = TimeUnit.DAYS.toMillis(7);
   private static final int KEPT_MAX = 2_000;
 
+  /** A snapshot visits every machine, so one poll is skipped for each so many recorded states. */
+  private static final int STATES_FOR_A_SKIP = 100;
+
+  private static final int SKIPS_MAX = 4;
+
   // fixed
   private final AgentApi api;
   private final CausesFile causes;
@@ -37,6 +42,8 @@ final class EventLogger {
   private final Deque<FleetEvent> kept = new ArrayDeque<>();
 
   private long last;
+  private int states;
+  private int skipped;
   private boolean begun;
   private boolean failing;
   private boolean undescribed;
@@ -55,7 +62,12 @@ final class EventLogger {
       begun = true;
       begin();
     }
-    look();
+    if (skipped < Math.min(SKIPS_MAX, states / STATES_FOR_A_SKIP)) {
+      skipped++;
+    } else {
+      skipped = 0;
+      look();
+    }
   }
 
   private void begin() {
@@ -75,6 +87,7 @@ final class EventLogger {
     try {
       Optional<FleetHistory.Kept> changed = api.glance();
       changed.ifPresent(causes::write);
+      states = changed.map(now -> now.spells().size()).orElse(states);
       // The overview costs far more than a snapshot, so it is made only to describe a change.
       undescribed |= changed.isPresent();
       List<FleetEvent> found = new ArrayList<>();
