@@ -2,9 +2,7 @@ package io.echofield.swarmkit.tools.bench;
 
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
-import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.cli.Logging;
 import io.echofield.swarmkit.tools.field.NatsCluster;
 import io.echofield.swarmkit.tools.field.SerfAgent;
 import io.echofield.swarmkit.tools.measure.BenchParameter;
@@ -52,9 +50,6 @@ final class Cluster implements Benchmark {
   /** Serf repeats itself every 30 s, and nodes announce themselves for 40 s after a new peer. */
   private static final int SHORT_SECONDS_MAX = 60;
 
-  /** An order for all costs the square of their number, and all share this machine. */
-  private static final int TWO_ORDERS_AGENTS_MAX = 100;
-
   private static final Path INTERFACES = Path.of("/proc/net/dev");
 
   @Override
@@ -75,7 +70,6 @@ final class Cluster implements Benchmark {
 
   @Override
   public Plan prepare(Values values, Path folder) throws InterruptedException {
-    Logging.setUp("error", false); // or each agent reports the killed server
     int seconds = values.getInt(SECONDS);
     boolean serf = SerfAgent.isHere();
     List<Trial> trials = new ArrayList<>();
@@ -92,35 +86,28 @@ final class Cluster implements Benchmark {
   }
 
   private static List<Measurement> ours(Path folder, List<String> names, int seconds)
-      throws IOException, InterruptedException, AgentException {
+      throws IOException, InterruptedException {
     try (NatsCluster cluster = NatsCluster.prepare(Files.createDirectory(folder.resolve("nats")));
         ClusterAgents agents = new ClusterAgents(folder)) {
       agents.start(names, cluster);
       TimeUnit.SECONDS.sleep(Math.min(seconds, SHORT_SECONDS_MAX));
       long bytes = cluster.clientBytes();
       long servers = cluster.cpuNanos();
-      long own = ownCpuNanos();
+      long own = agents.cpuNanos();
       TimeUnit.SECONDS.sleep(seconds);
       double minutes = seconds / 60.0;
       List<Measurement> all = new ArrayList<>();
       all.add(
           new Measurement(TRAFFIC, (cluster.clientBytes() - bytes) / 1e3 / minutes / names.size()));
-      all.add(new Measurement(CPU, (ownCpuNanos() - own) / 1e6 / minutes / names.size()));
+      all.add(new Measurement(CPU, (agents.cpuNanos() - own) / 1e6 / minutes / names.size()));
       all.add(new Measurement(SERVERS, (cluster.cpuNanos() - servers) / 1e6 / minutes));
-      if (names.size() <= TWO_ORDERS_AGENTS_MAX) {
-        all.add(new Measurement(ORDER, agents.orderAll(() -> {})));
-        agents.awaitEqual();
-      }
-      own = ownCpuNanos();
+      own = agents.cpuNanos();
+      all.add(new Measurement(ORDER, agents.orderAll(() -> {})));
+      all.add(new Measurement(ORDER_CPU, (agents.cpuNanos() - own) / 1e6 / names.size()));
       all.add(new Measurement(FAILOVER, agents.orderAll(() -> cluster.kill(1))));
-      all.add(new Measurement(ORDER_CPU, (ownCpuNanos() - own) / 1e6 / names.size()));
-      cluster.killAll(); // or each agent would read the last messages of each that stops
+      cluster.killAll(); // or each agent would read the last will of each that stops
       return all;
     }
-  }
-
-  private static long ownCpuNanos() {
-    return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
   }
 
   private static List<Measurement> serf(Path folder, List<String> names, int secondsMax)

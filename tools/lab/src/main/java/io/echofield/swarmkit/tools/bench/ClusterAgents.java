@@ -3,13 +3,6 @@ package io.echofield.swarmkit.tools.bench;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.app.Agent;
-import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.AgentFlags;
-import io.echofield.swarmkit.app.RunningAgents;
-import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.SettingsLoader;
-import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
 import io.echofield.swarmkit.tools.field.FieldSwarm;
 import io.echofield.swarmkit.tools.field.NatsCluster;
@@ -23,77 +16,79 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
- * Whole agents in this process, spread over the servers of a cluster. The first is the operator;
- * each has the script {@value #SCRIPT}. One thread.
+ * Whole agents, spread over the servers of a cluster. The first is the operator; each has the
+ * script {@value #SCRIPT}. One thread.
  */
 final class ClusterAgents implements AutoCloseable {
   private static final String SCRIPT = "update-maps";
   private static final long WAIT_MILLIS_MAX = 1_800_000;
-  private static final long LOOK_MILLIS = 200;
-
-  /** Among more agents, health checks would time out on the shared machine, and cause more load. */
-  private static final int USUAL_CHECKS_AGENTS_MAX = 100;
 
   /**
-   * More agents than that get an order in batches. All at once they read so slowly that each
-   * answers requests which others have answered already, and the machine never catches up.
+   * A JVM starts one thread at a time, and waits until it has had a CPU. With many more agents in a
+   * process, their health checks and connections time out in that queue.
    */
-  private static final int BATCH = 20;
+  private static final int AGENTS_IN_A_PROCESS = 10;
 
-  /** With the usual 10 s they would take their own wait for a dead server, and reconnect. */
-  private static final String CROWDED_KEEP_ALIVE_MILLIS = "120000";
+  /** All agents share one machine, whose load is not that of any of them. */
+  private static final List<String> JVM_FLAGS =
+      List.of("-Xms256m", "-Xmn96m", "-Dechofield.own-heap=false", "-Dechofield.fixed-load=0");
+
+  /** More agents would take their own wait for a CPU for a dead server, and reconnect. */
+  private static final int USUAL_KEEP_ALIVE_AGENTS_MAX = 100;
+
+  private static final String LONG_KEEP_ALIVE =
+      "-D" + MqttLinkSettings.KEEP_ALIVE_PROPERTY + "=120000";
 
   private final Path folder;
-  private final List<Agent> agents = new ArrayList<>();
+  private final List<MeasuredJvm> processes = new ArrayList<>();
+  private final List<AgentCalls> agents = new ArrayList<>();
 
   ClusterAgents(Path folder) {
     this.folder = folder;
   }
 
   /**
-   * Starts the agents and then the servers, and returns when the first agent has heard of all
-   * scripts. In the other order, all agents would greet each newcomer while the next ones start.
+   * Starts the servers and then one process after the other. Returns when the first agent has heard
+   * of all scripts.
    */
-  void start(List<String> names, NatsCluster cluster)
-      throws IOException, InterruptedException, AgentException {
+  void start(List<String> names, NatsCluster cluster) throws IOException, InterruptedException {
     FieldSwarm swarm = FieldSwarm.make(folder, names);
-    if (names.size() > USUAL_CHECKS_AGENTS_MAX) {
-      System.setProperty(MqttLinkSettings.KEEP_ALIVE_PROPERTY, CROWDED_KEEP_ALIVE_MILLIS);
-    }
-    for (String name : names) {
-      Path data = swarm.dataDir(name);
-      addScript(data);
-      // All agents share one machine, whose load is not that of any of them.
-      Path config = folder.resolve(name + ".yaml");
-      String health =
-          "health: {interval: %s, checks: {load: {degraded: 999, critical: 1000}}}\n"
-              .formatted(names.size() > USUAL_CHECKS_AGENTS_MAX ? "10m" : "30s");
-      Files.writeString(config, "node_id: " + name + "\ndata_dir: " + data + "\n" + health);
-      Surroundings here = new Surroundings(Map.of(), folder, data, name, config);
-      AgentFlags flags =
-          AgentFlags.none()
-              .with(AgentFlags.Flag.CONFIG, config.toString())
-              .with(AgentFlags.Flag.LINK, cluster.link(agents.size() % NatsCluster.SERVERS + 1));
-      Settings settings = new SettingsLoader(here).load(flags).orElseThrow();
-      agents.add(Agent.start(settings, RunningAgents.of(here), Optional.empty()));
+    List<String> flags = new ArrayList<>(JVM_FLAGS);
+    if (names.size() > USUAL_KEEP_ALIVE_AGENTS_MAX) {
+      flags.add(LONG_KEEP_ALIVE);
     }
     cluster.startAll();
+    for (int first = 0; first < names.size(); first += AGENTS_IN_A_PROCESS) {
+      List<String> arguments = new ArrayList<>();
+      for (int i = first; i < Math.min(names.size(), first + AGENTS_IN_A_PROCESS); i++) {
+        arguments.add(configure(names.get(i), swarm.dataDir(names.get(i))).toString());
+        arguments.add(cluster.link(i % NatsCluster.SERVERS + 1));
+      }
+      processes.add(MeasuredJvm.runWith(flags, ClusterChild.class, arguments));
+    }
+    for (String name : names) {
+      agents.add(swarm.calls(name).orElseThrow(() -> new IOException(name + " does not run")));
+    }
     for (String name : names) {
       Wait.until(
           name + " has reported its script",
           WAIT_MILLIS_MAX,
           () ->
-              read(operator(), "task.actions", Map.of("node", name))
+              operator()
+                  .call("task.actions", Map.of("node", name))
                   .document()
                   .toString()
                   .contains(SCRIPT));
     }
+  }
+
+  private Path configure(String name, Path data) throws IOException {
+    addScript(data);
+    return Files.writeString(
+        folder.resolve(name + ".yaml"), "node_id: " + name + "\ndata_dir: " + data + "\n");
   }
 
   private void addScript(Path data) throws IOException {
@@ -111,81 +106,75 @@ final class ClusterAgents implements AutoCloseable {
   }
 
   private AgentCalls operator() {
-    return agents.get(0).api();
+    return agents.get(0);
   }
 
   /**
    * Orders the script on all agents, and returns the seconds until the operator has all results.
+   * Returns when every agent has them.
    *
    * @param meanwhile runs as soon as the order is given
    * @throws IOException unless each agent ran it once
    */
   double orderAll(Runnable meanwhile) throws IOException, InterruptedException {
-    Files.deleteIfExists(runsFile());
+    Files.writeString(runsFile(), "");
     long start = System.nanoTime();
     Row order = new Row().with("action", SCRIPT).with("all", true);
-    if (agents.size() > USUAL_CHECKS_AGENTS_MAX) {
-      order.with("batch", BATCH).with("unchecked", true);
-    }
     ApiAnswer added = operator().call("task.add", order);
     if (added.isError()) {
       throw new IOException("the order was refused: " + added.document());
     }
     meanwhile.run();
     Map<String, Object> group = Map.of("id", new AnswerFields(added.document()).text("id"));
-    while (done(group) < agents.size()) {
-      if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX)) {
-        throw new IOException("only " + done(group) + " agents have run the order");
-      }
-      TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-    }
+    // The file first: asking the operator all the time would slow it down.
+    Wait.until("all agents have run the order", WAIT_MILLIS_MAX, () -> runs() >= agents.size());
+    Wait.until("the operator has all results", WAIT_MILLIS_MAX, () -> done(group) == agents.size());
     double seconds = (System.nanoTime() - start) / 1e9;
-    int runs = Files.readAllLines(runsFile()).size();
+    awaitEqual();
+    int runs = runs();
     if (runs != agents.size()) {
       throw new IOException(agents.size() + " agents ran the order " + runs + " times");
     }
     return seconds;
   }
 
-  /**
-   * Repeats a query that timed out: with hundreds on a few cores, an agent may wait for minutes.
-   */
-  private static ApiAnswer read(AgentCalls agent, String call, Map<String, Object> arguments) {
-    long start = System.nanoTime();
-    while (true) {
-      try {
-        return agent.call(call, arguments);
-      } catch (IllegalStateException e) {
-        if (!(e.getCause() instanceof TimeoutException)
-            || System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX)) {
-          throw e;
-        }
-      }
-    }
+  private int runs() throws IOException {
+    return Files.readAllLines(runsFile()).size();
   }
 
   private long done(Map<String, Object> group) {
-    return new AnswerFields(read(operator(), "task.show", group).document())
+    return new AnswerFields(operator().call("task.show", group).document())
         .docs("machines").stream().filter(machine -> machine.text("status").equals("done")).count();
   }
 
   /** Waits until all agents have the operator's entries. */
-  void awaitEqual() throws IOException, InterruptedException {
-    for (Agent agent : agents) {
+  private void awaitEqual() throws IOException, InterruptedException {
+    for (AgentCalls agent : agents) {
       Wait.until(
           "the ledgers are equal",
           WAIT_MILLIS_MAX,
           () -> {
-            ApiAnswer own = agent.api().call("ledger.heads", Map.of());
+            ApiAnswer own = agent.call("ledger.heads", Map.of());
             return !own.isError()
                 && own.document().equals(operator().call("ledger.heads", Map.of()).document());
           });
     }
   }
 
+  /** Returns the CPU time so far of all agents. */
+  long cpuNanos() throws IOException {
+    long nanos = 0;
+    for (MeasuredJvm process : processes) {
+      nanos += process.cpuNanos();
+    }
+    return nanos;
+  }
+
   @Override
-  public void close() {
-    agents.parallelStream().forEach(Agent::close);
-    System.clearProperty(MqttLinkSettings.KEEP_ALIVE_PROPERTY);
+  public void close() throws IOException {
+    agents.forEach(AgentCalls::close);
+    for (MeasuredJvm process : processes) {
+      process.close();
+    }
   }
 }

@@ -47,12 +47,25 @@ final class MeasuredJvm implements AutoCloseable {
    */
   static MeasuredJvm runBy(List<String> starter, Class<?> main, String... arguments)
       throws IOException, InterruptedException {
+    return start(starter, List.of(), main, List.of(arguments));
+  }
+
+  /** As {@link #run}, with JVM flags that override those of an agent. */
+  static MeasuredJvm runWith(List<String> flags, Class<?> main, List<String> arguments)
+      throws IOException, InterruptedException {
+    return start(List.of(), flags, main, arguments);
+  }
+
+  private static MeasuredJvm start(
+      List<String> starter, List<String> moreFlags, Class<?> main, List<String> arguments)
+      throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(starter);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(flags());
+    command.addAll(moreFlags);
     command.add("-Dechofield.home=" + System.getProperty("echofield.home", ""));
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
-    command.addAll(List.of(arguments));
+    command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command);
     Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
     boolean done = false;
@@ -103,6 +116,19 @@ final class MeasuredJvm implements AutoCloseable {
       throw new IOException("the process did not tell \"" + name + "\"");
     }
     return number;
+  }
+
+  /**
+   * Returns its CPU time so far.
+   *
+   * @throws IOException if it has ended
+   */
+  long cpuNanos() throws IOException {
+    return process
+        .info()
+        .totalCpuDuration()
+        .orElseThrow(() -> new IOException("a measured process has ended"))
+        .toNanos();
   }
 
   /** Kills the process with SIGKILL, whatever it is doing, and waits for its end. */

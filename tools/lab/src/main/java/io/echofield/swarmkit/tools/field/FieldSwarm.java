@@ -202,7 +202,8 @@ public final class FieldSwarm {
     }
   }
 
-  private Optional<AgentCalls> calls(String name) {
+  /** Returns the calls of a member's agent; empty if it does not run. */
+  public Optional<AgentCalls> calls(String name) {
     return agents.find(Optional.empty(), Optional.of(dataDir(name))).stream()
         .findFirst()
         .flatMap(FieldSwarm::calls);
