@@ -275,6 +275,9 @@ final class BeaconSender implements MessageSender {
 
   @Override
   public void perform(long nowMono) {
+    if ((link.isBusy(nowMono) || link.isBehind()) && putOff(nowMono)) {
+      return;
+    }
     boolean radio = trickle.isPresent();
     boolean trickled =
         trickle.filter(t -> t.dueMono() <= nowMono).filter(t -> t.fire(nowMono)).isPresent()
@@ -292,9 +295,20 @@ final class BeaconSender implements MessageSender {
     soonMono = soonMono <= nowMono ? NEVER : soonMono;
     spareable = spareable && soonMono != NEVER;
     vain = repairMono == NEVER ? 0 : vain + 1;
-    repairMono = repairMono == NEVER ? NEVER : nowMono + times.repairMillis(vain);
+    repairMono =
+        repairMono == NEVER
+            ? NEVER
+            : nowMono + times.repairMillis(vain) + LARGE_GROUP_WAITS * link.staggerMillis();
     long jitter = link.context.random().nextLong(Math.max(1, pause / JITTER_PARTS));
     periodicMono = radio ? NEVER : nowMono + pause - jitter;
+  }
+
+  /** Draws new waits for beacons that only compare digests; returns whether none is due then. */
+  private boolean putOff(long nowMono) {
+    long later = nowMono + times.changeMillis() + spreadMillis();
+    soonMono = spareable && soonMono <= nowMono ? later : soonMono;
+    repairMono = repairMono <= nowMono ? later : repairMono;
+    return dueMono() > nowMono;
   }
 
   /** Sends the last beacon of a feed: its readers hear of this node through another one now. */

@@ -72,7 +72,7 @@ final class BeaconTimes {
           BeaconPace.millis(
               usual,
               settings().healthMaxAgeMillis(),
-              link.peers.count() + 1,
+              link.groupSize() + 1,
               link.peers.anyEarlier());
       case FOLDER, RADIO -> usual;
     };
@@ -117,7 +117,7 @@ final class BeaconTimes {
   boolean documentsFollowLedger() {
     return switch (link.limits.medium()) {
       case METERED -> false;
-      case LAN -> settings().everyDocument() || link.peers.count() <= LEDGER_DOCUMENT_PEERS_MAX;
+      case LAN -> settings().everyDocument() || link.groupSize() <= LEDGER_DOCUMENT_PEERS_MAX;
       case FOLDER, RADIO -> true;
     };
   }

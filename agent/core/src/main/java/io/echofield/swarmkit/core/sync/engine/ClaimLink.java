@@ -58,7 +58,7 @@ public final class ClaimLink {
 
   /** Whether all peers here report each change immediately, also those of earlier releases. */
   public boolean small() {
-    return link.small();
+    return link.peers.count() <= LinkSession.SMALL_GROUP;
   }
 
   /** Whether a peer may count the group as large, so that it needs to know who answers claims. */

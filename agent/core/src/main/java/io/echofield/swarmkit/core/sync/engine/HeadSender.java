@@ -104,6 +104,14 @@ public final class HeadSender implements MessageSender {
     }
   }
 
+  /** Publishes one HEAD for all own changes during a burst; that of no other member replaces it. */
+  void later(long nowMono) {
+    if (!silent()) {
+      dueMono = prompted ? NEVER : dueMono;
+      soon(afterWaits(nowMono, LARGE_GROUP_WAITS), false);
+    }
+  }
+
   /** Publishes a HEAD after a time, unless another member does: entries came over this link. */
   void received(long fromMono) {
     boolean noOtherReason = onlyReceived || dueMono == NEVER;
@@ -193,6 +201,13 @@ public final class HeadSender implements MessageSender {
 
   @Override
   public void perform(long nowMono) {
+    if (prompted && !link.small() && !namesAll()) {
+      dueMono = NEVER; // each member would list other logs, so all of them would publish one
+      return;
+    } else if (prompted && link.isBusy(nowMono)) {
+      dueMono = nowMono + CHANGE_MILLIS + LARGE_GROUP_WAITS * link.backoffMillis();
+      return;
+    }
     if (nothingNew()) {
       // The peer that differs has news, not this node. If that does not help, the next HEAD names
       // all.

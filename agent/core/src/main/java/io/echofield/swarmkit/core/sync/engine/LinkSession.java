@@ -13,7 +13,7 @@ import io.echofield.swarmkit.core.sync.SyncHost;
 import io.echofield.swarmkit.core.sync.frames.BeaconFit;
 import io.echofield.swarmkit.core.sync.frames.Fragments;
 import io.echofield.swarmkit.core.sync.frames.Packer;
-import io.echofield.swarmkit.core.sync.pace.Crowding;
+import io.echofield.swarmkit.core.sync.pace.BurstDetector;
 import io.echofield.swarmkit.core.sync.pace.LinkShare;
 import io.echofield.swarmkit.core.sync.pace.RepairBackoff;
 import io.echofield.swarmkit.core.sync.peers.ReachablePeers;
@@ -39,8 +39,17 @@ public final class LinkSession {
   /** A node that never catches up still repairs, this much later. */
   private static final long UNREAD_DELAY_MILLIS = 60_000;
 
-  /** The time in which {@link Crowding} counts, in longest random waits. */
+  /** Twice the RANGES and HEADS messages of the longest single answer. */
+  private static final int CROWDING_MESSAGES = 24;
+
+  /** The time in which they are counted, in longest random waits. */
   private static final long CROWDING_WAITS = 4;
+
+  /** New entries that make a group busy: more than a few tasks cause. */
+  private static final int BUSY_ENTRIES = 24;
+
+  /** The time in which they are counted, in longest random waits. */
+  private static final long BUSY_WAITS = 2;
 
   /** 20 times the air time of a frame, at a node's planned share of 15 % of the channel. */
   private static final long RADIO_BACKOFF_FRAMES = 3;
@@ -107,7 +116,8 @@ public final class LinkSession {
   LinkShare share = new LinkShare(limits, 0);
   public Fragments fragments = new Fragments(FRAGMENT_MILLIS);
   public final ReachablePeers peers = new ReachablePeers();
-  final Crowding crowding = new Crowding();
+  final BurstDetector crowding = new BurstDetector(CROWDING_MESSAGES);
+  private final BurstDetector newEntries = new BurstDetector(BUSY_ENTRIES);
   long lastEntryMono = -MessageSender.NEVER / 2;
   private long claimMono = -MessageSender.NEVER / 2;
 
@@ -218,7 +228,8 @@ public final class LinkSession {
   }
 
   /** Notes an entry that came over this link. */
-  void learned(long arrival) {
+  void learned(long arrival, long nowMono) {
+    newEntries.heard(nowMono);
     learnedHere = learnedHere.plus(arrival);
     tail.heard(arrival);
   }
@@ -238,6 +249,9 @@ public final class LinkSession {
     if (limits.radio() || limits.metered() || nowMono < claimMono + LAN_DELAY_MILLIS) {
       beacon.changed(overLink, nowMono);
       head.changed(overLink, nowMono);
+    } else if (!overLink && isBusy(nowMono)) {
+      beacon.received(nowMono);
+      head.later(nowMono);
     } else {
       long fromMono = nowMono + (signed ? REPORT_MILLIS : SIGNATURE_MILLIS);
       if (overLink) {
@@ -249,7 +263,7 @@ public final class LinkSession {
         head.changed(false, fromMono);
       }
     }
-    tail.changed(overLink, nowMono);
+    tail.changed(overLink || isBusy(nowMono), nowMono);
   }
 
   /** Notes a beacon of this node: whoever answers it reconciles with this node. */
@@ -322,12 +336,17 @@ public final class LinkSession {
   /** In a large group, repairs wait until the node has read what the others have sent. */
   private long dueMono(MessageSender sender) {
     long due = sender.dueMono();
-    boolean waits = unreadFrames >= UNREAD_FRAMES && !small() && !limits.radio() && repairs(sender);
+    boolean waits = isBehind() && repairs(sender);
     return waits && due != MessageSender.NEVER ? due + UNREAD_DELAY_MILLIS : due;
   }
 
+  /** Returns whether this member of a large group has many frames left to read. */
+  boolean isBehind() {
+    return unreadFrames >= UNREAD_FRAMES && !small() && !limits.radio();
+  }
+
   private boolean repairs(MessageSender sender) {
-    return sender == wants
+    return fetches(sender)
         || sender == answers
         || sender == reports
         || sender == live
@@ -385,7 +404,26 @@ public final class LinkSession {
 
   /** Returns whether the group is so small that all members may send immediately. */
   boolean small() {
-    return peers.count() <= SMALL_GROUP;
+    return groupSize() <= SMALL_GROUP;
+  }
+
+  /**
+   * Returns the number of peers that waits allow for (X-56). When a server fails, many members
+   * reconnect together, and none of them has heard the others yet.
+   */
+  int groupSize() {
+    boolean wasLarge = peers.recalled() > SMALL_GROUP && limits.medium() == LinkLimits.Medium.LAN;
+    return wasLarge ? Math.max(peers.count(), peers.recalled()) : peers.count();
+  }
+
+  /**
+   * Returns whether a large group is in a burst of entries (X-55). No two members hold the same
+   * then, so no report would replace another, and what a member lacks is on its way.
+   */
+  boolean isBusy(long nowMono) {
+    return !small()
+        && limits.medium() == LinkLimits.Medium.LAN
+        && newEntries.isBurst(BUSY_WAITS * backoffMaxMillis(), nowMono);
   }
 
   /**
@@ -395,7 +433,7 @@ public final class LinkSession {
    * 5.2.
    */
   long backoffMillis() {
-    if (peers.count() <= 1) {
+    if (groupSize() <= 1) {
       return 0;
     }
     return small()
@@ -408,7 +446,12 @@ public final class LinkSession {
    * above.
    */
   long spreadMillis(long maxMillis) {
-    return RepairBackoff.millis(context.random(), maxMillis, RepairBackoff.group(peers.count()));
+    return RepairBackoff.millis(context.random(), maxMillis, RepairBackoff.group(groupSize()));
+  }
+
+  /** Returns the wait after a timer that ends for all members of a large group together. */
+  long staggerMillis() {
+    return small() || limits.radio() ? 0 : backoffMillis();
   }
 
   /**
@@ -474,15 +517,17 @@ public final class LinkSession {
       return Math.max(
           1, share.millisFor(limits.onAir() ? AIR_BACKOFF_FRAMES : RADIO_BACKOFF_FRAMES));
     }
-    return small() ? SMALL_BACKOFF_MILLIS : RepairBackoff.longestMillis(peers.count());
+    return small() ? SMALL_BACKOFF_MILLIS : RepairBackoff.longestMillis(groupSize());
   }
 
   /**
    * Returns whether to leave reconciliation to the others for now; the next beacons start it again.
+   * Many members reconcile together when messages take longer than the random waits allow for. Each
+   * further answer would then cause several more, and prolong the delay.
    */
   boolean isCrowded(long nowMono) {
     return !small()
         && !limits.radio()
-        && crowding.isCrowded(CROWDING_WAITS * backoffMaxMillis(), nowMono);
+        && crowding.isBurst(CROWDING_WAITS * backoffMaxMillis(), nowMono);
   }
 }

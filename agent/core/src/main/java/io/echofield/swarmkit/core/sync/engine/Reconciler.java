@@ -273,7 +273,7 @@ final class Reconciler implements MessageSender {
     } else if (readMono <= nowMono) {
       heard(unread.orElseThrow(), nowMono);
     } else if (nowMono - link.lastEntryMono < quietMillis() && nowMono < openMonoMax) {
-      openMono = Math.min(link.lastEntryMono + quietMillis(), openMonoMax);
+      openMono = Math.min(link.lastEntryMono + quietMillis() + link.staggerMillis(), openMonoMax);
     } else if (!ready()) {
       openMono = nowMono + BUILDING_MILLIS;
     } else {

@@ -71,7 +71,9 @@ final class ReportSender implements MessageSender {
    * logs.
    */
   void heard(Message.Heads heads, long nowMono) {
-    if (heads.partial() && !link.small() && !link.limits.radio()) {
+    boolean ofAll = heads.lower().isEmpty() && heads.upper().isEmpty();
+    if ((heads.partial() && !link.small() && !link.limits.radio())
+        || (ofAll && link.isBusy(nowMono))) {
       return; // what its sender lacks is nearly always on its way; else RANGES find it
     }
     List<LogId> more = more(heads);

@@ -214,10 +214,10 @@ public final class SyncEngine {
   public void merged(StoredEntry stored, Optional<LinkName> from, long nowMono) {
     Entry entry = stored.entry();
     context.heads().changed(entry.log());
-    from.map(links::get).ifPresent(link -> link.learned(stored.arrival()));
+    from.map(links::get).ifPresent(link -> link.learned(stored.arrival(), nowMono));
     feeds()
         .filter(feed -> feed.peers.isOnly(entry.log().author()))
-        .forEach(feed -> feed.learned(stored.arrival()));
+        .forEach(feed -> feed.learned(stored.arrival(), nowMono));
     // A fragmented copy may have begun to arrive on any link: request no more of it.
     links.values().forEach(link -> link.fragments.forget(entry.id()));
     links.values().forEach(link -> link.tailFetcher.merged(nowMono));

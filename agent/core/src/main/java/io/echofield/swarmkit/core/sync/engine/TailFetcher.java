@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.TailFilter;
 import io.echofield.swarmkit.core.sync.frames.TailRing;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -63,13 +64,18 @@ final class TailFetcher implements MessageSender {
     // of its last beacon or HEAD
     long heardMono;
     long patienceMillis;
-    // listed entries that are missing, since when none has arrived, and whether it wrote any
+    // listed entries that are missing, since when none has arrived, and whose logs are its own
     long missing;
     long missingMono;
-    boolean authored;
+    Optional<Author> author = Optional.empty();
 
     Tail(TailWriter writer) {
       this.writer = writer;
+    }
+
+    /** Returns how many of the missing entries its node wrote. */
+    long authored() {
+      return writer.missingEntries(log -> author.filter(log.author()::equals).isPresent());
     }
   }
 
@@ -141,9 +147,8 @@ final class TailFetcher implements MessageSender {
               count(tail, nowMono);
               tail.writer.head(heads, live);
               count(tail, nowMono);
-              long own = tail.writer.missingEntries(log -> log.author().equals(sender));
-              tail.authored = own > 0;
-              if (!live && own >= MANY_ENTRIES) {
+              tail.author = Optional.of(sender);
+              if (!live && tail.authored() >= MANY_ENTRIES) {
                 readWhole(tail, nowMono);
               }
               plan(tail);
@@ -193,7 +198,7 @@ final class TailFetcher implements MessageSender {
 
   /** Returns when to read more of a tail, or to stop reading it. */
   private long nextMono(Tail tail) {
-    boolean alone = link.peers.count() == 0;
+    boolean alone = link.groupSize() == 0;
     if (tail.step == WHOLE) {
       // While entries are missing the subscription stays: a new one would bring everything again.
       return tail.missing > 0 ? NEVER : tail.stepMono + WHOLE_MILLIS;
@@ -201,7 +206,7 @@ final class TailFetcher implements MessageSender {
       return tail.stepMono + STEP_MILLIS;
     } else if (tail.missing > 0) {
       long answerMillis = alone ? ALONE_MILLIS : ANSWER_MILLIS;
-      return tail.missingMono + answerMillis + (tail.authored ? 0 : FORWARDER_MILLIS);
+      return tail.missingMono + answerMillis + (tail.authored() > 0 ? 0 : FORWARDER_MILLIS);
     } else if (!tail.writer.mayHideMissing()) {
       return NEVER;
     } else if (tail.writer.hasLeft()) {
@@ -234,6 +239,10 @@ final class TailFetcher implements MessageSender {
       plan(tail);
     }
     List<TailFilter> wanted = wanted();
+    if (stepOfAll == WHOLE && !link.small()) {
+      wanted = mostUseful();
+      dueMono = Math.min(dueMono, nowMono + WHOLE_MILLIS); // the group may become small
+    }
     if (!wanted.equals(filters)) {
       filters = wanted;
       link.context.host().readTails(link.name, filters);
@@ -266,6 +275,26 @@ final class TailFetcher implements MessageSender {
     boolean ofAll = named.size() > (stepOfAll == UNREAD ? TailFilter.FILTERS_MAX : 0);
     stepOfAll = ofAll ? Math.max(stepOfAll, furthest) : UNREAD;
     return ofAll ? List.of(filter(Optional.empty(), stepOfAll)) : List.copyOf(named);
+  }
+
+  /**
+   * Names a few whole tails: those of a whole large group are mostly old entries, and live messages
+   * would wait behind them. Peers send what is not in the tail of its author.
+   */
+  private List<TailFilter> mostUseful() {
+    Comparator<NodeId> order =
+        Comparator.comparing((NodeId name) -> tails.get(name).missing > 0) // others end by time
+            .thenComparing(name -> !filters.contains(filter(Optional.of(name), WHOLE)))
+            .thenComparingLong(name -> -tails.get(name).authored());
+    return tails.entrySet().stream()
+        .filter(tail -> tail.getValue().step == WHOLE)
+        .filter(tail -> tail.getValue().missing == 0 || tail.getValue().authored() > 0)
+        .map(Map.Entry::getKey)
+        .sorted(order)
+        .limit(TailFilter.FILTERS_MAX)
+        .sorted()
+        .map(name -> filter(Optional.of(name), WHOLE))
+        .toList();
   }
 
   private static TailFilter filter(Optional<NodeId> writer, int step) {

@@ -133,7 +133,11 @@ public final class WantPlan implements MessageSender {
         slowestMillis = Math.max(slowestMillis, nowMono - progressMono);
       }
       progressMono = nowMono;
-      dueMono = nowMono + (over ? NEXT_PART_MILLIS : Math.max(quietMillis(), slowMillis()));
+      dueMono =
+          nowMono
+              + (over
+                  ? NEXT_PART_MILLIS
+                  : Math.max(quietMillis(), slowMillis()) + link.staggerMillis());
     }
     return wanted && awaiting;
   }
@@ -165,7 +169,10 @@ public final class WantPlan implements MessageSender {
     if (link.limits.onAir()) {
       return link.backoffMaxMillis(); // minutes already
     }
-    return link.limits.radio() ? 4 * link.backoffMaxMillis() : PAUSE_MILLIS;
+    // In a large group the answer itself may wait for the longest random time.
+    return link.limits.radio()
+        ? 4 * link.backoffMaxMillis()
+        : Math.max(PAUSE_MILLIS, 2 * link.backoffMaxMillis());
   }
 
   /** Requests everything again soon: a new peer may answer. */
@@ -173,7 +180,9 @@ public final class WantPlan implements MessageSender {
     if (!nothingWanted()) {
       resting = false;
       logs.hurry();
-      dueMono = Math.min(dueMono, nowMono + quietMillis());
+      if (!link.keepsWait(dueMono, nowMono + quietMillis() + 2 * link.backoffMaxMillis())) {
+        dueMono = Math.min(dueMono, nowMono + quietMillis() + link.staggerMillis());
+      }
     }
   }
 

@@ -30,6 +30,9 @@ public final class ReachablePeers {
   /** A member that does not say when its next beacon comes is expected within this many pauses. */
   private static final int PAUSES = 4;
 
+  /** With default settings every member sends a beacon within this time. */
+  private static final long RECALL_MILLIS = 300_000;
+
   private final SortedMap<Author, Peer> heard = new TreeMap<>();
 
   // how many of them are of an earlier release, read the feed, and send it
@@ -38,6 +41,10 @@ public final class ReachablePeers {
   private int sending;
 
   private long forgotMono = Long.MIN_VALUE / 2;
+
+  // how many there were when the link broke, and until when that counts
+  private int recalled;
+  private long recalledUntilMono;
 
   /** A member from which live messages arrive on this link. */
   public static final class Peer {
@@ -217,6 +224,7 @@ public final class ReachablePeers {
 
   /** Forgets members that were silent for longer than this, within a minute. */
   public void forget(long maxAgeMillis, long nowMono) {
+    recalled = nowMono < recalledUntilMono ? recalled : 0;
     if (nowMono - forgotMono >= FORGET_MILLIS) {
       forgotMono = nowMono;
       if (heard.values().removeIf(peer -> nowMono - peer.heardMono > maxAgeMillis)) {
@@ -253,7 +261,18 @@ public final class ReachablePeers {
     return heard.size();
   }
 
+  /** Returns how many members were reachable before the link broke; 0 if that is long ago. */
+  public int recalled() {
+    return recalled;
+  }
+
+  /** Forgets all members, but for a while not their number. */
   public void clear() {
+    if (count() > 0 && count() >= recalled) {
+      recalled = count();
+      recalledUntilMono =
+          all().stream().mapToLong(peer -> peer.heardMono).max().orElseThrow() + RECALL_MILLIS;
+    }
     heard.clear();
     countAgain();
   }

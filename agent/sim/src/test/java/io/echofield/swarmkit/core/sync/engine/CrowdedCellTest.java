@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.pace.RepairBackoff;
 import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,17 +64,7 @@ class CrowdedCellTest {
     swarm.run(20_000);
     slow.core().unreadFrames(unread);
     swarm.cell(0).deaf(slow, false);
-    List<Long> requests = new ArrayList<>();
-    swarm.watch(
-        new SwarmWatcher() {
-          @Override
-          public void sent(
-              VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
-            if (node.equals(slow) && channel == Channel.SYNC) {
-              requests.add(swarm.nowMillis());
-            }
-          }
-        });
+    List<Long> requests = requestTimes(swarm, slow);
 
     swarm.node(0).add(swarm.node(3), "noop");
     swarm.run(MINUTE_MILLIS / 2);
@@ -105,6 +97,163 @@ class CrowdedCellTest {
     assertThat(early).contains(author).hasSizeLessThan(NODES / 4);
     swarm.run(MINUTE_MILLIS / 2);
     assertThat(early).as("all report in the end").hasSize(NODES);
+  }
+
+  @Test
+  @Shows("X-55")
+  void aTaskInABusyGroupCostsItsMemberOneHeadAndNoBeacon() {
+    VirtualSwarm swarm = cell();
+    swarm.nodes().forEach(node -> node.remedyMillis = 1_000 + 100L * node.number());
+    swarm.nodes().forEach(node -> swarm.node(0).add(swarm.node(0), "wait"));
+
+    swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
+    swarm.run(7_000); // all are done, and periodic beacons are not due yet
+    long beacons = frames(swarm, Channel.BEACON) + frames(swarm, Channel.PULSE);
+    swarm.run(MINUTE_MILLIS);
+
+    assertThat(swarm.converged()).isTrue();
+    assertThat(frames(swarm, Channel.HEAD)).isBetween((long) NODES, NODES * 3L / 2);
+    assertThat(beacons).isLessThan(NODES / 4);
+  }
+
+  @Test
+  @Shows("X-55")
+  void aMemberCatchesUpInAGroupThatStaysBusy() {
+    VirtualSwarm swarm = cell();
+    VirtualNode away = swarm.node(1);
+    swarm.cell(0).deaf(away, true);
+    swarm.node(2).add(away, "noop");
+    swarm.run(MINUTE_MILLIS / 4);
+
+    for (int second = 0; second < 120 && away.executed.isEmpty(); second++) {
+      swarm.cell(0).deaf(away, second < 5);
+      for (int i = 0; i < 4; i++) {
+        swarm.node(0).add(swarm.node(3 + (4 * second + i) % (NODES - 3)), "noop");
+      }
+      swarm.run(1_000);
+    }
+
+    assertThat(away.executed).hasSize(1);
+  }
+
+  @ParameterizedTest(name = "after {0} min")
+  @CsvSource({"0, true", "6, false"})
+  @Shows("X-56")
+  void membersThatReconnectSoonAnnounceThemselvesOnce(int minutes, boolean once) {
+    VirtualSwarm swarm = cell();
+    List<VirtualNode> moved = swarm.nodes().subList(0, 8);
+    moved.forEach(node -> node.cut(swarm.cell(0)));
+    swarm.run(1_000 + minutes * MINUTE_MILLIS);
+    swarm.cell(0).frames.clear();
+
+    for (VirtualNode node : moved) {
+      node.heal(swarm.cell(0));
+      swarm.run(1_000);
+    }
+
+    assertThat(frames(swarm, Channel.HEAD) < 2L * moved.size()).isEqualTo(once);
+  }
+
+  @Test
+  @Shows("X-57")
+  void membersDoNotAllReconcileWhenABurstEnds() {
+    VirtualSwarm swarm = cell();
+    swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
+    swarm.run(2 * MINUTE_MILLIS);
+    swarm.cell(0).frames.clear();
+    VirtualNode behind = swarm.node(1);
+    swarm.cell(0).deaf(behind, true);
+
+    swarm.node(0).add(swarm.node(0), "noop");
+    swarm.run(500);
+    behind.add(behind, "noop"); // its beacon differs for every member
+    for (int second = 0; second < 6; second++) {
+      swarm.run(1_000);
+      swarm.node(0).add(swarm.node(0), "noop");
+    }
+    swarm.run(5_000);
+
+    assertThat(frames(swarm, Channel.SYNC)).isBetween(1L, NODES / 4L);
+  }
+
+  @Test
+  @Shows("X-57")
+  void anUnansweredRequestIsRepeatedOnlyAfterTwiceTheLongestWait() {
+    VirtualSwarm swarm = cell();
+    VirtualNode behind = swarm.node(1);
+    swarm.cell(0).deaf(behind, true);
+    swarm.node(0).add(swarm.node(0), "noop");
+    swarm.run(1_000);
+    swarm.cell(0).deaf(behind, false);
+    swarm.cell(0).mute(behind, true);
+    List<Long> requests = requestTimes(swarm, behind);
+
+    swarm.node(0).add(swarm.node(0), "noop");
+    for (int step = 0; step < 150; step++) {
+      swarm.cell(0).deaf(behind, !requests.isEmpty());
+      swarm.run(100);
+    }
+
+    assertThat(requests.get(1) - requests.get(0))
+        .isGreaterThanOrEqualTo(2 * RepairBackoff.longestMillis(NODES - 1));
+  }
+
+  @Test
+  @Shows("X-51")
+  void aMemberThatMissedAnOrderForAllDoesNotReadAllOldEntries() {
+    VirtualSwarm swarm = cell();
+    for (int i = 0; i < 60; i++) {
+      swarm.nodes().forEach(node -> node.add(node, "wait"));
+    }
+    swarm.run(MINUTE_MILLIS);
+    long oldBytes =
+        swarm.cell(0).kept().entrySet().stream()
+            .filter(kept -> kept.getKey().channel() == Channel.TAIL)
+            .mapToLong(kept -> kept.getValue().frame().size())
+            .sum();
+    VirtualNode away = swarm.node(1);
+    away.cut(swarm.cell(0));
+    for (int i = 0; i < 100; i++) {
+      swarm.node(0).add(swarm.node(0), "wait");
+    }
+    swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
+    swarm.run(MINUTE_MILLIS);
+    AtomicLong readBytes = new AtomicLong();
+    swarm.watch(
+        new SwarmWatcher() {
+          @Override
+          public void delivered(
+              VirtualNode node, VirtualCell cell, Channel channel, boolean retained, Bytes frame) {
+            readBytes.addAndGet(channel == Channel.TAIL ? frame.size() : 0);
+          }
+        });
+
+    swarm.cell(0).mute(away, true); // so that no answer is faster
+    away.heal(swarm.cell(0));
+    swarm.run(MINUTE_MILLIS / 2);
+
+    assertThat(away.executed).hasSize(1);
+    assertThat(readBytes.get()).isLessThan(oldBytes / 2);
+  }
+
+  /** Returns a list to which the time of each further request of a node is added. */
+  private static List<Long> requestTimes(VirtualSwarm swarm, VirtualNode asker) {
+    List<Long> times = new ArrayList<>();
+    swarm.watch(
+        new SwarmWatcher() {
+          @Override
+          public void sent(
+              VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+            if (node.equals(asker) && channel == Channel.SYNC) {
+              times.add(swarm.nowMillis());
+            }
+          }
+        });
+    return times;
+  }
+
+  private static long frames(VirtualSwarm swarm, Channel channel) {
+    return swarm.cell(0).frames.getOrDefault(channel, 0L);
   }
 
   private static VirtualSwarm cell() {
