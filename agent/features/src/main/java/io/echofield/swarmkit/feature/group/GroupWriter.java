@@ -31,15 +31,21 @@ record GroupWriter(NodeClient client) {
     write(new Command.AddNote(group.key(), text));
   }
 
-  /** Adds the tasks of these machines. Each commit also has the note that lists its tasks. */
+  /**
+   * Adds the tasks of these machines. Each commit also has the note that lists its tasks. The
+   * commands are queued together, or each would wait behind the results of those before it.
+   */
   void add(GroupReader group, List<GroupMember> machines) {
+    List<Command> commands = new ArrayList<>();
     for (int from = 0; from < machines.size(); from += GroupNotes.TASKS_MAX) {
       List<Integer> indexes =
           machines.stream().skip(from).limit(GroupNotes.TASKS_MAX).map(GroupMember::index).toList();
       List<Command.AddTask> tasks =
           indexes.stream().map(index -> group.plan().task(group.key(), index)).toList();
-      write(new Command.AddTasks(tasks, group.key(), keys -> GroupNotes.added(indexes, keys)));
+      commands.add(
+          new Command.AddTasks(tasks, group.key(), keys -> GroupNotes.added(indexes, keys)));
     }
+    client.commands(commands, "task").forEach(ApiAnswer::orRefuse);
   }
 
   /** Cancels the tasks that are not done, and returns their number. */
