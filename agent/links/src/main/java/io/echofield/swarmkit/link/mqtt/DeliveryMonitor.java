@@ -17,7 +17,7 @@ final class DeliveryMonitor {
    * Longest wait for the answer to any publish while some are in flight. The link notices a broker
    * behind a dead network by then.
    */
-  static final long ANSWER_MILLIS_MAX = 20_000;
+  private static final long ANSWER_MILLIS_MAX = 20_000;
 
   /** The same while messages keep arriving. */
   private static final long BACKLOG_MILLIS_MAX = 120_000;

@@ -295,7 +295,9 @@ final class MqttSession implements BrokerConnection.Listener {
         loss =
             new Loss(
                 pingSchedule.isPresent() ? SILENT : -1,
-                "no answer to a publish for " + DeliveryMonitor.ANSWER_MILLIS_MAX / 1_000 + " s");
+                "no answer to a publish for "
+                    + (LinkThread.monoMillis() - progressMillis) / 1_000
+                    + " s");
         continue;
       }
       if (link.isGone(liveness)) {
