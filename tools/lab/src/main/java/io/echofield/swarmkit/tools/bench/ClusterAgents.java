@@ -30,14 +30,26 @@ final class ClusterAgents implements AutoCloseable {
    * A JVM starts one thread at a time, and waits until it has had a CPU. With many more agents in a
    * process, their health checks and connections time out in that queue.
    */
-  private static final int AGENTS_IN_A_PROCESS = 10;
+  private static final int AGENTS_IN_A_PROCESS = 50;
 
-  /** All agents share one machine, whose load is not that of any of them. */
+  /**
+   * All agents share one machine, whose load is not that of any of them. Without the optimising
+   * compiler, 150 of them fill two cores.
+   */
   private static final List<String> JVM_FLAGS =
-      List.of("-Xms256m", "-Xmn96m", "-Dechofield.own-heap=false", "-Dechofield.fixed-load=0");
+      List.of(
+          "-XX:TieredStopAtLevel=4",
+          "-XX:+UseTransparentHugePages",
+          "-Xms1g",
+          "-Xmx2g",
+          "-Xmn384m",
+          "-Dechofield.own-heap=false",
+          "-Dechofield.fixed-load=0");
 
-  /** More agents would take their own wait for a CPU for a dead server, and reconnect. */
-  private static final int USUAL_KEEP_ALIVE_AGENTS_MAX = 100;
+  /** More agents would take their own wait for a CPU for a dead server or a dead disk. */
+  private static final int USUAL_TIMES_AGENTS_MAX = 100;
+
+  private static final String FEW_CHECKS = "health: {interval: 10m}\n";
 
   private static final String LONG_KEEP_ALIVE =
       "-D" + MqttLinkSettings.KEEP_ALIVE_PROPERTY + "=120000";
@@ -53,24 +65,29 @@ final class ClusterAgents implements AutoCloseable {
   /**
    * Starts the servers and then one process after the other. Returns when the first agent has heard
    * of all scripts.
+   *
+   * @param names in alphabetical order
    */
   void start(List<String> names, NatsCluster cluster) throws IOException, InterruptedException {
     FieldSwarm swarm = FieldSwarm.make(folder, names);
     List<String> flags = new ArrayList<>(JVM_FLAGS);
-    if (names.size() > USUAL_KEEP_ALIVE_AGENTS_MAX) {
+    String settings = "";
+    if (names.size() > USUAL_TIMES_AGENTS_MAX) {
+      settings = FEW_CHECKS;
       flags.add(LONG_KEEP_ALIVE);
     }
     cluster.startAll();
     for (int first = 0; first < names.size(); first += AGENTS_IN_A_PROCESS) {
       List<String> arguments = new ArrayList<>();
       for (int i = first; i < Math.min(names.size(), first + AGENTS_IN_A_PROCESS); i++) {
-        arguments.add(configure(names.get(i), swarm.dataDir(names.get(i))).toString());
+        arguments.add(configure(names.get(i), swarm.dataDir(names.get(i)), settings).toString());
         arguments.add(cluster.link(i % NatsCluster.SERVERS + 1));
       }
       processes.add(MeasuredJvm.runWith(flags, ClusterChild.class, arguments));
     }
-    for (String name : names) {
-      agents.add(swarm.calls(name).orElseThrow(() -> new IOException(name + " does not run")));
+    agents.addAll(swarm.calls().values());
+    if (agents.size() != names.size()) {
+      throw new IOException("only " + agents.size() + " of " + names.size() + " agents run");
     }
     for (String name : names) {
       Wait.until(
@@ -85,10 +102,11 @@ final class ClusterAgents implements AutoCloseable {
     }
   }
 
-  private Path configure(String name, Path data) throws IOException {
+  private Path configure(String name, Path data, String settings) throws IOException {
     addScript(data);
     return Files.writeString(
-        folder.resolve(name + ".yaml"), "node_id: " + name + "\ndata_dir: " + data + "\n");
+        folder.resolve(name + ".yaml"),
+        "node_id: " + name + "\ndata_dir: " + data + "\n" + settings);
   }
 
   private void addScript(Path data) throws IOException {

@@ -30,6 +30,11 @@ interface Fleet extends AutoCloseable {
     for (String name : names) {
       start(name);
     }
+    awaitAll(names);
+  }
+
+  /** Returns when each of these agents shows all of them. */
+  default void awaitAll(List<String> names) throws IOException, InterruptedException {
     for (String name : names) {
       Wait.until(name + " knows all members", KNOWN_MILLIS_MAX, () -> shows(name, names));
     }

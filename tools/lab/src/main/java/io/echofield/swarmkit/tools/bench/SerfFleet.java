@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.bench;
 
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.tools.field.SerfAgent;
+import io.echofield.swarmkit.tools.field.Wait;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -34,6 +35,16 @@ final class SerfFleet implements Fleet {
     }
     int first = ports.values().iterator().next();
     agents.put(name, SerfAgent.start(folder, name, ports.get(name), first));
+  }
+
+  /** Waits for each agent before the next, which might otherwise be given one of its ports. */
+  @Override
+  public void startAll(List<String> names) throws IOException, InterruptedException {
+    for (String name : names) {
+      start(name);
+      Wait.until(name + " has joined", KNOWN_MILLIS_MAX, () -> shows(name, names.subList(0, 1)));
+    }
+    awaitAll(names);
   }
 
   @Override

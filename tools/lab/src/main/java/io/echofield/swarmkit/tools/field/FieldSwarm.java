@@ -209,6 +209,15 @@ public final class FieldSwarm {
         .flatMap(FieldSwarm::calls);
   }
 
+  /** Returns the calls of all running agents, by their names. */
+  public Map<String, AgentCalls> calls() {
+    Map<String, AgentCalls> all = new TreeMap<>();
+    for (RunningAgent agent : agents.list()) {
+      calls(agent).ifPresent(found -> all.put(agent.node().text(), found));
+    }
+    return all;
+  }
+
   /** Returns the agent's calls; empty if it has ended. */
   private static Optional<AgentCalls> calls(RunningAgent agent) {
     try {

@@ -114,6 +114,22 @@ class BenchIT extends InLab {
 
   @Test
   @LongOnly
+  @Needs.Servers
+  @Needs.Tools
+  void agentsOnAClusterRunAnOrderAlsoWhileAServerIsKilled() throws Exception {
+    Lab.Result result =
+        lab.run("bench", "cluster", "--agents=3", "--seconds=1", "--rounds=1", "-q", "-o", "json");
+
+    assertThat(result.exit()).as(result.err()).isZero();
+    assertThat(result.json().docs("benchmarks").get(0).docs("rows"))
+        .filteredOn(row -> row.text("side").equals("echofield") && row.text("unit").equals("s"))
+        .hasSize(2)
+        .allSatisfy(row -> assertThat(row.real("median")).isPositive());
+    nothingIsLeft();
+  }
+
+  @Test
+  @LongOnly
   void aLinkThatReturnsReplaysPendingEntries() throws Exception {
     Lab.Result result =
         lab.run("bench", "outbox-replay", "--entries=50", "--rounds=1", "-q", "-o", "json");
