@@ -105,6 +105,7 @@ class CrowdedCellTest {
     VirtualSwarm swarm = cell();
     swarm.nodes().forEach(node -> node.remedyMillis = 1_000 + 100L * node.number());
     swarm.nodes().forEach(node -> swarm.node(0).add(swarm.node(0), "wait"));
+    swarm.run(100); // until these have made the group busy
 
     swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
     swarm.run(7_000); // all are done, and periodic beacons are not due yet
