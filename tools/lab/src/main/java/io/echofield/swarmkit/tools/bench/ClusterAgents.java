@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.bench;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
 import io.echofield.swarmkit.tools.field.FieldSwarm;
@@ -17,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Whole agents, spread over the servers of a cluster. The first is the operator; each has the
@@ -25,6 +28,7 @@ import java.util.Set;
 final class ClusterAgents implements AutoCloseable {
   private static final String SCRIPT = "update-maps";
   private static final long WAIT_MILLIS_MAX = 1_800_000;
+  private static final int RETRIES_MAX = 10;
 
   /**
    * A JVM starts one thread at a time, and waits until it has had a CPU. With many more agents in a
@@ -131,18 +135,19 @@ final class ClusterAgents implements AutoCloseable {
    * Orders the script on all agents, and returns the seconds until the operator has all results.
    * Returns when every agent has them.
    *
-   * @param meanwhile runs as soon as the order is given
+   * @param meanwhile runs as soon as the order is given, or an agent has run it
    * @throws IOException unless each agent ran it once
    */
   double orderAll(Runnable meanwhile) throws IOException, InterruptedException {
     Files.writeString(runsFile(), "");
     long start = System.nanoTime();
-    Row order = new Row().with("action", SCRIPT).with("all", true);
-    ApiAnswer added = operator().call("task.add", order);
+    CompletableFuture<ApiAnswer> adding = CompletableFuture.supplyAsync(this::addOrder);
+    Wait.until("the order is given", WAIT_MILLIS_MAX, () -> adding.isDone() || runs() > 0);
+    meanwhile.run();
+    ApiAnswer added = adding.join();
     if (added.isError()) {
       throw new IOException("the order was refused: " + added.document());
     }
-    meanwhile.run();
     Map<String, Object> group = Map.of("id", new AnswerFields(added.document()).text("id"));
     // The file first: asking the operator all the time would slow it down.
     Wait.until("all agents have run the order", WAIT_MILLIS_MAX, () -> runs() >= agents.size());
@@ -154,6 +159,20 @@ final class ClusterAgents implements AutoCloseable {
       throw new IOException(agents.size() + " agents ran the order " + runs + " times");
     }
     return seconds;
+  }
+
+  /** Repeats the same request after a timeout: the operator waits for a CPU like all others. */
+  private ApiAnswer addOrder() {
+    Row order =
+        new Row()
+            .with("action", SCRIPT)
+            .with("all", true)
+            .with("request", UUID.randomUUID().toString());
+    ApiAnswer answer = operator().call("task.add", order);
+    for (int i = 0; i < RETRIES_MAX && answer.document().containsKey(Documents.UNANSWERED); i++) {
+      answer = operator().call("task.add", order);
+    }
+    return answer;
   }
 
   private int runs() throws IOException {
