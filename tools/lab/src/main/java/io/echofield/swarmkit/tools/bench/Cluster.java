@@ -113,17 +113,18 @@ final class Cluster implements Benchmark {
   private static List<Measurement> serf(Path folder, List<String> names, int secondsMax)
       throws IOException, InterruptedException {
     int seconds = Math.min(secondsMax, SHORT_SECONDS_MAX);
-    try (SerfFleet fleet = new SerfFleet(folder)) {
+    String profile = names.size() > ClusterAgents.USUAL_TIMES_AGENTS_MAX ? "wan" : "lan";
+    try (SerfFleet fleet = new SerfFleet(folder, profile)) {
       fleet.startAll(names);
       TimeUnit.SECONDS.sleep(seconds / 2);
       long bytes = loopbackBytes();
-      long nanos = cpuNanos(fleet);
+      long nanos = fleet.cpuNanos();
       TimeUnit.SECONDS.sleep(seconds);
       double nodeMinutes = seconds / 60.0 * names.size();
       // Each byte is sent by one agent and received by another.
       Measurement traffic =
           new Measurement(TRAFFIC, 2 * (loopbackBytes() - bytes) / 1e3 / nodeMinutes);
-      Measurement cpu = new Measurement(CPU, (cpuNanos(fleet) - nanos) / 1e6 / nodeMinutes);
+      Measurement cpu = new Measurement(CPU, (fleet.cpuNanos() - nanos) / 1e6 / nodeMinutes);
       SerfAgent.Answers answers = fleet.agents().get(0).queryAll(names.size());
       return List.of(
           traffic,
@@ -131,14 +132,6 @@ final class Cluster implements Benchmark {
           new Measurement(ORDER, answers.seconds()),
           new Measurement(ANSWERED, 100.0 * answers.count() / names.size()));
     }
-  }
-
-  private static long cpuNanos(SerfFleet fleet) throws IOException {
-    long nanos = 0;
-    for (SerfAgent agent : fleet.agents()) {
-      nanos += agent.cpuNanos();
-    }
-    return nanos;
   }
 
   private static long loopbackBytes() throws IOException {

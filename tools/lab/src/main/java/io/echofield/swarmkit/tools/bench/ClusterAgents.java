@@ -50,8 +50,11 @@ final class ClusterAgents implements AutoCloseable {
           "-Dechofield.own-heap=false",
           "-Dechofield.fixed-load=0");
 
-  /** More agents would take their own wait for a CPU for a dead server or a dead disk. */
-  private static final int USUAL_TIMES_AGENTS_MAX = 100;
+  /**
+   * More agents would take their own wait for a CPU for a dead server or a dead disk, and those of
+   * Serf for a dead peer.
+   */
+  static final int USUAL_TIMES_AGENTS_MAX = 100;
 
   private static final String FEW_CHECKS = "health: {interval: 10m}\n";
 

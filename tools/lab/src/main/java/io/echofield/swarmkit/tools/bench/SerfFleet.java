@@ -19,13 +19,32 @@ final class SerfFleet implements Fleet {
   static final Map<String, String> MISSING =
       Map.of(SIDE, "cannot be started; install it: apt-get install serf");
 
+  /**
+   * Hundreds that join together fill the CPUs with gossip. Probes then time out, and the false
+   * failures cause more gossip, without end. So a few join whenever there is CPU time to spare.
+   */
+  private static final int JOINS_TOGETHER_MAX = 4;
+
+  private static final double CALM_CPU_SHARE_MAX = 0.5;
+
+  /** Gossip is sent every 200 or 500 ms, and takes a few rounds to reach most agents. */
+  private static final long CALM_MILLIS = 1_000;
+
   private final Path folder;
+  private final String profile;
   // Reuse ports: a returning member with another port would be refused as a duplicate name.
   private final Map<String, Integer> ports = new LinkedHashMap<>();
   private final Map<String, SerfAgent> agents = new TreeMap<>();
 
+  /** With Serf's default timing. */
   SerfFleet(Path folder) {
+    this(folder, "lan");
+  }
+
+  /** With the timing of one of Serf's profiles. */
+  SerfFleet(Path folder, String profile) {
     this.folder = folder;
+    this.profile = profile;
   }
 
   @Override
@@ -34,7 +53,7 @@ final class SerfFleet implements Fleet {
       ports.put(name, FreePort.find());
     }
     int first = ports.values().iterator().next();
-    agents.put(name, SerfAgent.start(folder, name, ports.get(name), first));
+    agents.put(name, SerfAgent.start(folder, name, ports.get(name), first, profile));
   }
 
   /** Waits for each agent before the next, which might otherwise be given one of its ports. */
@@ -43,8 +62,32 @@ final class SerfFleet implements Fleet {
     for (String name : names) {
       start(name);
       Wait.until(name + " has joined", KNOWN_MILLIS_MAX, () -> shows(name, names.subList(0, 1)));
+      if (agents.size() % JOINS_TOGETHER_MAX == 0) {
+        awaitCalm();
+      }
     }
     awaitAll(names);
+  }
+
+  private void awaitCalm() throws IOException, InterruptedException {
+    double calmCores = CALM_CPU_SHARE_MAX * Runtime.getRuntime().availableProcessors();
+    for (long waited = 0; waited < KNOWN_MILLIS_MAX; waited += CALM_MILLIS) {
+      long before = cpuNanos();
+      Thread.sleep(CALM_MILLIS);
+      if ((cpuNanos() - before) / 1e6 < calmCores * CALM_MILLIS) {
+        return;
+      }
+    }
+    throw new IOException(agents.size() + " agents of Serf keep this machine busy; try fewer");
+  }
+
+  /** Returns the CPU time so far of the running agents. */
+  long cpuNanos() throws IOException {
+    long nanos = 0;
+    for (SerfAgent agent : agents.values()) {
+      nanos += agent.cpuNanos();
+    }
+    return nanos;
   }
 
   @Override

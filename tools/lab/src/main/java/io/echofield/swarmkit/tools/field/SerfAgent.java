@@ -14,7 +14,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Runs a Serf agent with its default timing, on loopback ports. One thread. */
+/** Runs a Serf agent on loopback ports. One thread. */
 public final class SerfAgent implements MeasuredProgram {
   private static final String PROGRAM = "serf";
   private static final String QUERY = "update-maps";
@@ -42,10 +42,12 @@ public final class SerfAgent implements MeasuredProgram {
    * @param folder for its log
    * @param port of its own
    * @param joined port of the agent to join; its own port: it starts a cluster
+   * @param profile Serf's name for a set of intervals and timeouts; its default is {@code lan}
    */
-  public static SerfAgent start(Path folder, String name, int port, int joined)
+  public static SerfAgent start(Path folder, String name, int port, int joined, String profile)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(PROGRAM, "agent", "-node=" + name));
+    command.add("-profile=" + profile);
     command.add("-bind=127.0.0.1:" + port);
     String rpcOption = "-rpc-addr=127.0.0.1:" + FreePort.find();
     command.add(rpcOption);
