@@ -46,8 +46,8 @@ record LinkRetention(
   /**
    * Returns the typed links and the one that received the answer, unless the machine already had
    * it. A member gets one link of each kind that the inviting node has, whichever link received the
-   * answer. A typed link replaces others to the same place; and if it is metered and received the
-   * answer, it replaces all, since they might use the same line without counting.
+   * answer. A typed link replaces others to the same place or broker; and if it is metered and
+   * received the answer, it replaces all, since they might use the same line without counting.
    *
    * @param answered the new link that received the answer
    * @param before the settings that the machine has stored
@@ -63,7 +63,7 @@ record LinkRetention(
     }
     LinkName inviter = new LinkName(grant.invitedBy());
     answered
-        .filter(text -> typed.stream().noneMatch(link -> place(link).equals(place(text))))
+        .filter(text -> !isReplaced(text))
         .map(
             text ->
                 grant.links().stream()
@@ -78,13 +78,28 @@ record LinkRetention(
               .collect(groupingBy(link -> new StoredLink(link).kind(), TreeMap::new, toList()));
       for (List<String> ways : kinds.values()) {
         List<String> places = ways.stream().map(LinkRetention::place).toList();
-        if (kept.stream().noneMatch(link -> places.contains(place(link)))) {
+        if (kept.stream().noneMatch(link -> places.contains(place(link)))
+            && ways.stream().noneMatch(this::isReplaced)) {
           String best = ways.stream().min(Comparator.comparing(this::rank)).orElseThrow();
           kept.add(withTariff(named(best, inviter, before), kept));
         }
       }
     }
     return kept;
+  }
+
+  /**
+   * Returns whether a typed link leads where this one does. An address of the inviting node's
+   * broker may not last, which is why people type its name.
+   */
+  private boolean isReplaced(String text) {
+    StoredLink link = new StoredLink(text);
+    return typed.stream()
+        .map(StoredLink::new)
+        .anyMatch(
+            own ->
+                own.place().equals(link.place())
+                    || (inviters.contains(own.place()) && own.kind().equals(link.kind())));
   }
 
   /** Adds its key to a typed link that leads to the inviting node: people type only the address. */

@@ -79,6 +79,19 @@ class LinkRetentionTest {
   }
 
   @Test
+  void aTypedNameOfTheBrokerReplacesItsAddressThatAnsweredFirst() {
+    Map<String, State> states = Map.of(PUBLIC, State.UP, NEAR, State.UP);
+    assertThat(
+            ways(false, List.of(PUBLIC), states)
+                .choose(Optional.of(NEAR), grant(), StoredSettings.NONE))
+        .containsExactly(PUBLIC + PIN);
+    assertThat(
+            ways(true, List.of(PUBLIC), states)
+                .choose(Optional.of(NEAR), grant(), StoredSettings.NONE))
+        .containsExactly(PUBLIC + PIN, WEB + PIN + "&name=base");
+  }
+
+  @Test
   void aMemberThatWasAnsweredOnAMeteredLinkGetsNoFreeOneBesideIt() {
     String typed = "mqtt://broker.example.org" + METERED;
     LinkRetention ways = ways(true, List.of(typed), Map.of(NEAR, State.UP));
@@ -97,7 +110,8 @@ class LinkRetentionTest {
   private static LinkRetention ways(boolean member, List<String> typed, Map<String, State> states) {
     Map<String, LinkStatus> tried = new HashMap<>();
     states.forEach((place, state) -> tried.put(place, status(place, state)));
-    return new LinkRetention(member, typed, List.of(FAR, NEAR), FOLDER, tried, Set.of(PUBLIC));
+    Set<String> inviters = states.containsKey(PUBLIC) ? Set.of(PUBLIC) : Set.of();
+    return new LinkRetention(member, typed, List.of(FAR, NEAR), FOLDER, tried, inviters);
   }
 
   private static LinkStatus status(String place, State state) {
