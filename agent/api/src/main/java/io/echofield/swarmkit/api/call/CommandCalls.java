@@ -47,6 +47,7 @@ final class CommandCalls {
                   text("title"),
                   text("topic_root"),
                   number("port"),
+                  flag("no_broker"),
                   flag("no_authority"),
                   flag("encrypt"),
                   number("keep"))
@@ -67,7 +68,7 @@ final class CommandCalls {
                   "join",
                   text("code").upTo(CallSignature.LONG_CHARACTERS_MAX),
                   file("membership"),
-                  list("links").onlyWith("code"),
+                  list("links"),
                   flag("leave"),
                   flag("rename").onlyWith("membership"))
               .changing("join the swarm of the invitation"),

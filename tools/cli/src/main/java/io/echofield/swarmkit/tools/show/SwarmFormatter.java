@@ -164,7 +164,7 @@ public final class SwarmFormatter {
           .list();
     }
     return List.of(
-        "This node's broker accepts no other machines. Add a link between the two there:", append);
+        "This node has no broker for other machines. Name a link that both can use:", append);
   }
 
   private static String until(String expires, Instant now) {

@@ -67,6 +67,7 @@ final class JoinClient {
   private final Signer self;
   private final List<Link> links;
   private final Set<LinkName> preferred;
+  private final Predicate<Link> foreign;
   private final Supplier<List<Link>> more;
   private final Predicate<Map<LinkName, LinkStatus>> settled;
   private final Set<LinkName> met = ConcurrentHashMap.newKeySet();
@@ -90,6 +91,7 @@ final class JoinClient {
    * Uses new links that were never started.
    *
    * @param preferred links whose answer counts, even if another link receives it a little earlier
+   * @param foreign returns whether a link logs in without the invitation or the swarm's key
    * @param more returns further links; called while none is up
    * @param settled returns whether the states of the links suffice, once the answer is there
    */
@@ -98,12 +100,14 @@ final class JoinClient {
       Signer self,
       List<Link> links,
       Set<LinkName> preferred,
+      Predicate<Link> foreign,
       Supplier<List<Link>> more,
       Predicate<Map<LinkName, LinkStatus>> settled) {
     this.invitation = invitation;
     this.self = self;
     this.links = new CopyOnWriteArrayList<>(links);
     this.preferred = Set.copyOf(preferred);
+    this.foreign = foreign;
     this.more = more;
     this.settled = settled;
   }
@@ -152,7 +156,8 @@ final class JoinClient {
         if (answer != null) {
           return settle(prefer(answer, message));
         }
-        if (end(denials()).isPresent()) {
+        if (end(denials()).isPresent()
+            || links.stream().allMatch(link -> foreign.test(link) && link.denial().isPresent())) {
           break;
         }
         if (links.stream().noneMatch(link -> link.status().state() == LinkStatus.State.UP)) {
@@ -161,7 +166,7 @@ final class JoinClient {
           links.addAll(found);
         }
       }
-      throw silence(tried(), denials(), timeoutMillis);
+      throw silence(tried(), denials(), links.stream().allMatch(foreign), timeoutMillis);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AgentException(Exit.UNAVAILABLE, "interrupted while joining", "join again", e);
@@ -214,11 +219,14 @@ final class JoinClient {
     return new Answer(answer.link(), answer.grant(), states, Set.copyOf(met));
   }
 
-  /** Returns the words of those that do not let this node in, by their addresses. */
+  /** Returns the words of those that do not accept the invitation, by their addresses. */
   private Map<String, String> denials() {
     Map<String, String> denials = new LinkedHashMap<>();
-    links.forEach(
-        link -> link.denial().ifPresent(words -> denials.put(link.status().address(), words)));
+    for (Link link : links) {
+      if (!foreign.test(link)) {
+        link.denial().ifPresent(words -> denials.put(link.status().address(), words));
+      }
+    }
     return denials;
   }
 
@@ -229,8 +237,13 @@ final class JoinClient {
         .findFirst();
   }
 
+  /**
+   * Explains why no answer came.
+   *
+   * @param allForeign whether no link leads to a broker or hub of the swarm itself
+   */
   static AgentException silence(
-      List<LinkStatus> links, Map<String, String> denials, long timeoutMillis) {
+      List<LinkStatus> links, Map<String, String> denials, boolean allForeign, long timeoutMillis) {
     String ask = "ask for a new one; on the machine that made it: echofield swarm invite";
     Optional<Invitation.End> end = end(denials);
     if (end.isPresent()) {
@@ -259,14 +272,20 @@ final class JoinClient {
               "reached %s, but the inviting node did not answer within %d s",
               String.join(", ", reached), timeoutMillis / 1_000),
           "on the machine that issued the invitation, check that the agent is running and has the"
-              + " same link: echofield link list; without a common link, a file does: echofield"
-              + " swarm invite NODE --file FILE --offline");
+              + " same link: echofield link list; gateways do not forward invitations. Without a"
+              + " common link, a file does: echofield swarm invite NODE --file FILE --offline");
     }
+    Optional<String> ofLink =
+        links.stream()
+            .map(LinkStatus::next)
+            .filter(next -> allForeign && !next.isEmpty())
+            .findFirst();
     return new AgentException(
         Exit.UNAVAILABLE,
         "cannot reach the inviting node: " + String.join(", ", failed),
-        "check that the agent runs on the inviting machine and that this one is in its network; or"
-            + " name another link with --link or --sync-path");
+        ofLink.orElse(
+            "check that the agent runs on the inviting machine and that this one is in its"
+                + " network; or name another link with --link or --sync-path"));
   }
 
   /** Collects the answers from the received messages. */

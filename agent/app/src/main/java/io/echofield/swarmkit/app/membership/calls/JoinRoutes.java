@@ -70,6 +70,9 @@ final class JoinRoutes {
   /** Links to the inviting node's broker. */
   private final Set<LinkName> inviters = new HashSet<>();
 
+  /** Links to brokers with accounts of their own, which know nothing of the invitation. */
+  private final Set<Link> foreign = new HashSet<>();
+
   private final Set<LinkName> preferred = new HashSet<>();
   private final List<Runnable> tidying = new ArrayList<>();
 
@@ -200,8 +203,7 @@ final class JoinRoutes {
     }
     if (names.isEmpty() || !hasInvitersKey(link)) {
       LinkName name = unusedName(draft.proposal());
-      links.put(name, maker.apply(draft.make().apply(name)));
-      addresses.put(name, link.address());
+      add(name, link, maker.apply(draft.make().apply(name)));
       names.add(name);
     }
     names.forEach(name -> keep.put(name, text));
@@ -210,10 +212,17 @@ final class JoinRoutes {
     }
   }
 
-  /** Adds a link that the machine already has. */
-  private void addOwn(LinkSetting link, Link made, LinkName name) {
+  private void add(LinkName name, LinkSetting link, Link made) {
     links.put(name, made);
     addresses.put(name, link.address());
+    if (link instanceof MqttLinkSetting mqtt && !mqtt.swarm()) {
+      foreign.add(made);
+    }
+  }
+
+  /** Adds a link that the machine already has. */
+  private void addOwn(LinkSetting link, Link made, LinkName name) {
+    add(name, link, made);
     alreadyConfigured.add(link.address());
     if (link.tariff().isPresent()) {
       preferred.add(name);
@@ -259,9 +268,8 @@ final class JoinRoutes {
             Optional.empty(),
             Optional.of(Tariff.OPEN).filter(any -> !preferred.isEmpty() || metered().isPresent()));
     Link link = inviter.apply(setting);
-    links.put(name, link);
+    add(name, setting, link);
     keep.put(name, setting.address());
-    addresses.put(name, setting.address());
     inviters.add(name);
     inviterAddresses.add(address);
     return link;
@@ -321,6 +329,11 @@ final class JoinRoutes {
 
   List<Link> links() {
     return List.copyOf(links.values());
+  }
+
+  /** Returns whether a link logs in without the invitation or the swarm's key. */
+  boolean isForeign(Link link) {
+    return foreign.contains(link);
   }
 
   /** Returns the metered links that were typed or configured: if one works, it is enough. */

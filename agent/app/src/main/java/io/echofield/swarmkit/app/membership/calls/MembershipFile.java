@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
@@ -13,6 +14,7 @@ import io.echofield.swarmkit.app.membership.keys.MembershipText;
 import io.echofield.swarmkit.app.membership.keys.RosterFile;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
+import io.echofield.swarmkit.app.settings.links.LinkDraft;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -133,12 +135,17 @@ public final class MembershipFile {
   /**
    * Makes this machine the node that such a text describes.
    *
+   * @param links to store, as given to {@code --link}
    * @param leave whether it may leave its closed swarm
    * @param rename whether it may lose a name that a person gave it
    */
-  Map<String, Object> join(String text, boolean leave, boolean rename)
+  Map<String, Object> join(String text, List<String> links, boolean leave, boolean rename)
       throws AgentException, KeyException {
     MembershipText membership = MembershipText.parse(text, EntryWire::new);
+    Settings configured = agent.configured();
+    for (String link : links) {
+      LinkDraft unused = StoredSettings.draft(link, Origin.flag("--link"), configured.dataDir());
+    }
     AgentNode before = agent.node();
     boolean belongs = before.closed().isPresent() && !before.authority().hasLeft();
     if (before.identity().signer().author().equals(membership.signer().author())) {
@@ -161,21 +168,22 @@ public final class MembershipFile {
           NodeId.nearest(Surroundings.ofThisProcess().hostName()));
     }
     String root = membership.swarm().credentials().name();
-    Settings configured = agent.configured();
     JoinRoutes.refuseOther("topic_root", configured.topicRoot(), Settings.TOPIC_ROOT_DEFAULT, root);
     JoinRoutes.refuseOther("cell", configured.cell(), Settings.CELL_DEFAULT, membership.cell());
-    StoredSettings past = StoredSettings.read(new NodeFolders(configured.dataDir()));
+    StoredSettings past =
+        StoredSettings.read(new NodeFolders(configured.dataDir())).withNames(configured);
     if (SwarmLeave.isOther(before, membership.swarm().credentials().swarmId())) {
       past = SwarmLeave.withoutLinks(past, link -> false);
     }
-    StoredSettings kept = past.withName(membership.node()).withTopics(root, membership.cell());
+    StoredSettings kept =
+        past.withName(membership.node()).withTopics(root, membership.cell()).withLinks(links);
     Settings unused = kept.over(configured); // fails now rather than at the next start
     Map<String, Object> document = Documents.of("join");
     document.put("title", membership.swarm().title());
     document.put("swarm", root);
     document.put("node", membership.node().text());
     document.put("node_before", before.settings().nodeId().text());
-    document.put("links", List.of());
+    document.put("links", links);
     document.put("member_already", false);
     document.put("by_file", true);
     document.put("roster_complete", !membership.roster().isEmpty());

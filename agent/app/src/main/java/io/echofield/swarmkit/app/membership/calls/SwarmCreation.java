@@ -52,6 +52,9 @@ public final class SwarmCreation {
     if (keep != KeepPoll.ALL && arguments.flag("no_authority")) {
       throw new IllegalArgumentException("a swarm without the authority's key cannot forget tasks");
     }
+    if (arguments.flag("no_broker") && arguments.number("port", 0, 1, HostPort.PORT_MAX) != 0) {
+      throw new IllegalArgumentException("a node without a broker needs no port for it");
+    }
     AgentNode before = agent.node();
     Optional<ClosedSwarm> closed = before.closed();
     if (closed.isPresent()) {
@@ -79,7 +82,8 @@ public final class SwarmCreation {
     StoredSettings kept = StoredSettings.read(new NodeFolders(settings.dataDir()));
     StoredSettings known =
         topicRoot.equals(settings.topicRoot()) ? kept : kept.withTopics(topicRoot, settings.cell());
-    boolean opens = agent.brokers().isPresent() || !agent.isLive();
+    boolean opens =
+        !arguments.flag("no_broker") && (agent.brokers().isPresent() || !agent.isLive());
     StoredSettings next = opens ? known.withBroker(BrokerSetting.everywhere(port)) : known;
     NewSwarm made = make(before, topicRoot, arguments.flag("encrypt"));
     SwarmMove.enter(

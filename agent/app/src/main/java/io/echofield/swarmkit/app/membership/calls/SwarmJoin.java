@@ -76,14 +76,19 @@ public final class SwarmJoin {
 
   private Map<String, Object> enter(Arguments arguments) throws AgentException, KeyException {
     Optional<String> membership = arguments.optionalText("membership");
+    List<String> typed = arguments.list("links");
     if (membership.isPresent()) {
-      return new MembershipFile(agent)
-          .join(membership.get(), arguments.flag("leave"), arguments.flag("rename"));
+      Map<String, Object> document =
+          new MembershipFile(agent)
+              .join(membership.get(), typed, arguments.flag("leave"), arguments.flag("rename"));
+      if (!typed.isEmpty() && agent.isLive()) {
+        document.put("link_states", tried(typed).report(typed));
+      }
+      return document;
     }
     InviteCode code = InviteCode.parse(arguments.text("code"));
     Invitation invitation =
         new Invitation(code.secret(), Optional.empty(), 1, Long.MAX_VALUE, List.of());
-    List<String> typed = arguments.list("links");
     AgentNode before = agent.node();
     if (before.admissions().invitations().named(invitation.id()).isPresent()) {
       throw new IllegalArgumentException(
@@ -191,6 +196,7 @@ public final class SwarmJoin {
             node.identity().signer(),
             routes.links(),
             routes.preferred(),
+            routes::isForeign,
             () -> routes.announced(node),
             states -> routes.toKeep(states, Set.of(), member.isPresent()).isSettled());
     asking = Optional.of(client);

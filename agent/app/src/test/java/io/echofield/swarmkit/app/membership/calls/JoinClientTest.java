@@ -47,7 +47,7 @@ final class JoinClientTest {
     base.enter(State.DOWN, "no answer in time", "");
     Map<String, String> denials = denial == null ? Map.of() : Map.of("base", denial);
 
-    assertThat(JoinClient.silence(List.of(base.status()), denials, 90_000))
+    assertThat(JoinClient.silence(List.of(base.status()), denials, false, 90_000))
         .hasMessageStartingWith(said);
   }
 
@@ -55,7 +55,7 @@ final class JoinClientTest {
   void silenceOnAWorkingLinkSuggestsThatTheInviterLacksThatLink() {
     LinkStatusRecorder hub = new LinkStatusRecorder(new LinkName("hub"), "mqtt", "mqtt://hub:1883");
     hub.enter(State.UP, "", "");
-    AgentException silence = JoinClient.silence(List.of(hub.status()), Map.of(), 90_000);
+    AgentException silence = JoinClient.silence(List.of(hub.status()), Map.of(), true, 90_000);
     assertThat(silence)
         .hasMessage("reached mqtt://hub:1883, but the inviting node did not answer within 90 s");
     assertThat(silence.next()).contains("has the same link: echofield link list", "--offline");
@@ -74,7 +74,8 @@ final class JoinClientTest {
     Ed25519Signer self = Ed25519Signer.generate(new Random(1));
     Link dropped = new DroppedAfterAnswer(invitation, self.publicKey());
     JoinClient client =
-        new JoinClient(invitation, self, List.of(dropped), Set.of(), List::of, states -> true);
+        new JoinClient(
+            invitation, self, List.of(dropped), Set.of(), link -> false, List::of, states -> true);
 
     JoinClient.Answer answer = client.ask(new NodeId("van"), Optional.empty(), 60_000, () -> false);
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     customSynopsis = {
       "echofield swarm create TITLE [--encrypt] [--keep N] [--port N]",
-      "                              [--no-authority]"
+      "                              [--no-broker] [--no-authority]"
     },
     description = {
       "Closes the swarm of this machine: from now on only invited machines take part.",
@@ -36,6 +36,11 @@ public final class SwarmCreateCommand extends Subcommand {
       paramLabel = "N",
       description = "port of this node's broker for other machines (default: 8883)")
   private Integer port;
+
+  @Option(
+      names = "--no-broker",
+      description = "start no embedded broker: machines meet on another broker or a folder")
+  private boolean noBroker;
 
   @Option(
       names = "--no-authority",
@@ -65,6 +70,10 @@ public final class SwarmCreateCommand extends Subcommand {
     if (port != null) {
       arguments.put("port", port);
       command.append(" --port ").append(port);
+    }
+    if (noBroker) {
+      arguments.put("no_broker", true);
+      command.append(" --no-broker");
     }
     if (noAuthority) {
       arguments.put("no_authority", true);
