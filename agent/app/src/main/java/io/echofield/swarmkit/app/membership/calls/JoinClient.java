@@ -156,8 +156,7 @@ final class JoinClient {
         if (answer != null) {
           return settle(prefer(answer, message));
         }
-        if (end(denials()).isPresent()
-            || links.stream().allMatch(link -> foreign.test(link) && link.denial().isPresent())) {
+        if (end(denials()).isPresent()) {
           break;
         }
         if (links.stream().noneMatch(link -> link.status().state() == LinkStatus.State.UP)) {
