@@ -59,6 +59,15 @@ public record ProcessMark(long pid, String start) {
     }
   }
 
+  /**
+   * Returns whether this process of the current boot started before the first process that is
+   * visible here, and so in another container, or in an earlier run of this one.
+   */
+  public boolean isOfEarlierContainer() {
+    String ticks = time(start);
+    return ticks.matches("[0-9]{1,18}") && Long.parseLong(ticks) < firstStart();
+  }
+
   /** Returns whether this same process is still alive. */
   public boolean isAlive() {
     Optional<ProcessHandle> handle = ProcessHandle.of(pid).filter(ProcessHandle::isAlive);

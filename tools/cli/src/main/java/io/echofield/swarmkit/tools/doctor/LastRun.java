@@ -23,13 +23,18 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A running agent notes its process, its memory and how many processes the kernel has killed for
  * lack of memory, and keeps the file open. If the heap ends, a command that the start script gave
- * Java appends a line. If the process is gone without that line and the kernel's count has risen,
- * the kernel probably killed it. The next agent carries the finding over. A file that cannot be
+ * Java appends a line; so does the entry script of a container if the kernel kills the agent. If
+ * the process is gone without such a line and the count has risen, the kernel probably killed it.
+ * The count is that of its control group while the group exists, else that of the machine, which
+ * says nothing about a container. The next agent carries the finding over. A file that cannot be
  * written costs only the diagnosis.
  */
 public final class LastRun implements AutoCloseable {
   /** Begins the line that the start script has appended. */
   static final String OUT_OF_HEAP = "out of heap";
+
+  /** The line that the entry script of a container has appended. */
+  static final String OUT_OF_RAM = "out of RAM";
 
   /** How long an exit is reported after the agent was started again. */
   static final long SHOWN_MILLIS = TimeUnit.DAYS.toMillis(7);
@@ -43,6 +48,7 @@ public final class LastRun implements AutoCloseable {
   // fixed
   private final Path file;
   private final LongSupplier kernelKills;
+  private final GroupKills groupKills;
   private final MemoryLimit limit;
 
   // from begin to close
@@ -68,13 +74,18 @@ public final class LastRun implements AutoCloseable {
 
   /** Reads and writes nothing yet. */
   public LastRun(Path dataFolder) {
-    this(dataFolder, LastRun::kernelKills, MemoryLimit.ofThisProcess());
+    this(
+        dataFolder,
+        LastRun::kernelKills,
+        new GroupKills(Path.of("/")),
+        MemoryLimit.ofThisProcess());
   }
 
-  LastRun(Path dataFolder, LongSupplier kernelKills, MemoryLimit limit) {
+  LastRun(Path dataFolder, LongSupplier kernelKills, GroupKills groupKills, MemoryLimit limit) {
     this.limit = limit;
     this.file = new NodeFolders(dataFolder).lastRun();
     this.kernelKills = kernelKills;
+    this.groupKills = groupKills;
   }
 
   /** Linux counts since its start, the kills in control groups too; 0 elsewhere. */
@@ -112,6 +123,7 @@ public final class LastRun implements AutoCloseable {
                   limit.heapMegabytes(),
                   limit.megabytes(),
                   kernelKills.getAsLong())
+              + groupKills.line()
               + earlier.map(MemoryExit::line).orElse(""));
       open = Optional.of(Files.newOutputStream(file, StandardOpenOption.APPEND));
     } catch (IOException e) {
@@ -190,9 +202,16 @@ public final class LastRun implements AutoCloseable {
     if (gone.isPresent() && text.contains(OUT_OF_HEAP)) {
       return Optional.of(new MemoryExit(false, heap, file.toFile().lastModified()));
     }
-    return gone.filter(process -> boot(process).equals(boot(ProcessMark.ofThisProcess())))
-        .filter(process -> kernelKills.getAsLong() > number(text, "kernel_kills", 0))
+    return gone.filter(process -> text.contains(OUT_OF_RAM) || killsRose(process, text))
         .map(process -> new MemoryExit(true, heap, nowMillis));
+  }
+
+  private boolean killsRose(ProcessMark process, String text) {
+    return boot(process).equals(boot(ProcessMark.ofThisProcess()))
+        && !process.isOfEarlierContainer()
+        && groupKills
+            .roseSince(text)
+            .orElseGet(() -> kernelKills.getAsLong() > number(text, "kernel_kills", 0));
   }
 
   private static String boot(ProcessMark process) {

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code doctor} names an exit for lack of memory, and no other. */
 class LastRunTest {
@@ -15,6 +17,7 @@ class LastRunTest {
   private static final String DEAD = "process 99999999 ";
 
   @TempDir private Path folder;
+  @TempDir private Path root;
 
   private final long now = System.currentTimeMillis();
   private long kernelKills = 3;
@@ -40,6 +43,44 @@ class LastRunTest {
     Diagnosis found = lastRun().diagnosis(now).orElseThrow();
     assertThat(found.verdict()).isEqualTo(Diagnosis.Verdict.FIX);
     assertThat(found.found()).contains("killed by the kernel");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0::/a b.service, a b.service/memory.events",
+    "0::/, memory.events",
+    "4:memory:/a.service, memory/a.service/memory.oom_control",
+    "4:memory:/docker/1f, memory/memory.oom_control"
+  })
+  void aKillInAnotherControlGroupIsIgnored(String own, String name) throws IOException {
+    Path counter = group(own, name);
+    die("");
+    kernelKills++;
+    assertThat(lastRun().diagnosis(now)).isEmpty();
+
+    Files.writeString(counter, "oom_kill_disable 0\noom_kill 2\n");
+
+    assertThat(lastRun().diagnosis(now).orElseThrow().found()).contains("killed by the kernel");
+  }
+
+  @Test
+  void theMachinesCountAppliesIfTheGroupOfAServiceWasReplaced() throws IOException {
+    Path counter = group("0::/a.service", "a.service/memory.events");
+    die("");
+    Files.move(counter, counter.resolveSibling("earlier"));
+    Files.writeString(counter, "oom_kill 0\n");
+    assertThat(lastRun().diagnosis(now)).isEmpty();
+
+    kernelKills++;
+
+    assertThat(lastRun().diagnosis(now).orElseThrow().found()).contains("killed by the kernel");
+  }
+
+  @Test
+  void theKillThatAContainerHasNotedIsNamed() throws IOException {
+    die(LastRun.OUT_OF_RAM + "\n");
+
+    assertThat(lastRun().diagnosis(now).orElseThrow().found()).contains("killed by the kernel");
   }
 
   @Test
@@ -103,10 +144,19 @@ class LastRunTest {
   }
 
   private String foundWith(MemoryLimit limit) {
-    try (LastRun agent = new LastRun(folder, () -> kernelKills, limit)) {
+    try (LastRun agent = new LastRun(folder, () -> kernelKills, new GroupKills(root), limit)) {
       agent.begin(now);
       return lastRun().limitDiagnosis().map(Diagnosis::found).orElse("");
     }
+  }
+
+  /** Puts this process into a control group that has had one kill, and returns its counter. */
+  private Path group(String own, String name) throws IOException {
+    Files.writeString(
+        Files.createDirectories(root.resolve("proc/self")).resolve("cgroup"), own + "\n");
+    Path counter = root.resolve("sys/fs/cgroup").resolve(name);
+    Files.createDirectories(counter.getParent());
+    return Files.writeString(counter, "oom_kill_disable 0\noom_kill 1\n");
   }
 
   /** Leaves the file as a process does that ends abruptly. */
@@ -124,6 +174,7 @@ class LastRunTest {
   }
 
   private LastRun lastRun() {
-    return new LastRun(folder, () -> kernelKills, new MemoryLimit(1_024, 512));
+    return new LastRun(
+        folder, () -> kernelKills, new GroupKills(root), new MemoryLimit(1_024, 512));
   }
 }

@@ -1,0 +1,77 @@
+package io.echofield.swarmkit.tools.doctor;
+
+import io.echofield.swarmkit.machine.KernelFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads how many processes of a control group the kernel has killed for lack of memory, in both
+ * versions of its interface. The count ends with the group, which a restart usually replaces.
+ */
+final class GroupKills {
+  private static final Pattern UNIFIED = Pattern.compile("(?m)^0::/(.*)$");
+  private static final Pattern MEMORY =
+      Pattern.compile("(?m)^[0-9]+:(?:[^:]*,)?memory(?:,[^:]*)?:/(.*)$");
+  private static final Pattern KILLS = Pattern.compile("(?m)^oom_kill ([0-9]{1,18})$");
+  private static final Pattern LINE =
+      Pattern.compile("(?m)^group_kills ([0-9]{1,18}) ([0-9]+) (/.*)$");
+
+  private final Path root;
+
+  /** {@code root} has the folders {@code proc} and {@code sys}. */
+  GroupKills(Path root) {
+    this.root = root;
+  }
+
+  /** The inode tells a group from a later one of the same name. */
+  private record Count(long kills, String inode, Path file) {}
+
+  /** Returns a line with the count of this process's group; an empty string if it has none. */
+  String line() {
+    String own = KernelFiles.whole(root.resolve("proc/self/cgroup"));
+    return ownCount(MEMORY.matcher(own), "sys/fs/cgroup/memory", "memory.oom_control")
+        .or(() -> ownCount(UNIFIED.matcher(own), "sys/fs/cgroup", "memory.events"))
+        .map(now -> "group_kills " + now.kills() + " " + now.inode() + " " + now.file() + "\n")
+        .orElse("");
+  }
+
+  /**
+   * Returns whether the count has risen since a {@link #line} in this text was written; empty if
+   * there is no such line, or its group is gone.
+   */
+  Optional<Boolean> roseSince(String text) {
+    Matcher line = LINE.matcher(text);
+    return line.find()
+        ? count(line.group(3))
+            .filter(now -> now.inode().equals(line.group(2)))
+            .map(now -> now.kills() > Long.parseLong(line.group(1)))
+        : Optional.empty();
+  }
+
+  /** A container may see its group at the top, under the name that it has outside. */
+  private Optional<Count> ownCount(Matcher group, String top, String name) {
+    String folder = root.resolve(top) + "/";
+    return group.find()
+        ? count(folder + group.group(1) + "/" + name).or(() -> count(folder + name))
+        : Optional.empty();
+  }
+
+  private static Optional<Count> count(String name) {
+    try {
+      Path file = Path.of(name);
+      String inode = String.valueOf(Files.getAttribute(file, "unix:ino"));
+      Matcher kills = KILLS.matcher(KernelFiles.text(file).orElse(""));
+      return kills.find()
+          ? Optional.of(new Count(Long.parseLong(kills.group(1)), inode, file))
+          : Optional.empty();
+    } catch (IOException | InvalidPathException | UnsupportedOperationException e) {
+      // The group is gone, the line is damaged, or this is not Linux.
+      return Optional.empty();
+    }
+  }
+}
