@@ -628,6 +628,21 @@ class SettingsFaultsTest {
   }
 
   @Test
+  void aFaultInAGeneratedFileNamesItsSource() {
+    SettingsFixture.write(machine.work.resolve("generated.yaml"), "helth: 1");
+    machine.environment.put("ECHOFIELD_CONFIG", "generated.yaml");
+    machine.environment.put("ECHOFIELD_CONFIG_LABEL", "$ECHOFIELD_SETTINGS");
+    assertThat(machine.faults(AgentFlags.none()))
+        .singleElement()
+        .asString()
+        .startsWith("$ECHOFIELD_SETTINGS:1:1: ");
+    assertThat(machine.faults(AgentFlags.none().with(Flag.CONFIG, "generated.yaml")))
+        .singleElement()
+        .asString()
+        .startsWith("generated.yaml:1:1: ");
+  }
+
+  @Test
   void aPathWithAVariableIsRefusedInEverySetting() {
     machine.environment.put("ECHOFIELD_DATA", "$HOME/data");
     machine.file(

@@ -25,6 +25,9 @@ public record ConfigFile(String label, Path path) {
   /** The environment's variable that names a file. */
   static final String VARIABLE = "ECHOFIELD_CONFIG";
 
+  /** What messages call that file, if it was generated: the container image names its source. */
+  private static final String LABEL_VARIABLE = "ECHOFIELD_CONFIG_LABEL";
+
   public static final String NAME = "echo_config.yaml";
 
   /** A longer file is refused unread. */
@@ -42,7 +45,9 @@ public record ConfigFile(String label, Path path) {
     }
     Optional<String> variable = surroundings.variable(VARIABLE);
     if (variable.isPresent()) {
-      return named(variable.get(), Origin.environment(VARIABLE), surroundings, faults);
+      String label = surroundings.variable(LABEL_VARIABLE).orElse(variable.get());
+      return named(variable.get(), Origin.environment(VARIABLE), surroundings, faults)
+          .map(file -> new ConfigFile(label, file.path()));
     }
     Path here = surroundings.workingFolder().resolve(NAME);
     if (Files.exists(here)) {
