@@ -27,7 +27,10 @@ public final class NatsCluster implements AutoCloseable {
   public static final int SERVERS = 3;
 
   private static final String PROGRAM = "/usr/sbin/nats-server";
-  private static final int PORT = 8883;
+
+  /** Not the recipe's 8883, on which an embedded broker of this machine takes all addresses. */
+  private static final int PORT = 8884;
+
   private static final long READY_MILLIS_MAX = 120_000;
 
   /** What IP and TCP add to each segment, with the option for timestamps. */
@@ -95,6 +98,7 @@ public final class NatsCluster implements AutoCloseable {
           folder.resolve("hub-" + server + ".conf"),
           recipe()
               .replaceAll("0\\.0\\.0\\.0|127\\.0\\.0\\.1", network + server)
+              .replace(":8883", ":" + PORT)
               .replace("//hub-", "//" + network)
               .replace("server_name: hub-1", "server_name: hub-" + server)
               .replace("/var/lib/nats", folder + "/hub-" + server)
@@ -133,8 +137,9 @@ public final class NatsCluster implements AutoCloseable {
 
   /** Returns the text of {@code --link} for a node that tries this server first. */
   public String link(int first) {
+    List<String> addresses = hosts(first).stream().map(host -> host + ":" + PORT).toList();
     return "mqtts://fleet@%s?password_file=%s/hub.password&ca_file=%s/hub.pem"
-        .formatted(String.join(",", hosts(first)), folder, folder);
+        .formatted(String.join(",", addresses), folder, folder);
   }
 
   private List<String> hosts(int first) {
