@@ -77,10 +77,18 @@ final class OutputReader implements Runnable {
   }
 
   /** Returns the output so far, after a short wait for the rest of a program that has ended. */
-  String text(long waitMillis) throws InterruptedException {
+  String text(long waitMillis) {
+    boolean interrupted = false;
     // In steps: a pause of this whole process, in which nothing was read, must not use up the wait.
     for (long left = waitMillis; left > 0 && thread.isAlive(); left -= STEP_MILLIS) {
-      thread.join(STEP_MILLIS);
+      try {
+        thread.join(STEP_MILLIS);
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
+    }
+    if (interrupted) {
+      Thread.currentThread().interrupt();
     }
     stopped = true;
     synchronized (this) {

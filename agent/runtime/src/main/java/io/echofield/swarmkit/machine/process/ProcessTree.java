@@ -68,16 +68,30 @@ final class ProcessTree {
     return kill();
   }
 
-  /** Asks all processes to end, and kills those that are still alive after this time. */
-  void end(long graceMillis) throws InterruptedException {
-    List<ProcessHandle> alive = alive();
-    alive.forEach(ProcessHandle::destroy);
+  /**
+   * Asks all processes to end, and kills those that are still alive after this time. An interrupt
+   * does not shorten it, and stays set.
+   */
+  void end(long graceMillis) {
+    boolean interrupted = Thread.interrupted();
+    alive().forEach(ProcessHandle::destroy);
     long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(graceMillis);
-    while (!alive.isEmpty() && System.nanoTime() - until < 0) {
-      TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-      alive = alive();
+    while (!isGone() && System.nanoTime() - until < 0) {
+      try {
+        TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+      } catch (InterruptedException e) {
+        interrupted = true;
+      }
     }
     kill();
+    if (interrupted) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Looks twice: a process that forks and ends during one look hides its child from it. */
+  private boolean isGone() {
+    return Stream.generate(this::alive).limit(2).allMatch(List::isEmpty);
   }
 
   /**

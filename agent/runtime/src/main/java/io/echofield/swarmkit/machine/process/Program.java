@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * give a node: it gets the {@link ScriptEnvironment} and its {@link Interpreter}.
  *
  * <p>A program may fork, leave its session, ignore signals and write without end. It is asked to
- * end at the deadline and killed {@link #GRACE_MILLIS} later, together with every process that it
- * started.
+ * end at the deadline, or when the calling thread is interrupted ({@link Stopped}), and killed
+ * {@link #GRACE_MILLIS} later, together with every process that it started.
  */
 public final class Program {
   /** Longest output that is kept, in bytes. Of a longer one, the beginning and the end are kept. */
@@ -69,6 +69,23 @@ public final class Program {
     public String lastLine() {
       String[] lines = output.strip().split("\\R");
       return lines[lines.length - 1].strip();
+    }
+  }
+
+  /** The calling thread was interrupted; the program and all its processes have ended. */
+  public static final class Stopped extends InterruptedException {
+    private static final long serialVersionUID = 1L;
+
+    private final String output;
+
+    private Stopped(String output) {
+      super("the program was stopped");
+      this.output = output;
+    }
+
+    /** Returns the output, including that of the grace period. */
+    public String output() {
+      return output;
     }
   }
 
@@ -239,8 +256,9 @@ public final class Program {
       Process process = start(words, folder.path(), mark, terms);
       ProcessTree tree = new ProcessTree(process, marker(launches) + "=" + mark, limit);
       boolean over = false;
+      OutputReader output = null;
       try {
-        OutputReader output =
+        output =
             terms.verbose()
                 ? OutputReader.ofLong(process.getInputStream())
                 : OutputReader.of(process.getInputStream());
@@ -253,6 +271,9 @@ public final class Program {
           return new Ended(0, "", false, true, 0);
         } else if (late) {
           tree.end(GRACE_MILLIS);
+          if (Thread.interrupted()) {
+            throw new InterruptedException();
+          }
         } else if (!launches) {
           strays = tree.clear();
         }
@@ -260,6 +281,14 @@ public final class Program {
         int exit = exit(process);
         String said = errors == null ? "" : errors.text(LAST_OUTPUT_MILLIS);
         return new Ended(exit, output.text(LAST_OUTPUT_MILLIS), late, false, strays, said);
+      } catch (InterruptedException e) {
+        if (!over) {
+          tree.end(GRACE_MILLIS);
+        }
+        over = true;
+        Stopped stopped = new Stopped(output.text(LAST_OUTPUT_MILLIS));
+        Thread.interrupted(); // the exception stands for further interrupts too
+        throw stopped;
       } finally {
         if (!over) {
           tree.kill();

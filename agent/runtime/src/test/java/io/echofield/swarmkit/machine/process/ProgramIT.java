@@ -229,6 +229,37 @@ class ProgramIT {
   }
 
   @Test
+  void interruptsLetAScriptAndItsChildrenCleanUp() throws Exception {
+    Path cleaned = pidFile(1).resolveSibling("cleaned");
+    String text =
+        """
+        #!/bin/sh
+        trap 'wait; echo tidy; exit 1' TERM
+        echo begun
+        (trap 'sleep 0.2; touch %s; exit' TERM; echo $$ >%s; while :; do sleep 0.05; done) &
+        wait
+        """
+            .formatted(cleaned, pidFile(1));
+    List<String> command = List.of(program("tidy", text).toString());
+    FutureTask<Program.Ended> run =
+        new FutureTask<>(() -> Program.runScript(command, Waits.ampleDeadlineNanos()));
+    Thread thread = new Thread(run);
+    thread.start();
+    await().until(() -> Files.exists(pidFile(1)) && Files.size(pidFile(1)) > 0);
+    while (thread.isAlive()) {
+      thread.interrupt();
+      thread.join(1);
+    }
+    assertThatThrownBy(run::get)
+        .cause()
+        .isInstanceOfSatisfying(
+            Program.Stopped.class,
+            stopped -> assertThat(stopped.output()).contains("begun", "tidy"));
+    assertThat(cleaned).exists();
+    assertNoneLeft();
+  }
+
+  @Test
   void processesLeftByAKilledAgentAreEndedAtTheNextStart() throws Exception {
     Process gone = new ProcessBuilder("true").start();
     gone.waitFor();
