@@ -480,6 +480,44 @@ class ArchitectureTest {
         .containsExactly(Map.entry("Rule.java", 2L));
   }
 
+  /** Reads the sources, because the command line and the broker are not on the class path. */
+  @Test
+  void onlyAtomicFileReplacesFiles() throws IOException {
+    List<Path> files = new ArrayList<>();
+    for (String folder : List.of("agent", "broker-embed", "tools/cli")) {
+      collect(Checkout.ROOT.resolve(folder).toFile(), files);
+    }
+    List<String> renaming = new ArrayList<>();
+    for (Path file : files) {
+      if (file.toString().contains("/src/main/java/")
+          && Stream.of("Files.move", "Files::move", "renameTo")
+              .anyMatch(Files.readString(file)::contains)) {
+        renaming.add(file.getFileName().toString());
+      }
+    }
+    assertThat(renaming)
+        .containsExactlyInAnyOrder(
+            "AtomicFile.java",
+            "RealDisk.java", // the store orders its own syncs
+            "SwarmMove.java", // moves folders, and replaces nothing
+            "InitScripts.java"); // moves another program's PID file away
+  }
+
+  @ParameterizedTest(name = "Files.{0}")
+  @ValueSource(strings = {"write", "writeString", "newOutputStream", "newBufferedWriter"})
+  void stateIsWrittenThroughAtomicFile(String method) {
+    check(
+        noClasses()
+            .that()
+            .resideInAnyPackage(in("app..", "feature..", "security"))
+            // These append, or create a marker, an index with a checksum or a new file.
+            .and()
+            .haveNameNotMatching(
+                ".*[.](KeptOutput|EventFiles|HistoryCopy|ArchiveFolder.*|ConfigTemplate)")
+            .should()
+            .accessTargetWhere(target("java.nio.file.Files", method)));
+  }
+
   /** Leaves out the output of builds, which other tests change meanwhile. */
   private static void collect(File file, List<Path> files) {
     File[] children = file.getName().equals("target") ? new File[0] : file.listFiles();

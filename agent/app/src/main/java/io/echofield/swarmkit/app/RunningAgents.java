@@ -86,7 +86,7 @@ public final class RunningAgents {
       known += attempt(faults, () -> registerAsService(agent));
     }
     Path beside = new NodeFolders(agent.dataDir()).running();
-    int besideData = attempt(faults, () -> PrivateText.write(beside, AgentRecord.text(agent)));
+    int besideData = attempt(faults, () -> PrivateText.writeCache(beside, AgentRecord.text(agent)));
     if (known + besideData == 0) {
       throw faults.get(0);
     } else if (known == 0) {
@@ -122,16 +122,16 @@ public final class RunningAgents {
     Path record = folder.resolve(AgentRecord.fileName(agent));
     Path copy = folder.resolve(AgentRecord.copyName(agent));
     if (first) {
-      PrivateText.write(record, AgentRecord.text(agent));
+      PrivateText.writeCache(record, AgentRecord.text(agent));
       return;
     }
-    PrivateText.write(copy, AgentRecord.text(agent));
+    PrivateText.writeCache(copy, AgentRecord.text(agent));
     try {
       Files.deleteIfExists(record);
       Files.createSymbolicLink(record, copy.getFileName());
     } catch (IOException | UnsupportedOperationException e) {
       // The file system has no links, and scripts need the documented name.
-      PrivateText.write(record, AgentRecord.text(agent));
+      PrivateText.writeCache(record, AgentRecord.text(agent));
     }
   }
 

@@ -2,19 +2,13 @@ package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.machine.ThisUser;
-import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Reads and writes files that only their owner can access: 0600 in a 0700 folder, replaced
@@ -35,11 +29,8 @@ public final class PrivateFiles {
   public static void folder(Path folder) throws KeyException {
     try {
       if (!Files.exists(folder)) {
-        Path parent = folder.toAbsolutePath().getParent();
-        if (parent != null) {
-          Files.createDirectories(parent);
-        }
-        Files.createDirectory(folder, UnixPermissions.forNew(folder, "rwx------"));
+        AtomicFile.createFolders(folderOf(folder));
+        AtomicFile.createFolders(folder, UnixPermissions.forNew(folder, "rwx------"));
       }
     } catch (IOException e) {
       throw new KeyException("cannot create the keys folder " + folder + ": " + why(e), e);
@@ -79,22 +70,9 @@ public final class PrivateFiles {
   public static void write(Path file, Bytes content) throws KeyException {
     Path folder = folderOf(file);
     folder(folder);
-    Path temporary = folder.resolve(file.getFileName() + ".new");
-    try {
-      // Left by a process that was killed while writing.
-      Files.deleteIfExists(temporary);
-      Set<StandardOpenOption> options =
-          EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-      try (FileChannel channel =
-          FileChannel.open(temporary, options, UnixPermissions.forNew(folder, "rw-------"))) {
-        ByteBuffer buffer = ByteBuffer.wrap(content.toArray());
-        while (buffer.hasRemaining()) {
-          channel.write(buffer);
-        }
-        channel.force(true);
-      }
-      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-      FolderSync.force(folder);
+    try (AtomicFile draft = AtomicFile.beside(file, UnixPermissions.forNew(file, "rw-------"))) {
+      draft.out().write(content.toArray());
+      draft.commit(file);
     } catch (IOException e) {
       throw new KeyException("cannot write " + file + ": " + why(e), e);
     }

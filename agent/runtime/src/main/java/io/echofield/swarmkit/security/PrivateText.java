@@ -1,18 +1,15 @@
 package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.GroupPrincipal;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
@@ -26,7 +23,6 @@ import java.util.Set;
  * File systems without such permissions are used without them.
  */
 public final class PrivateText {
-  private static final String SUFFIX_NEW = ".new";
   private static final Set<PosixFilePermission> WRITE_OF_OTHERS =
       EnumSet.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE);
 
@@ -38,9 +34,7 @@ public final class PrivateText {
    * @throws AccessDeniedException if it exists and other users may write to it
    */
   public static void folder(Path folder) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      Files.createDirectories(folder, UnixPermissions.forNew(folder, "rwx------"));
-    }
+    AtomicFile.createFolders(folder, UnixPermissions.forNew(folder, "rwx------"));
     if (othersMayWrite(folder)) {
       throw new AccessDeniedException(
           folder.toString(),
@@ -58,9 +52,17 @@ public final class PrivateText {
     return !open.isEmpty();
   }
 
-  /** Replaces a file atomically: a reader sees the old text or the new one. */
+  /** Replaces a file atomically, and returns when it is durable. */
   public static void write(Path file, String text) throws IOException {
     write(file, unused -> text);
+  }
+
+  /** Replaces a file with one sync fewer, so a power cut may bring the old text back. */
+  public static void writeCache(Path file, String text) throws IOException {
+    try (AtomicFile draft = draft(file)) {
+      draft.out().write(text.getBytes(StandardCharsets.UTF_8));
+      draft.commitCache(file);
+    }
   }
 
   /**
@@ -97,20 +99,14 @@ public final class PrivateText {
    * which keeps its inode when it is moved into place.
    */
   public static void write(Path file, Maker maker) throws IOException {
-    Path temporary = file.resolveSibling(file.getFileName() + SUFFIX_NEW);
-    // A process that was killed while writing may have left it.
-    Files.deleteIfExists(temporary);
-    Set<StandardOpenOption> options =
-        EnumSet.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-    try (FileChannel channel =
-        FileChannel.open(temporary, options, UnixPermissions.forNew(file, "rw-------"))) {
-      ByteBuffer bytes = StandardCharsets.UTF_8.encode(maker.text(temporary));
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
-      channel.force(true);
+    try (AtomicFile draft = draft(file)) {
+      draft.out().write(maker.text(draft.path()).getBytes(StandardCharsets.UTF_8));
+      draft.commit(file);
     }
-    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  private static AtomicFile draft(Path file) throws IOException {
+    return AtomicFile.beside(file, UnixPermissions.forNew(file, "rw-------"));
   }
 
   /**

@@ -6,11 +6,11 @@ import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerException.Reason;
 import io.echofield.swarmkit.broker.TlsListener;
 import io.echofield.swarmkit.security.UnixPermissions;
+import io.echofield.swarmkit.store.AtomicFile;
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -87,15 +87,11 @@ final class BrokerConfiguration {
    * @throws BrokerException if it cannot be written, or its content differs
    */
   static void write(Path file, NavigableMap<String, String> values) throws BrokerException {
-    try {
-      // A new file, because an existing one keeps its permissions.
-      Path fresh =
-          Files.createTempFile(
-              file.getParent(), "config", ".new", UnixPermissions.forNew(file, "rw-------"));
-      try (OutputStream out = Files.newOutputStream(fresh)) {
-        writeTo(out, values);
-      }
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+    try (AtomicFile draft = AtomicFile.beside(file, UnixPermissions.forNew(file, "rw-------"))) {
+      OutputStream out = new BufferedOutputStream(draft.out());
+      writeTo(out, values);
+      out.flush();
+      draft.commitCache(file);
     } catch (IOException | XMLStreamException e) {
       throw new BrokerException(Reason.FOLDER_NOT_WRITABLE, "cannot write " + file, e);
     }

@@ -41,7 +41,7 @@ public final class ApiToken {
    */
   public static ApiToken renew(Path dataDir, SecureRandom random) throws IOException {
     ApiToken token = new ApiToken(Secrets.random(random, BYTES).hex());
-    PrivateText.write(file(dataDir), token.hex + "\n");
+    PrivateText.writeCache(file(dataDir), token.hex + "\n");
     return token;
   }
 

@@ -6,11 +6,10 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
 import io.echofield.swarmkit.security.UnixPermissions;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 
 /** The layout of a data folder, which has everything of one node. Features name their own files. */
@@ -61,15 +60,6 @@ public record NodeFolders(Path root) {
     return root.resolve("last-run");
   }
 
-  private void makeRoot() throws IOException {
-    try {
-      Files.createDirectory(
-          root, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    } catch (FileAlreadyExistsException e) {
-      // Another process was faster.
-    }
-  }
-
   /**
    * Refuses a data folder whose disk is not mounted: the node would begin anew on another disk.
    *
@@ -94,8 +84,8 @@ public record NodeFolders(Path root) {
     try {
       boolean isNew = !Files.isDirectory(root);
       if (isNew) {
-        Files.createDirectories(root.toAbsolutePath().getParent());
-        makeRoot();
+        AtomicFile.createFolders(root.toAbsolutePath().getParent());
+        AtomicFile.createFolders(root, UnixPermissions.forNew(root, "rwx------"));
       }
       if (!unprotected && UnixPermissions.areMissing(root)) {
         if (isNew) {

@@ -13,7 +13,6 @@ import io.echofield.swarmkit.core.node.event.ContinuityFound.Place;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.ContinuityStore;
-import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -137,7 +136,6 @@ public final class ContinuityFile implements ContinuityStore {
       if (!settled) {
         write(record, Optional.empty());
       }
-      FolderSync.force(file.getParent());
     } catch (IOException e) {
       throw new IOException("cannot write " + file + ": " + FileErrors.of(e), e);
     }

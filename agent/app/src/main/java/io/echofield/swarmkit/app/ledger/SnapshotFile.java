@@ -13,7 +13,7 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.feature.carry.HeadsWriter;
 import io.echofield.swarmkit.security.Ed25519Verifier;
-import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.Progress;
 import io.echofield.swarmkit.store.mapdb.verify.StoreView;
 import io.echofield.swarmkit.wire.BundleHead;
@@ -23,13 +23,11 @@ import io.echofield.swarmkit.wire.BundleWriter;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -67,26 +65,12 @@ final class SnapshotFile {
    * @return the number of entries in it
    */
   long write(StoreView view) throws IOException {
-    Path target = file.toAbsolutePath();
-    Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
-    boolean whole = false;
-    try {
-      long entries;
-      try (FileOutputStream out = new FileOutputStream(temporary.toFile())) {
-        OutputStream buffered = new BufferedOutputStream(out, 1 << 16);
-        entries = write(view, buffered);
-        buffered.flush();
-        out.getFD().sync();
-      }
-      Files.move(
-          temporary, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-      whole = true;
-      FolderSync.force(target.getParent());
+    try (AtomicFile draft = new AtomicFile(file.resolveSibling(file.getFileName() + ".tmp"))) {
+      OutputStream buffered = new BufferedOutputStream(draft.out(), 1 << 16);
+      long entries = write(view, buffered);
+      buffered.flush();
+      draft.commit(file);
       return entries;
-    } finally {
-      if (!whole) {
-        Files.deleteIfExists(temporary);
-      }
     }
   }
 

@@ -1,13 +1,13 @@
 package io.echofield.swarmkit.app.ledger;
 
 import io.echofield.swarmkit.core.ledger.TaskFiles;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HexFormat;
@@ -84,10 +84,10 @@ final class TaskFileFolder implements TaskFiles {
         force(path(file));
       }
     }
-    Path written = memory.resolveSibling(memory.getFileName() + ".new");
-    write(written, List.of(content));
-    force(written);
-    Files.move(written, memory, StandardCopyOption.ATOMIC_MOVE);
+    try (AtomicFile draft = AtomicFile.beside(memory)) {
+      write(draft.path(), List.of(content));
+      draft.commitCache(memory);
+    }
   }
 
   /** Returns all files of finished tasks, also those that are no longer used. */

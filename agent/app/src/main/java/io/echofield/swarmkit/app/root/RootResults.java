@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.feature.transfer.TaskOutputs;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,7 +19,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
@@ -83,7 +83,7 @@ public final class RootResults {
   }
 
   private static Pending begin(Path file, String title, UserPrincipal reader) throws IOException {
-    Files.createDirectories(file.getParent());
+    AtomicFile.createFolders(file.getParent());
     Files.setPosixFilePermissions(file.getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
     // A new file, so that no reader's lock can hold root up.
     Path fresh = file.resolveSibling(file.getFileName() + ".new");
@@ -96,7 +96,7 @@ public final class RootResults {
       }
       Files.setOwner(fresh, reader);
       append(channel, title);
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+      AtomicFile.rename(fresh, file);
       return new Pending(channel);
     } catch (IOException e) {
       channel.close();

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.Layer;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
+import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -77,7 +78,8 @@ public final class ConfigTemplate {
   /** As {@link #write(Path)}, with this text. */
   public static void write(Path file, String text) throws IOException {
     try {
-      Files.writeString(file, text, StandardOpenOption.CREATE_NEW);
+      Files.writeString(file, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
+      FolderSync.force(file.toAbsolutePath().getParent());
     } catch (FileAlreadyExistsException e) {
       FileAlreadyExistsException told =
           new FileAlreadyExistsException(

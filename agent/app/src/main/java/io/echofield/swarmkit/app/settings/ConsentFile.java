@@ -13,7 +13,7 @@ import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.security.UnixPermissions;
 import io.echofield.swarmkit.setting.Wording;
-import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -170,7 +170,7 @@ public record ConsentFile(Path path, boolean ofRoot) {
       RootFiles.check(path.getParent());
     }
     if (content.consent().equals(Consent.NONE) && content.labels().isEmpty()) {
-      Files.deleteIfExists(path);
+      AtomicFile.delete(path);
     } else {
       PrivateText.write(
           path,
@@ -184,7 +184,6 @@ public record ConsentFile(Path path, boolean ofRoot) {
             return text(content);
           });
     }
-    FolderSync.force(path.getParent());
   }
 
   private static String text(Content content) {

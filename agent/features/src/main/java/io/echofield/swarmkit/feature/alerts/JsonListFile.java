@@ -1,13 +1,13 @@
 package io.echofield.swarmkit.feature.alerts;
 
 import com.fasterxml.jackson.jr.ob.JSON;
-import io.echofield.swarmkit.security.UnixPermissions;
+import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A JSON list in a private file, replaced as a whole. If it cannot be written, the list stays in
- * memory. Any thread.
+ * A JSON list in a private file, replaced durably as a whole. If it cannot be written, the list
+ * stays in memory. Any thread.
  */
 final class JsonListFile {
   private static final Logger LOG = LoggerFactory.getLogger(JsonListFile.class);
@@ -56,15 +56,15 @@ final class JsonListFile {
       if (text.equals(written)) {
         return;
       }
-      Files.createDirectories(file.getParent());
-      Path fresh = file.resolveSibling(file.getFileName() + ".new");
-      Files.deleteIfExists(fresh);
-      // Addresses are secrets.
-      Files.createFile(fresh, UnixPermissions.forNew(file.getParent(), "rw-------"));
-      Files.write(fresh, text.getBytes(StandardCharsets.UTF_8));
-      Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+      AtomicFile.createFolders(file.getParent());
+      PrivateText.write(file, text); // addresses are secrets
       written = text;
       failing = false;
+    } catch (ClosedByInterruptException e) {
+      // A node that stops must still store what is queued, and what was delivered.
+      Thread.interrupted();
+      write(rows);
+      Thread.currentThread().interrupt();
     } catch (IOException e) {
       if (!failing) {
         LOG.warn("notices=not-kept file={} reason=\"{}\"", file, e.toString());

@@ -1,19 +1,14 @@
 package io.echofield.swarmkit.feature.carry;
 
 import io.echofield.swarmkit.core.ledger.Entry;
-import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.wire.BundleKey;
 import io.echofield.swarmkit.wire.BundleManifest;
 import io.echofield.swarmkit.wire.BundleWriter;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
@@ -33,22 +28,17 @@ final class BundleVolume implements AutoCloseable {
   private static final int BUFFER_BYTES = 1 << 16;
 
   private final Path file;
-  private final Path hidden;
-  private final FileChannel out;
+  private final AtomicFile draft;
   private final OutputStream buffered;
   private final BundleWriter bundle;
   private long forcedBytes;
   private int unsignedBytes;
-  private boolean done;
 
   BundleVolume(Path file, BundleAuthor maker, BundleManifest manifest) throws IOException {
     Optional<BundleKey> key = maker.key().get();
     this.file = file.toAbsolutePath();
-    this.hidden = hidden(this.file);
-    Files.deleteIfExists(hidden);
-    // CREATE_NEW: never follow a link that somebody planted under this name.
-    this.out = FileChannel.open(hidden, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-    this.buffered = new BufferedOutputStream(Channels.newOutputStream(out), BUFFER_BYTES);
+    this.draft = new AtomicFile(hidden(this.file));
+    this.buffered = new BufferedOutputStream(draft.out(), BUFFER_BYTES);
     try {
       this.bundle =
           new BundleWriter(buffered, maker.hash(), maker.swarm(), maker.signer(), manifest, key);
@@ -76,7 +66,7 @@ final class BundleVolume implements AutoCloseable {
     }
     if (bundle.bytes() - forcedBytes >= FORCED_BYTES) {
       buffered.flush();
-      out.force(false);
+      draft.sync();
       forcedBytes = bundle.bytes();
     }
   }
@@ -95,23 +85,13 @@ final class BundleVolume implements AutoCloseable {
   long finish(boolean more) throws IOException {
     bundle.end(more);
     buffered.flush();
-    out.force(true);
-    out.close();
-    Files.move(hidden, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    done = true;
-    FolderSync.force(file.getParent());
+    draft.commit(file);
     return bundle.bytes();
   }
 
   /** Removes the file if it is unfinished. */
   @Override
   public void close() throws IOException {
-    if (!done) {
-      try {
-        out.close();
-      } finally {
-        Files.deleteIfExists(hidden);
-      }
-    }
+    draft.close();
   }
 }

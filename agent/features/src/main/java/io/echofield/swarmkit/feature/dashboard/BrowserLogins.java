@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -175,7 +176,7 @@ final class BrowserLogins {
     if (logins.values().removeAll(ended) && !saveIfPossible()) {
       // An ended login must not return with the next start; the others log in again then.
       try {
-        Files.deleteIfExists(file);
+        AtomicFile.delete(file);
       } catch (IOException e) {
         throw new CallRefusal(
             Exit.CANNOT_CREATE,

@@ -71,7 +71,7 @@ public final class CausesFile {
     try {
       String text = JSON.std.asString(new TreeMap<>(Map.of("states", states, "last_links", links)));
       if (!text.equals(written)) {
-        PrivateText.write(file, text);
+        PrivateText.writeCache(file, text);
         written = text;
       }
       failing = false;

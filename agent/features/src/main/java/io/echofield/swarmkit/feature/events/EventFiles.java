@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.events;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,7 +64,7 @@ final class EventFiles {
   void append(List<FleetEvent> happenings) throws IOException {
     Files.createDirectories(newer.getParent());
     if (Files.exists(newer) && Files.size(newer) > FILE_BYTES_MAX) {
-      Files.move(newer, older, StandardCopyOption.REPLACE_EXISTING);
+      AtomicFile.rename(newer, older);
     }
     // Starts on a new line: a crash may have left an incomplete one.
     StringBuilder lines = new StringBuilder(begun ? "" : "\n");

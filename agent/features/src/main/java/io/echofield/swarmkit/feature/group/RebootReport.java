@@ -20,7 +20,6 @@ import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.security.PrivateText;
-import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -79,7 +78,6 @@ final class RebootReport implements ExecutionHook {
             .orElseThrow(() -> RemedyException.untried("its task was cancelled"));
     try {
       PrivateText.write(file, task.id().key() + " " + task.term() + " " + boot());
-      FolderSync.force(context.dataDir());
     } catch (IOException e) {
       throw new RemedyException("cannot write " + file + ": " + FileErrors.of(e), e);
     }

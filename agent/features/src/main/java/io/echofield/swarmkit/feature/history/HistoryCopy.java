@@ -1,17 +1,12 @@
 package io.echofield.swarmkit.feature.history;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -106,9 +101,10 @@ public final class HistoryCopy extends SampleStore {
   void add(HistorySlice excerpt) throws IOException {
     synchronized (lock) {
       create();
-      Path draft = folder.resolve("draft");
-      Files.write(draft, excerpt.summaries().toArray(), CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
-      Files.move(draft, file(PART, excerpt.window()), StandardCopyOption.ATOMIC_MOVE);
+      try (AtomicFile draft = new AtomicFile(folder.resolve("draft"))) {
+        draft.out().write(excerpt.summaries().toArray());
+        draft.commitCache(file(PART, excerpt.window()));
+      }
       List<Window> parts = windows(PART);
       long bytes = 0;
       int count = 0;

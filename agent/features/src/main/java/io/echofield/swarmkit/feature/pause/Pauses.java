@@ -1,21 +1,14 @@
 package io.echofield.swarmkit.feature.pause;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.machine.FileText;
-import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -139,7 +132,7 @@ public final class Pauses {
 
   /** Forgets the pause of the swarm. */
   public void endOfSwarm() throws IOException {
-    Files.deleteIfExists(swarm);
+    AtomicFile.delete(swarm);
   }
 
   /** Begins the pause of a check, or else of the node, for an operator on another machine. */
@@ -158,25 +151,17 @@ public final class Pauses {
   private static void write(Path file, String content) throws IOException {
     // Complete or not at all: half a pause would have no end.
     Path hidden = file.resolveSibling("." + file.getFileName() + ".tmp");
-    try (FileChannel channel = FileChannel.open(hidden, CREATE, TRUNCATE_EXISTING, WRITE)) {
-      ByteBuffer text = StandardCharsets.UTF_8.encode(content);
-      while (text.hasRemaining()) {
-        channel.write(text);
-      }
-      channel.force(true); // before the rename, or a power cut leaves a name without its text
-    }
-    Files.move(hidden, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    FolderSync.force(file.getParent());
+    AtomicFile.write(hidden, file, content.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Ends the pause of the whole node; returns whether there was one. */
   public boolean end() throws IOException {
-    return Files.deleteIfExists(node);
+    return AtomicFile.delete(node);
   }
 
   /** Ends the pause of one check; returns whether there was one. */
   public boolean end(String check) throws IOException {
-    return Files.deleteIfExists(file(check));
+    return AtomicFile.delete(file(check));
   }
 
   /** Returns the time by which pauses end. */

@@ -12,7 +12,7 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.PrivateText;
-import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.Progress;
 import io.echofield.swarmkit.wire.BundleManifest;
 import io.echofield.swarmkit.wire.BundleReader;
@@ -20,14 +20,12 @@ import io.echofield.swarmkit.wire.BundleWriter;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -216,16 +214,14 @@ public final class ArchiveFolder implements Archive {
   @Override
   public Volume begin(long floorNumber) throws IOException {
     PrivateText.folder(folder);
-    FolderSync.force(folder.getParent());
     return new Unfinished(floorNumber);
   }
 
   /** A volume under a temporary name. */
   private final class Unfinished implements Volume {
     private final String number;
-    private final Path path = folder.resolve(DRAFT);
-    private final FileOutputStream file = new FileOutputStream(path.toFile());
-    private final OutputStream out = new BufferedOutputStream(file, BUFFER_BYTES);
+    private final AtomicFile draft = new AtomicFile(folder.resolve(DRAFT));
+    private final OutputStream out = new BufferedOutputStream(draft.out(), BUFFER_BYTES);
     private final BundleWriter bundle;
     private final LongStream.Builder keys = LongStream.builder();
 
@@ -253,14 +249,12 @@ public final class ArchiveFolder implements Archive {
     public void finish() throws IOException {
       bundle.end();
       out.flush();
-      file.getFD().sync();
       long[] sorted = keys.build().sorted().distinct().toArray();
       byte[] index = encode(sorted);
       int checksum = ByteBuffer.wrap(index).getInt(index.length - Integer.BYTES);
       Path volume = folder.resolve(number + Texts.format("%08x", checksum) + BUNDLE);
       Files.write(keysFile(volume), index);
-      Files.move(path, volume, StandardCopyOption.ATOMIC_MOVE);
-      FolderSync.force(folder);
+      draft.commit(volume);
       removeRepeated(volume, sorted);
     }
 
@@ -282,8 +276,7 @@ public final class ArchiveFolder implements Archive {
 
     @Override
     public void close() throws IOException {
-      file.close();
-      Files.deleteIfExists(path);
+      draft.close();
     }
   }
 }

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.feature.schedules;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.PrivateText;
-import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -38,7 +37,6 @@ final class ScheduleFile implements Scheduler.Store {
   @Override
   public void write(Map<String, Object> state) throws IOException {
     PrivateText.write(file, JSON.std.asString(state));
-    FolderSync.force(file.getParent());
   }
 
   static Map<?, ?> object(Object stored) {

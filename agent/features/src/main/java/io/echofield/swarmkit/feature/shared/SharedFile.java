@@ -3,7 +3,6 @@ package io.echofield.swarmkit.feature.shared;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.security.PrivateText;
-import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,6 +59,5 @@ public record SharedFile(List<SharedText> texts, SortedMap<String, Integer> trie
   void write(Path dataDir) throws IOException {
     List<Map<String, Object>> documents = texts.stream().map(SharedText::document).toList();
     PrivateText.write(in(dataDir), JSON.std.asString(Map.of("texts", documents, "tries", tries)));
-    FolderSync.force(dataDir);
   }
 }

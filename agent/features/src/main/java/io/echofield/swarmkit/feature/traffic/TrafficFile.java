@@ -99,7 +99,7 @@ final class TrafficFile {
     Map<String, Object> document = new LinkedHashMap<>();
     accounts.forEach((link, kept) -> document.put(link.text(), document(kept)));
     try {
-      PrivateText.write(file, JSON.std.asString(document));
+      PrivateText.writeCache(file, JSON.std.asString(document));
       failing = false;
     } catch (IOException e) {
       if (!failing) {

@@ -4,13 +4,13 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.process.TopProcesses;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
@@ -81,11 +81,10 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
       return OneLine.result("would write " + file);
     }
     try {
-      Files.createDirectories(folder);
+      AtomicFile.createFolders(folder);
       String text = text(now);
-      Path temporary = folder.resolve("new.part");
-      Files.writeString(temporary, text.substring(0, Math.min(text.length(), FILE_CHARACTERS_MAX)));
-      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+      String kept = text.substring(0, Math.min(text.length(), FILE_CHARACTERS_MAX));
+      AtomicFile.write(folder.resolve("new.part"), file, kept.getBytes(StandardCharsets.UTF_8));
       dropOldest(folder);
       written.accept(file);
     } catch (IOException e) {

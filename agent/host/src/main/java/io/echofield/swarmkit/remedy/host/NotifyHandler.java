@@ -6,11 +6,10 @@ import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.NoticeSink;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -130,9 +129,9 @@ public final class NotifyHandler implements RemediationHandler {
 
   private void append(String line) throws IOException {
     if (Files.exists(file) && Files.size(file) >= FILE_BYTES_MAX) {
-      Files.move(file, old, StandardCopyOption.REPLACE_EXISTING);
+      AtomicFile.rename(file, old);
     }
     Files.writeString(
-        file, line, StandardCharsets.UTF_8, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND, StandardOpenOption.DSYNC);
   }
 }

@@ -4,17 +4,14 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.link.drop.FileNames.Batch;
 import io.echofield.swarmkit.link.drop.FileNames.Kept;
+import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
@@ -69,7 +66,11 @@ final class OwnFolder {
     }
     removeUnfinished(folder);
     removeUnfinished(out);
-    Files.delete(writeHidden(folder, "probe", new byte[PROBE_BYTES]));
+    try (AtomicFile probe = draft(folder, "probe")) {
+      SharedPermissions.showFile(probe.path());
+      probe.out().write(new byte[PROBE_BYTES]);
+      probe.sync();
+    }
     readRing();
   }
 
@@ -131,28 +132,15 @@ final class OwnFolder {
   }
 
   private static void write(Path folder, String name, byte[] content) throws IOException {
-    Path hidden = writeHidden(folder, name, content);
-    Files.move(
-        hidden,
-        folder.resolve(name),
-        StandardCopyOption.ATOMIC_MOVE,
-        StandardCopyOption.REPLACE_EXISTING);
+    try (AtomicFile draft = draft(folder, name)) {
+      SharedPermissions.showFile(draft.path());
+      draft.out().write(content);
+      draft.commitCache(folder.resolve(name)); // callers sync the folder, once for several files
+    }
   }
 
-  private static Path writeHidden(Path folder, String name, byte[] content) throws IOException {
-    Path hidden = folder.resolve(FileNames.HIDDEN + name + ".tmp");
-    Files.deleteIfExists(hidden);
-    // CREATE_NEW never follows a symbolic link that a stranger created under this name.
-    try (FileChannel channel =
-        FileChannel.open(hidden, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-      SharedPermissions.showFile(hidden);
-      ByteBuffer buffer = ByteBuffer.wrap(content);
-      while (buffer.hasRemaining()) {
-        channel.write(buffer);
-      }
-      channel.force(true); // before the rename, or a power cut leaves a name without its bytes
-    }
-    return hidden;
+  private static AtomicFile draft(Path folder, String name) throws IOException {
+    return new AtomicFile(folder.resolve(FileNames.HIDDEN + name + ".tmp"));
   }
 
   private static void removeUnfinished(Path folder) throws IOException {

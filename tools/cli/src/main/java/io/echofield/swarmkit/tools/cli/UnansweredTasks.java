@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.security.PrivateText;
+import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
@@ -115,7 +116,7 @@ final class UnansweredTasks {
 
   private static boolean remove(Path file) {
     try {
-      return Files.deleteIfExists(file);
+      return AtomicFile.delete(file);
     } catch (IOException e) {
       return false;
     }

@@ -6,20 +6,16 @@ import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.Transfer;
-import io.echofield.swarmkit.store.FolderSync;
+import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Table;
 import java.io.IOException;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -86,19 +82,14 @@ public final class FileGetCommand extends Subcommand {
   private int save(Fetch fetch, String id, Path file) {
     Path part = file.resolveSibling(".echofield-" + UUID.randomUUID() + ".part");
     long size;
-    try (FileChannel out =
-        FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
-      size = fetch.copy(id, Channels.newOutputStream(out));
-      out.force(true);
-      Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-      FolderSync.force(file.toAbsolutePath().getParent());
+    try (AtomicFile draft = new AtomicFile(part)) {
+      size = fetch.copy(id, draft.out());
+      draft.commit(file);
     } catch (IOException e) {
       throw Failure.cannotWrite(
           file,
           e,
           "the node still has it: echofield task output " + id.substring(0, 8) + " > FILE");
-    } finally {
-      boolean unused = part.toFile().delete();
     }
     AnswerFields unused = fetch.call("file.forget", Map.of("id", id));
     Row document =

@@ -1,0 +1,122 @@
+package io.echofield.swarmkit.store;
+
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileAttribute;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * A draft that replaces a file atomically: a reader sees the old content or the new one, also after
+ * a power cut. Closing it deletes a draft that was not committed. One thread at a time.
+ *
+ * <p>The static methods return when their change is durable.
+ */
+public final class AtomicFile implements Closeable {
+  private final Path draft;
+  private final FileChannel channel;
+  private boolean committed;
+
+  /** Creates an empty draft, in place of one that a killed process has left. */
+  public AtomicFile(Path draft, FileAttribute<?>... rights) throws IOException {
+    Files.deleteIfExists(draft);
+    this.draft = draft;
+    // CREATE_NEW never follows a symbolic link that a stranger created under this name.
+    this.channel = FileChannel.open(draft, Set.of(CREATE_NEW, WRITE), rights);
+  }
+
+  /** Creates the draft {@code FILE.new}. */
+  public static AtomicFile beside(Path file, FileAttribute<?>... rights) throws IOException {
+    return new AtomicFile(file.resolveSibling(file.getFileName() + ".new"), rights);
+  }
+
+  /** Replaces a file by way of a draft in the same folder. */
+  public static void write(Path draft, Path file, byte[] content) throws IOException {
+    try (AtomicFile fresh = new AtomicFile(draft)) {
+      fresh.out().write(content);
+      fresh.commit(file);
+    }
+  }
+
+  /** Renames a file within its folder, in place of any other. Its content is not synced. */
+  public static void rename(Path from, Path to) throws IOException {
+    Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    syncName(to);
+  }
+
+  /** Deletes a file; returns whether it existed. */
+  public static boolean delete(Path file) throws IOException {
+    boolean existed = Files.deleteIfExists(file);
+    if (existed) {
+      syncName(file);
+    }
+    return existed;
+  }
+
+  /** Creates a folder and its parents, as far as they are missing. */
+  public static void createFolders(Path folder, FileAttribute<?>... rights) throws IOException {
+    List<Path> missing =
+        Stream.iterate(folder.toAbsolutePath(), Objects::nonNull, Path::getParent)
+            .takeWhile(each -> !Files.isDirectory(each))
+            .toList();
+    if (!missing.isEmpty()) {
+      Files.createDirectories(folder, rights);
+    }
+    for (Path each : missing) {
+      syncName(each);
+    }
+  }
+
+  /** Returns the draft, which keeps its inode when it is committed. */
+  public Path path() {
+    return draft;
+  }
+
+  /** Returns an unbuffered stream into the draft. Do not close it. */
+  public OutputStream out() {
+    return Channels.newOutputStream(channel);
+  }
+
+  /** Returns when the bytes written so far are on the disk. */
+  public void sync() throws IOException {
+    channel.force(true);
+  }
+
+  /** Gives the draft its final name in the same folder; returns when that is durable. */
+  public void commit(Path file) throws IOException {
+    commitCache(file);
+    syncName(file);
+  }
+
+  /** Commits without syncing the folder, so a power cut may bring the old content back. */
+  public void commitCache(Path file) throws IOException {
+    sync(); // before the rename, or a power cut leaves a name without its bytes
+    channel.close();
+    Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+    committed = true;
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (channel) {
+      if (!committed) {
+        Files.deleteIfExists(draft);
+      }
+    }
+  }
+
+  private static void syncName(Path file) throws IOException {
+    FolderSync.force(file.toAbsolutePath().getParent());
+  }
+}
