@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.text.DidYouMean;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -67,7 +67,7 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
   }
 
   /**
-   * The machines of a choice, in the order of their names.
+   * The machines of a choice, as they were typed; those of a pattern in the order of their names.
    *
    * @param unknown the names of those that are left out because they have not reported their labels
    */
@@ -92,15 +92,14 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
       throw new CallRefusal(Exit.USAGE, "name the machines in one way", "use either --all or --on");
     }
     SortedMap<Author, String> known = known(node);
-    Set<Author> found = new TreeSet<>(wanted.isEmpty() ? known.keySet() : Set.of());
+    Set<Author> found = new LinkedHashSet<>(wanted.isEmpty() ? matching("*", known) : List.of());
     wanted.forEach(name -> found.addAll(matching(name, known)));
     names.stream()
         .filter(name -> name.startsWith(NOT))
         .forEach(name -> matching(name.substring(NOT.length()), known).forEach(found::remove));
     List<Author> machines = new ArrayList<>();
     List<String> unknown = new ArrayList<>();
-    for (Author machine :
-        found.stream().sorted(Comparator.comparing(one -> known.get(one))).toList()) {
+    for (Author machine : found) {
       Optional<Card> card = node.card(machine);
       Map<String, String> has = new TreeMap<>(card.orElse(Card.BLANK).labels());
       has.putIfAbsent("node", known.get(machine));
@@ -138,6 +137,7 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
             .filter(
                 machine ->
                     matches(pattern, known.get(machine)) || pattern.equals(machine.toString()))
+            .sorted(Comparator.comparing(one -> known.get(one)))
             .toList();
     if (found.isEmpty()) {
       List<String> all = known.values().stream().sorted().toList();
