@@ -302,7 +302,7 @@ public final class SafetyGate implements ExecutionGate {
         .orElseGet(() -> new Run(asked.parameters(), false));
   }
 
-  /** Only a task for this node that could run as an order waits for a script. */
+  /** Only a task that could run here as an order waits for a script. */
   private Optional<Verdict> scriptAwaited(
       TaskView task,
       Optional<Action> order,
@@ -311,7 +311,7 @@ public final class SafetyGate implements ExecutionGate {
       Situation now,
       long wallMillis) {
     boolean mayRun =
-        task.target().isPresent()
+        (task.target().isPresent() || order.isPresent())
             && forbidden(task.creator(), RiskClass.R2, self, roster, now).isEmpty()
             && time(task, false, now, wallMillis).filter(Refuse.class::isInstance).isEmpty();
     return mayRun

@@ -1,9 +1,11 @@
 package io.echofield.swarmkit.feature.shared;
 
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.driver.AfterCommitHook;
@@ -61,7 +63,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   private long read = -1;
   private volatile long pauseMillis = GATHER_MILLIS;
 
-  // the thread of the job
+  // the thread of the job, or the node's while that waits for it
   private boolean due;
 
   LedgerWatch(NodeDriver driver, Job job, ScriptWait orders) {
@@ -127,13 +129,24 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
         driver,
         node -> {
           Ledger ledger = node.ledger();
+          // Settings that arrived during the job close the gap before an order, but do not apply
+          // yet.
+          due |= hasNews(node);
           orders.end(
               covered,
-              current,
+              current && !due,
               log -> ledger.log(log).held(),
-              key -> ledger.task(key).filter(task -> !task.settled()).isPresent());
+              key -> requests(ledger, key));
           return orders.hasWaiting();
         });
+  }
+
+  private static List<Entry> requests(Ledger ledger, TaskKey key) {
+    return ledger.task(key).filter(task -> !task.settled()).stream()
+        .flatMap(task -> ledger.reader().live(key).stream())
+        .map(StoredEntry::entry)
+        .filter(entry -> entry.body().isSkind())
+        .toList();
   }
 
   private boolean hasNews(SwarmNode node) {

@@ -17,7 +17,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 
 /**
  * Lets an order wait for the shared settings that were written before it. A machine that returns
@@ -37,8 +36,8 @@ final class ScriptWait implements ExecutionHook {
   /** Further tasks wait until there is room, or are examined again. */
   private static final int TASKS_MAX = 4_096;
 
-  /** A task in one generation. */
-  record Order(TaskKey key, int gen) {}
+  /** A task as it was last added, reopened, retried or approved. */
+  record Order(TaskKey key, int gen, int version, boolean approved) {}
 
   private record Waiting(Entry create, long sinceMillis, long millisMax) {}
 
@@ -78,7 +77,7 @@ final class ScriptWait implements ExecutionHook {
           ? Optional.of("an earlier order waits for shared settings")
           : Optional.empty();
     }
-    Order asked = new Order(task.id().key(), task.gen());
+    Order asked = new Order(task.id().key(), task.gen(), task.spec().version(), task.approved());
     if (!applying && released.contains(asked)) {
       return Optional.empty();
     } else if (waiting.size() < TASKS_MAX) {
@@ -108,18 +107,20 @@ final class ScriptWait implements ExecutionHook {
    *
    * @param current whether the node runs with the newest settings that it knows of
    * @param held returns the entries that the node has of a log
-   * @param isOpen whether a task may still run
+   * @param requests returns the entries by which people asked for a task; none if it has ended
    */
   void end(
       List<Order> covered,
       boolean current,
       Function<LogId, SeqRanges> held,
-      Predicate<TaskKey> isOpen) {
+      Function<TaskKey, List<Entry>> requests) {
     applying = !current;
     for (Order order : covered) {
-      if (!isOpen.test(order.key())) {
+      List<Entry> entries = requests.apply(order.key());
+      if (entries.isEmpty()) {
         waiting.remove(order);
-      } else if (current && !awaitsEntries(waiting.get(order), held)) {
+      } else if (current
+          && entries.stream().noneMatch(entry -> awaitsEntries(waiting.get(order), entry, held))) {
         waiting.remove(order);
         released.add(order);
       }
@@ -134,9 +135,9 @@ final class ScriptWait implements ExecutionHook {
     return !waiting.isEmpty();
   }
 
-  private boolean awaitsEntries(Waiting order, Function<LogId, SeqRanges> held) {
-    LogId log = order.create().log();
-    long seq = order.create().seq();
+  private boolean awaitsEntries(Waiting order, Entry request, Function<LogId, SeqRanges> held) {
+    LogId log = request.log();
+    long seq = request.seq();
     if (held.apply(log).missing(givenUp.getOrDefault(log, 0L) + 1, seq, 1).isEmpty()) {
       return false;
     } else if (monoMillis.getAsLong() - order.sinceMillis() < order.millisMax()) {

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.ledger.Spec;
@@ -16,9 +17,11 @@ import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.RiskClass;
 import io.echofield.swarmkit.remedy.host.SharedScript;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** When an order may run although shared settings could still change its script. */
@@ -30,6 +33,7 @@ class ScriptWaitTest {
   private static final Optional<Action> LOCAL =
       Optional.of(Action.of("reboot", "reboot", RiskClass.R2, Map.of(), List.of()));
 
+  private final Map<TaskKey, List<Entry>> requests = new HashMap<>();
   private long nowMillis;
   private SeqRanges held = SeqRanges.upTo(9);
   private final ScriptWait wait = new ScriptWait(() -> nowMillis);
@@ -38,7 +42,7 @@ class ScriptWaitTest {
   void anOrderNeedsALookThatBeganAfterItAndFoundTheSettingsCurrent() {
     List<ScriptWait.Order> earlier = wait.begin(false);
     assertThat(waits(5, SHARED)).isTrue();
-    wait.end(earlier, true, log -> held, key -> true);
+    wait.end(earlier, true, log -> held, requests::get);
     assertThat(waits(5, SHARED)).isTrue();
     look(false);
     assertThat(waits(5, SHARED)).isTrue();
@@ -57,7 +61,7 @@ class ScriptWaitTest {
     assertThat(waits(4, LOCAL)).isFalse();
     assertThat(waits(6, LOCAL)).isTrue();
 
-    wait.end(wait.begin(false), false, log -> held, key -> false);
+    wait.end(wait.begin(false), false, log -> held, key -> List.of());
 
     assertThat(waits(6, LOCAL)).isFalse();
     assertThat(wait.hasWaiting()).isFalse();
@@ -80,22 +84,45 @@ class ScriptWaitTest {
     assertThat(waits(7, SHARED)).isFalse();
   }
 
-  private void look(boolean current) {
-    wait.end(wait.begin(false), current, log -> held, key -> true);
+  @Test
+  void aRetryWaitsForWhatWasWrittenBeforeTheRetry() {
+    assertThat(waits(5, SHARED)).isTrue();
+    look(true);
+    assertThat(waits(5, SHARED)).isFalse();
+
+    assertThat(waits(SHARED, List.of(entry(5), entry(12)))).isTrue();
+    look(true);
+    assertThat(waits(SHARED, List.of(entry(5), entry(12)))).isTrue();
+    held = SeqRanges.upTo(12);
+    look(true);
+    assertThat(waits(SHARED, List.of(entry(5), entry(12)))).isFalse();
   }
 
-  private boolean waits(int seq, Optional<Action> order) {
+  private void look(boolean current) {
+    wait.end(wait.begin(false), current, log -> held, requests::get);
+  }
+
+  private static Entry entry(int seq) {
     byte[] id = new byte[32];
     id[0] = (byte) seq;
     Bytes bytes = Bytes.copyOf(id);
     HybridTime time = HybridTime.ofWall(HybridTime.BASE_MILLIS + seq * 1_000L);
-    Entry create = new Entry(new EntryId(bytes), LOG, seq, 0, bytes, time, null, bytes, true);
+    return new Entry(new EntryId(bytes), LOG, seq, 0, bytes, time, null, bytes, true);
+  }
+
+  private boolean waits(int seq, Optional<Action> order) {
+    return waits(order, List.of(entry(seq)));
+  }
+
+  private boolean waits(Optional<Action> order, List<Entry> createAndRetries) {
+    Entry create = createAndRetries.get(0);
+    requests.put(TaskKey.of(create.id()), createAndRetries);
     TaskView task =
         new TaskView(
             create,
             true,
             false,
-            Spec.of(Map.of()),
+            new Spec(createAndRetries.size(), 4, 0, 1, new TreeMap<>()),
             create,
             0,
             0,
@@ -107,7 +134,7 @@ class ScriptWaitTest {
             false,
             "",
             List.of(),
-            time);
+            create.hlc());
     return wait.scriptAwaited(task, order).isPresent();
   }
 }
