@@ -49,6 +49,12 @@ image_system() {
     install -D "$file" "$tree/usr${file#/usr}"
   done < <(ldd "$tree"/usr/bin/* "$tree"/opt/java/lib/{,server/}*.so | grep -oP '(?<=\s)/(usr/)?lib\S+' | sort -u)
   cp -r /usr/lib/locale/C.utf8 --parents "$tree"
+  # Java has its own time zones; scripts need these.
+  if [[ -d /usr/share/zoneinfo ]]; then
+    cp -r /usr/share/zoneinfo --parents "$tree"
+    rm -rf "$tree"/usr/share/zoneinfo/{right,posix,localtime}
+    files+=(/usr/share/zoneinfo/Etc/UTC)
+  fi
   cp -L /etc/os-release "$tree/etc/"
   ln -s /opt/java/bin/java "$tree/usr/bin/java"
   # A link and its target may belong to different packages.

@@ -7,7 +7,7 @@ FROM $BASE
 # The oldest Java from 17 on that the base has; its default may be older.
 RUN apt-get update \
     && java=$(apt-cache search --names-only '^openjdk-(17|2[1-9]|[3-9][0-9])-jre-headless$' | cut -d' ' -f1 | sort | head -n 1) \
-    && apt-get install -y --no-install-recommends "${java:?apt has no Java 17 or later}" iputils-ping \
+    && DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "${java:?apt has no Java 17 or later}" iputils-ping tzdata \
     && rm -rf /var/lib/apt/lists/*
 
 ADD echofield-[0-9]*.tar.gz echofield-broker-*.tar.gz /opt/

@@ -185,9 +185,15 @@ step 'report a script that restarts the agent, and let scripts call echofield'
 script renew '# as: root' 'rm "$0"' 'systemctl restart echofield' 'echofield task list -q >/dev/null && echo "$HOME"'
 said=$(echofield task add renew --wait) || fail "the order failed: $said"
 [[ $said == /root ]] || fail "the order shows $said"
-script home 'echofield task list -q >/dev/null && echo "$HOME"'
+script home 'find "$HOME" -mindepth 1 -delete' 'echofield task list -q >/dev/null && echo "$HOME"'
 said=$(echofield task add home --wait) || fail "the order failed: $said"
-[[ $said == /var/lib/echofield ]] || fail "the order shows $said"
+[[ $said == /var/lib/echofield/script-home ]] || fail "the order shows $said"
+[[ -s /var/lib/echofield/node/keys/node.key ]] || fail 'a script that tidied its home deleted the key'
+echo 'TZ="JST-9"' >>/etc/default/echofield
+script zone '# as: root' 'date +%z'
+said=$(echofield task add zone --wait) || fail "the order failed: $said"
+[[ $said == +0900 ]] || fail "root's script has the zone $said"
+sed -i /^TZ=/d /etc/default/echofield
 rm $scripts/*
 
 step 'keep a schedule as root within its limit, although its script restarts the agent'

@@ -22,9 +22,11 @@ import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.transfer.TaskOutputs;
+import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.machine.mount.Mounts;
 import io.echofield.swarmkit.machine.network.Interfaces;
 import io.echofield.swarmkit.machine.process.Program;
+import io.echofield.swarmkit.machine.process.ScriptHome;
 import io.echofield.swarmkit.machine.service.Services;
 import io.echofield.swarmkit.notice.NoticeSink;
 import io.echofield.swarmkit.remedy.Action;
@@ -111,6 +113,12 @@ final class RemedyModule extends AbstractModule {
     settings.remediation().actions().forEach(action -> actions.addBinding().toInstance(action));
   }
 
+  /** Whether a path occurs anywhere in the node's settings, shared scripts or variables. */
+  private boolean isNamed(Path path) {
+    return (settings + " " + settings.features().get(TransferModule.FILES) + System.getenv())
+        .contains(path.toString());
+  }
+
   private boolean needsMemory() {
     return settings.remediation().actions().stream()
         .map(Action::handler)
@@ -166,6 +174,7 @@ final class RemedyModule extends AbstractModule {
       Map<String, RemediationHandler> handlers,
       Set<ExecutionHook> hooks) {
     Program.endLeftovers();
+    ScriptHome.of(System.getenv()).ifPresent(home -> home.create(this::isNamed));
     HostJobs.Handlers all =
         new HostJobs.Handlers() {
           @Override

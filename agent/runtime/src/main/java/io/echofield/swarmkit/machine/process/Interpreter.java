@@ -100,10 +100,10 @@ record Interpreter(List<String> words, boolean converts) {
   }
 
   /** Returns the command that runs a script; {@code folder} takes its copy, if it needs one. */
-  List<String> command(List<String> script, Path folder) throws IOException {
+  List<String> command(List<String> script, WorkFolder folder) throws IOException {
     Path file = Path.of(script.get(0));
     if (converts) {
-      file = Files.writeString(folder.resolve(file.getFileName()), text(file));
+      file = folder.write(file.getFileName().toString(), text(file));
     }
     List<String> command = new ArrayList<>(words);
     command.add(file.toString());

@@ -1,13 +1,11 @@
 package io.echofield.swarmkit.machine.process;
 
 import io.echofield.swarmkit.machine.KernelFiles;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -21,7 +19,6 @@ import java.util.stream.Stream;
 record LimitMark(long agent, long run) {
   private static final long SIGN = 8_461;
   private static final long NUMBERS = 10_000_000;
-  private static final long TRIAL_SECONDS = 5;
   private static final String TITLE = "Max file locks";
 
   /** The program that sets limits: part of util-linux, as setsid is. */
@@ -52,23 +49,8 @@ record LimitMark(long agent, long run) {
     if (!Files.isExecutable(tool) || limit(ProcessHandle.current().pid()).isEmpty()) {
       return false;
     }
-    List<String> trial =
-        List.of(tool.toString(), new LimitMark(0, 0).option(), tool.toString(), "-V");
-    try {
-      Process process =
-          new ProcessBuilder(trial)
-              .redirectErrorStream(true)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      boolean ended = process.waitFor(TRIAL_SECONDS, TimeUnit.SECONDS);
-      process.destroyForcibly();
-      return ended && process.exitValue() == 0;
-    } catch (IOException e) {
-      return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+    return ProgramFile.succeeds(
+        List.of(tool.toString(), new LimitMark(0, 0).option(), tool.toString(), "-V"));
   }
 
   /** Returns the mark of a process; empty if it has none or has ended. */

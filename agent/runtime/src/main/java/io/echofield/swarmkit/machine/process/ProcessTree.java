@@ -68,6 +68,20 @@ final class ProcessTree {
     return kill();
   }
 
+  /** Like {@link #clear}, but first waits this long for them, and then asks them to end. */
+  int finish(long nanos) throws InterruptedException {
+    long until = System.nanoTime() + nanos;
+    while (!isGone()) {
+      if (System.nanoTime() - until >= 0) {
+        int left = alive().size();
+        end(Program.GRACE_MILLIS);
+        return left;
+      }
+      TimeUnit.MILLISECONDS.sleep(LAST_ONES_MILLIS);
+    }
+    return 0;
+  }
+
   /**
    * Asks all processes to end, and kills those that are still alive after this time. An interrupt
    * does not shorten it, and stays set.

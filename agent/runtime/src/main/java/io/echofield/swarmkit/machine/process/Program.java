@@ -3,6 +3,7 @@ package io.echofield.swarmkit.machine.process;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,9 @@ public final class Program {
 
   /** Folders with programs, as its {@code PATH}. */
   static final String SEARCH_PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
+
+  /** How long the children of an order's script may outlast it, within its deadline. */
+  private static final long CHILDREN_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   private static final long LAST_OUTPUT_MILLIS = 500;
   private static final AtomicLong RUNS = new AtomicLong();
@@ -162,7 +166,7 @@ public final class Program {
     return run(command, "", Terms.VERBOSE, deadlineNanos);
   }
 
-  /** Like {@link #runVerbose}, for a script. */
+  /** Like {@link #runVerbose}, for a script. Its children get some time to finish. */
   public static Ended runVerboseScript(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
     return script(command, "", Terms.VERBOSE, deadlineNanos);
@@ -228,12 +232,17 @@ public final class Program {
   private static Ended script(List<String> command, String input, Terms terms, long deadlineNanos)
       throws IOException, InterruptedException {
     ProgramFile.check(command.get(0));
+    // Checks run too often for more than a look.
+    ScriptHome.of(System.getenv())
+        .filter(home -> !terms.apart() || !Files.exists(home.path()))
+        .ifPresent(ScriptHome::repair);
     Optional<Interpreter> interpreter = Interpreter.of(Path.of(command.get(0)));
     if (interpreter.isEmpty()) {
       return runChecked(command, input, terms.ofScript(), deadlineNanos);
     }
-    try (WorkFolder copy = interpreter.get().converts() ? WorkFolder.create() : WorkFolder.root()) {
-      List<String> words = interpreter.get().command(command, copy.path());
+    try (WorkFolder copy =
+        interpreter.get().converts() ? WorkFolder.forCopy() : WorkFolder.root()) {
+      List<String> words = interpreter.get().command(command, copy);
       return runChecked(words, input, terms.ofScript(), deadlineNanos);
     }
   }
@@ -253,15 +262,14 @@ public final class Program {
     // A service would keep the limit for its whole life.
     List<String> words = launches ? command : limit.on(command);
     try (WorkFolder folder = launches ? WorkFolder.root() : WorkFolder.fresh()) {
-      Process process = start(words, folder.path(), mark, terms);
+      OutputPipe pipe = start(words, folder.path(), mark, terms);
+      Process process = pipe.process();
       ProcessTree tree = new ProcessTree(process, marker(launches) + "=" + mark, limit);
       boolean over = false;
       OutputReader output = null;
       try {
         output =
-            terms.verbose()
-                ? OutputReader.ofLong(process.getInputStream())
-                : OutputReader.of(process.getInputStream());
+            terms.verbose() ? OutputReader.ofLong(pipe.output()) : OutputReader.of(pipe.output());
         OutputReader errors = terms.apart() ? OutputReader.of(process.getErrorStream()) : null;
         give(process, input);
         boolean late = !tree.await(deadlineNanos);
@@ -271,13 +279,15 @@ public final class Program {
           return new Ended(0, "", false, true, 0);
         } else if (late) {
           tree.end(GRACE_MILLIS);
-          if (Thread.interrupted()) {
-            throw new InterruptedException();
-          }
+        } else if (terms.script() && terms.verbose()) {
+          strays = tree.finish(Math.min(CHILDREN_NANOS, deadlineNanos - System.nanoTime()));
         } else if (!launches) {
           strays = tree.clear();
         }
         over = true;
+        if (late && Thread.interrupted()) {
+          throw new InterruptedException();
+        }
         int exit = exit(process);
         String said = errors == null ? "" : errors.text(LAST_OUTPUT_MILLIS);
         return new Ended(exit, output.text(LAST_OUTPUT_MILLIS), late, false, strays, said);
@@ -326,9 +336,11 @@ public final class Program {
     return ended;
   }
 
-  private static Process start(List<String> command, Path folder, String mark, Terms terms)
+  private static OutputPipe start(List<String> command, Path folder, String mark, Terms terms)
       throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(ProgramFile.inOwnSession(command));
+    List<String> words = ProgramFile.inOwnSession(command);
+    ProcessBuilder builder =
+        new ProcessBuilder(terms.script() ? ScriptEnvironment.withSignals(words) : words);
     builder.directory(folder.toFile()).redirectErrorStream(!terms.apart());
     if (!terms.reads()) {
       builder.redirectOutput(ProcessBuilder.Redirect.DISCARD);
@@ -340,7 +352,9 @@ public final class Program {
             ? ScriptEnvironment.of(System.getenv())
             : Map.of("PATH", SEARCH_PATH, "LC_ALL", "C"));
     environment.put(marker(terms.launches()), mark);
-    return builder.start();
+    return terms.script() && !terms.launches() && !terms.apart()
+        ? OutputPipe.lasting(builder)
+        : OutputPipe.usual(builder);
   }
 
   /**

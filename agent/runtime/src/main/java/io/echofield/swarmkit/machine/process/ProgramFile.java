@@ -7,12 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** Decides which files may be run: only those that no one but root and this user can change. */
 public final class ProgramFile {
   private static final int OTHERS_WRITE = 0022;
   private static final List<Path> SETSID =
       List.of(Path.of("/usr/bin/setsid"), Path.of("/bin/setsid"));
+
+  private static final long TOOL_SECONDS_MAX = 5;
 
   private ProgramFile() {}
 
@@ -63,6 +66,22 @@ public final class ProgramFile {
         .ifPresent(setsid -> whole.add(setsid.toString()));
     whole.addAll(command);
     return whole;
+  }
+
+  /** Runs a short command of the system. If the wait ends early, the command continues. */
+  static boolean succeeds(List<String> command) {
+    try {
+      ProcessBuilder builder = new ProcessBuilder(command);
+      builder.environment().clear();
+      Process process =
+          builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+      return process.waitFor(TOOL_SECONDS_MAX, TimeUnit.SECONDS) && process.exitValue() == 0;
+    } catch (IOException e) {
+      return false;
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
   }
 
   private static int ownUid() throws IOException {

@@ -20,6 +20,11 @@ final class ScriptEnvironment {
 
   private static final String ARCHIVE = "ECHOFIELD_CLASS_ARCHIVE";
 
+  /** The launcher and nohup ignore signals, and a shell cannot trap those. From coreutils 8.31. */
+  private static final List<String> WITH_SIGNALS = List.of("/usr/bin/env", "--default-signal");
+
+  private static final boolean RESETS_SIGNALS = ProgramFile.succeeds(WITH_SIGNALS);
+
   private ScriptEnvironment() {}
 
   /**
@@ -29,7 +34,8 @@ final class ScriptEnvironment {
    */
   static Map<String, String> of(Map<String, String> own) {
     Map<String, String> variables = new TreeMap<>();
-    variables.put("HOME", home(own));
+    variables.put(
+        "HOME", ScriptHome.of(own).map(home -> home.path().toString()).orElseGet(() -> home(own)));
     variables.put("LOGNAME", ThisUser.name());
     variables.put("USER", ThisUser.name());
     variables.put("SHELL", Interpreter.SHELL);
@@ -48,11 +54,21 @@ final class ScriptEnvironment {
         variables.put(name, Path.of(own.get(name)).toAbsolutePath().toString());
       }
     }
+    Stream.of("TZ", "TZDIR")
+        .filter(own::containsKey)
+        .forEach(name -> variables.put(name, own.get(name)));
     return variables;
   }
 
+  /** Returns the command so that it starts with no signal ignored, if the machine supports it. */
+  static List<String> withSignals(List<String> command) {
+    return RESETS_SIGNALS && !command.get(0).contains("=")
+        ? Stream.concat(WITH_SIGNALS.stream(), command.stream()).toList()
+        : command;
+  }
+
   /** sudo may pass on the caller's home, whose files must not configure root's programs. */
-  private static String home(Map<String, String> own) {
+  static String home(Map<String, String> own) {
     return Optional.ofNullable(own.get("HOME"))
         .filter(home -> home.startsWith("/") && isOurs(Path.of(home)))
         .or(() -> Optional.of(System.getProperty("user.home")).filter(home -> home.startsWith("/")))

@@ -15,18 +15,12 @@ import java.util.stream.Stream;
 public final class ScriptText {
   private static final String NOBODY = "65534";
 
-  /** Gives a command the file {@code $0} as input: root's folders may be closed to that user. */
-  private static final String FROM_FILE = "exec \"$@\" <\"$0\"";
+  /** The pipe is root's, so that user could not open {@code /dev/stdout} or {@code /dev/stderr}. */
+  private static final String OPEN_OUTPUT =
+      "chmod a+w /proc/self/fd/1 2>&-; exec \"$@\" </dev/null";
 
-  /** That user makes and removes its own folder, since root must not walk what it can change. */
-  private static final String IN_OWN_FOLDER =
-      """
-      own=$(mktemp -d) || exit
-      trap 'rm -rf "$own"' EXIT
-      trap 'exit 143' TERM
-      cat >"$own/$0" && mkdir "$own/.home" && cd "$own/.home" &&
-        HOME=$PWD USER=nobody LOGNAME=nobody "$@" "$own/$0" </dev/null
-      """;
+  private static final String IN_HOME =
+      "mkdir \"$0\" && cd \"$0\" && export HOME=\"$0\" USER=nobody LOGNAME=nobody && exec \"$@\"";
 
   private ScriptText() {}
 
@@ -37,22 +31,46 @@ public final class ScriptText {
    */
   public static Program.Ended run(String name, String text, long deadlineNanos)
       throws IOException, InterruptedException {
-    try (WorkFolder copy = WorkFolder.create()) {
-      Path file = Files.writeString(copy.path().resolve(name), text);
-      // By its interpreter, because the temporary folder may be mounted with noexec.
-      List<String> interpreter = Interpreter.ofScript(file).words();
-      List<String> command = new ArrayList<>();
-      if (ThisUser.isRoot()) {
-        command.addAll(List.of(Interpreter.SHELL, "-c", FROM_FILE, file.toString()));
-        command.addAll(List.of(setpriv(), "--reuid", NOBODY, "--regid", NOBODY, "--clear-groups"));
-        command.addAll(List.of("--no-new-privs", Interpreter.SHELL, "-c", IN_OWN_FOLDER, name));
-        command.addAll(interpreter);
-      } else {
-        command.addAll(interpreter);
-        command.add(file.toString());
-      }
-      return Program.runVerboseScript(command, deadlineNanos);
+    if (ThisUser.isRoot()) {
+      return runAsNobody(name, text, deadlineNanos);
     }
+    try (WorkFolder copy = WorkFolder.forCopy()) {
+      return Program.runVerboseScript(command(copy.write(name, text)), deadlineNanos);
+    }
+  }
+
+  private static Program.Ended runAsNobody(String name, String text, long deadlineNanos)
+      throws IOException, InterruptedException {
+    List<String> nobody =
+        List.of(
+            setpriv(), "--reuid", NOBODY, "--regid", NOBODY, "--clear-groups", "--no-new-privs");
+    List<String> command = new ArrayList<>(List.of(Interpreter.SHELL, "-c", OPEN_OUTPUT, name));
+    // Root's own temporary folder may be closed to that user.
+    WorkFolder copy = WorkFolder.forCopy("/tmp");
+    try {
+      Path file = copy.write(name, text);
+      command.addAll(nobody);
+      command.addAll(List.of(Interpreter.SHELL, "-c", IN_HOME, copy.path() + "/.home"));
+      command.addAll(command(file));
+      Files.setAttribute(file, "unix:uid", Integer.valueOf(NOBODY));
+      Files.setAttribute(copy.path(), "unix:uid", Integer.valueOf(NOBODY));
+    } catch (IOException e) {
+      copy.close();
+      throw e;
+    }
+    try {
+      return Program.runVerboseScript(command, deadlineNanos);
+    } finally {
+      // Root must not walk a folder that another user can change.
+      Stream<String> removal = Stream.of("/bin/rm", "-rf", copy.path().toString());
+      ProgramFile.succeeds(Stream.concat(nobody.stream(), removal).toList());
+    }
+  }
+
+  /** Names the interpreter, because all temporary folders may be mounted with noexec. */
+  private static List<String> command(Path file) throws IOException {
+    return Stream.concat(Interpreter.ofScript(file).words().stream(), Stream.of(file.toString()))
+        .toList();
   }
 
   private static String setpriv() throws IOException {

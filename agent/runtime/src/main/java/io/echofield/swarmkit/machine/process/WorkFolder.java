@@ -4,6 +4,8 @@ import io.echofield.swarmkit.machine.FolderRemoval;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.stream.Stream;
 
 /**
  * The folder in which a program runs: the root folder, or a temporary one that is deleted
@@ -19,6 +21,37 @@ record WorkFolder(Path path, boolean own) implements AutoCloseable {
   /** Creates a folder that only this user can enter. */
   static WorkFolder create() throws IOException {
     return new WorkFolder(Files.createTempDirectory("echofield-run-"), true);
+  }
+
+  /** Like {@link #create}, for the copy of a script: if possible, not on a noexec mount. */
+  static WorkFolder forCopy() throws IOException {
+    return forCopy(System.getProperty("java.io.tmpdir"));
+  }
+
+  /** The same, preferably below this folder. */
+  static WorkFolder forCopy(String usual) throws IOException {
+    Path parent =
+        Stream.of(usual, "/var/tmp", "/dev/shm")
+            .map(Path::of)
+            .filter(WorkFolder::runsPrograms)
+            .findFirst()
+            .orElse(Path.of(usual));
+    return new WorkFolder(Files.createTempDirectory(parent, "echofield-run-"), true);
+  }
+
+  private static boolean runsPrograms(Path parent) {
+    try (WorkFolder trial =
+        new WorkFolder(Files.createTempDirectory(parent, "echofield-run-"), true)) {
+      return Files.isExecutable(trial.write("trial", "\n"));
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Writes an executable file, so that the script can start itself again. */
+  Path write(String name, String script) throws IOException {
+    Path file = Files.writeString(path.resolve(name), script);
+    return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
   }
 
   /** Like {@link #create}, but returns the root folder if the disk is full. */

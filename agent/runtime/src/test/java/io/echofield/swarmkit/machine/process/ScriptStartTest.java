@@ -96,6 +96,12 @@ class ScriptStartTest {
         .doesNotEndWith("gone");
   }
 
+  @Test
+  void aScriptHasTheTimeZoneOfItsNode() {
+    assertThat(ScriptEnvironment.of(Map.of("TZ", "Asia/Tokyo"))).containsEntry("TZ", "Asia/Tokyo");
+    assertThat(ScriptEnvironment.of(Map.of())).doesNotContainKey("TZ");
+  }
+
   private String run(String text, String... arguments) throws Exception {
     List<String> command = new ArrayList<>(List.of(arguments));
     command.add(0, script(text.getBytes(StandardCharsets.UTF_8)).toString());

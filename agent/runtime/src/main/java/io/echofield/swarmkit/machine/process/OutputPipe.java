@@ -1,0 +1,48 @@
+package io.echofield.swarmkit.machine.process;
+
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+
+/**
+ * A started process and its output.
+ *
+ * <p>Java closes the pipe of a process when that process ends. A child that still writes, such as
+ * {@code tee} or a trap, then dies of SIGPIPE.
+ */
+record OutputPipe(Process process, InputStream output) {
+  private static final File CAT = new File("/bin/cat");
+
+  /** Starts a process with Java's pipe. */
+  static OutputPipe usual(ProcessBuilder builder) throws IOException {
+    Process process = builder.start();
+    return new OutputPipe(process, process.getInputStream());
+  }
+
+  /** Starts a process with a pipe that stays open for its children, if the machine has /proc. */
+  static OutputPipe lasting(ProcessBuilder builder) throws IOException {
+    if (!CAT.canExecute()) {
+      return usual(builder);
+    }
+    // Java cannot make such a pipe, so this opens that of a silent process again.
+    Process lender = new ProcessBuilder(CAT.getPath()).start();
+    try {
+      lender.getInputStream().close();
+      File pipe = ProcessTable.PROC.resolve(lender.pid() + "/fd/1").toFile();
+      if (!pipe.canWrite()
+          || lender.toHandle().parent().filter(ProcessHandle.current()::equals).isEmpty()) {
+        return usual(builder); // also if /proc is that of another PID namespace
+      }
+      InputStream output = new FileInputStream(pipe);
+      try {
+        return new OutputPipe(builder.redirectOutput(pipe).start(), output);
+      } catch (IOException e) {
+        output.close();
+        throw e;
+      }
+    } finally {
+      lender.destroyForcibly();
+    }
+  }
+}

@@ -1,0 +1,155 @@
+package io.echofield.swarmkit.machine.process;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import io.echofield.swarmkit.machine.ThisUser;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The home of the service's scripts, which they may empty without harm to the node.
+ *
+ * <p>Earlier releases gave them the account's home. What they kept there is moved once, and leaves
+ * a link behind. What must stay there, or is put there later, gets a link in the scripts' home.
+ *
+ * @param account the home of the service's user, which has the data folder
+ */
+public record ScriptHome(Path account) {
+  private static final String OF_SERVICE = "/var/lib/echofield";
+  private static final int DATA_DEPTH_MAX = 3;
+  private static final List<String> OF_DATA = List.of("keys", "store");
+
+  /** ssh ignores {@code HOME}; the others let the command find the node and its class archive. */
+  private static final List<String> LINKED =
+      List.of(".ssh", ".local/state/echofield", ".cache/echofield");
+
+  /** Files of {@code echofield-container}. */
+  private static final List<String> OF_CONTAINER =
+      List.of("config-path", "config.yaml", "data-path", "join-options", "joined", "name", "tmp");
+
+  /** Returns empty unless these are the variables of the service or the container. */
+  public static Optional<ScriptHome> of(Map<String, String> environment) {
+    boolean applies =
+        OF_SERVICE.equals(ScriptEnvironment.home(environment))
+            || (OF_SERVICE.equals(environment.get("HOME")) && !ThisUser.isRoot());
+    return applies ? Optional.of(new ScriptHome(Path.of(OF_SERVICE))) : Optional.empty();
+  }
+
+  Path path() {
+    return account.resolve("script-home");
+  }
+
+  /**
+   * Creates the home unless it exists, and moves the scripts' files into it.
+   *
+   * @param needed whether the node's settings name a path, or one below it
+   */
+  public void create(Predicate<Path> needed) {
+    if (!Files.exists(path())) {
+      fill(account, needed.or(any -> isData(account)));
+    }
+  }
+
+  /** Creates the home and its links again, as far as they are missing. */
+  void repair() {
+    fill(account, any -> true);
+  }
+
+  private void fill(Path folder, Predicate<Path> stays) {
+    Stream<Path> always =
+        LINKED.stream().filter(any -> folder.equals(account)).map(account::resolve);
+    for (Path entry : Stream.concat(always, entries(folder)).toList()) {
+      try {
+        offer(entry, stays);
+      } catch (IOException e) {
+        // The script may be needed because the disk is full. The next one tries again.
+        continue;
+      }
+    }
+  }
+
+  private void offer(Path entry, Predicate<Path> stays) throws IOException {
+    Path name = account.relativize(entry);
+    Path inHome = path().resolve(name);
+    boolean linked = LINKED.contains(name.toString());
+    if (linked) {
+      createFolder(entry);
+    }
+    if (Files.isSymbolicLink(entry) && Files.readSymbolicLink(entry).equals(inHome)) {
+      if (Files.notExists(inHome, NOFOLLOW_LINKS)) {
+        Files.delete(entry);
+      }
+    } else if (!linked && LINKED.stream().anyMatch(link -> Path.of(link).startsWith(name))) {
+      fill(entry, stays);
+    } else if (isOfNode(entry, name.toString()) || Files.isSymbolicLink(inHome)) {
+      return;
+    } else if (hasData(entry, DATA_DEPTH_MAX)) {
+      if (!Files.isSymbolicLink(entry)) {
+        fill(entry, stays);
+      }
+    } else if (!Files.exists(inHome)) {
+      createFolder(inHome.getParent());
+      if (!linked && !stays.test(entry) && move(entry, inHome)) {
+        Files.createSymbolicLink(entry, inHome);
+      } else {
+        Files.createSymbolicLink(inHome, entry);
+      }
+    }
+  }
+
+  private boolean isOfNode(Path entry, String name) {
+    return entry.equals(path())
+        || name.equals("upgrades")
+        || isData(entry)
+        || (OF_CONTAINER.contains(name) && Files.exists(account.resolve("config-path")))
+        || (OF_DATA.contains(name) && isData(account));
+  }
+
+  private static boolean isData(Path folder) {
+    return Files.exists(folder.resolve("keys/node.key"))
+        || OF_DATA.stream().map(folder::resolve).allMatch(Files::isDirectory);
+  }
+
+  private static boolean hasData(Path folder, int depth) {
+    return isData(folder)
+        || (depth > 0 && entries(folder).anyMatch(one -> hasData(one, depth - 1)));
+  }
+
+  /** Returns false for a link, a mount point, or what another user has put there. */
+  private static boolean move(Path from, Path to) {
+    try {
+      if (Files.isSymbolicLink(from) || !Files.getOwner(from).equals(ThisUser.principal())) {
+        return false;
+      }
+      Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+      return true;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static void createFolder(Path folder) throws IOException {
+    if (!Files.isDirectory(folder)) {
+      Files.createDirectories(
+          folder,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+    }
+  }
+
+  private static Stream<Path> entries(Path folder) {
+    try (Stream<Path> entries = Files.list(folder)) {
+      return entries.toList().stream();
+    } catch (IOException | UncheckedIOException e) {
+      return Stream.empty();
+    }
+  }
+}
