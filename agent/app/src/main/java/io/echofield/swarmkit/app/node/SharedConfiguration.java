@@ -31,23 +31,15 @@ record SharedConfiguration(AgentNode node) implements NodeConfiguration {
   }
 
   @Override
-  public Checked check(String file, SharedContent content, Predicate<String> elsewhere) {
+  public Checked check(
+      String file, SharedContent content, Predicate<String> elsewhere, boolean allowsSecrets) {
     Faults faults = new Faults();
     List<Action> known =
         node.settings().own().remediation().actions().stream()
             .filter(action -> !action.ownRulesOnly())
             .toList();
-    SharedReader.Read read = SharedReader.read(file, content.yaml(), known, elsewhere, faults);
-    if (faults.isEmpty()) {
-      NewerKeys.check(file, content.yaml(), faults);
-      read.refuseUnknownActions(elsewhere, faults);
-      ScriptList.check(read.scripts(), content.scripts(), Origin.file(file), faults);
-    }
-    if (faults.isEmpty() && read.layer().isEmpty() && read.scripts().isEmpty()) {
-      faults.add(
-          Origin.file(file),
-          "has no checks, limits, rules, scripts or schedules; to stop sharing, use --stop");
-    }
+    SharedReader.Read read =
+        SharedReader.check(file, content, known, elsewhere, allowsSecrets, faults);
     return new Checked(
         faults.inOrder().stream().map(ConfigDocument::of).toList(),
         read.checks().size(),
@@ -57,7 +49,7 @@ record SharedConfiguration(AgentNode node) implements NodeConfiguration {
 
   @Override
   public SplitText split(String yaml) {
-    return NewerKeys.split(yaml);
+    return NewerKeys.split(ScriptList.withActionNames(yaml));
   }
 
   @Override

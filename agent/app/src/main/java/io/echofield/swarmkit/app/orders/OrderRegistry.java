@@ -66,7 +66,7 @@ public final class OrderRegistry implements Supplier<Orders> {
 
   /** A rule may run the same script as a command, which gives its action the script's name. */
   private static boolean clashes(Action action, Path script) {
-    return action.name().text().equals(script.getFileName().toString())
+    return action.name().text().equals(ScriptFolder.actionOf(script))
         && !(action.ownRulesOnly() && script.toString().equals(action.fixed().get("command")));
   }
 

@@ -35,8 +35,10 @@ public interface NodeConfiguration {
    * Checks a text before it is shared.
    *
    * @param elsewhere whether rules may name an action that this machine does not have
+   * @param allowsSecrets whether the operator has overruled the guess at secrets
    */
-  Checked check(String file, SharedContent content, Predicate<String> elsewhere);
+  Checked check(
+      String file, SharedContent content, Predicate<String> elsewhere, boolean allowsSecrets);
 
   /** Splits a text that has no fault. */
   SplitText split(String yaml);

@@ -110,7 +110,7 @@ final class ShareCalls {
     Row document = Documents.of("config.share").with("label", label).with("file", draft.file());
     draft.again().ifPresent(share -> document.put("again", share.number()));
     if (draft.content().isPresent()) {
-      List<Map<String, Object>> faults = check(draft, document);
+      List<Map<String, Object>> faults = check(draft, arguments.flag("allow_secrets"), document);
       document.put("faults", faults);
       if (!faults.isEmpty()) {
         return document;
@@ -196,7 +196,8 @@ final class ShareCalls {
   }
 
   /** Returns the faults of a text, and adds to the document what it has. */
-  private List<Map<String, Object>> check(Draft draft, Map<String, Object> document) {
+  private List<Map<String, Object>> check(
+      Draft draft, boolean allowsSecrets, Map<String, Object> document) {
     SharedContent content = draft.content().orElseThrow();
     if (bytes(content.yaml()) > SharedText.BYTES_MAX
         || TextParts.cut(content.yaml()).size() > TextParts.PARTS_MAX) {
@@ -213,7 +214,10 @@ final class ShareCalls {
     Set<String> offered = SharedVersions.ask(context.driver(), ShareCalls::offered);
     NodeConfiguration.Checked checked =
         configuration.check(
-            draft.file(), content, name -> offered.contains(name) || draft.again().isPresent());
+            draft.file(),
+            content,
+            name -> offered.contains(name) || draft.again().isPresent(),
+            allowsSecrets || draft.again().isPresent());
     document.put("checks", checked.checks());
     document.put("rules", checked.rules());
     document.put("scripts", content.scripts().size());

@@ -46,6 +46,7 @@ final class SharedSettingsFeature implements Feature {
                 Argument.text("label"),
                 Argument.flag("previous"),
                 Argument.flag("stop"),
+                Argument.flag("allow_secrets"),
                 Argument.flag("check"))
             .forMachines()
             .changing("change the shared settings");

@@ -28,7 +28,7 @@ public record SplitText(String known, String newer) {
   }
 
   /** Returns the file as it was. */
-  String whole() {
+  public String whole() {
     List<String> first = lines(known);
     List<String> second = lines(newer);
     return IntStream.range(0, first.size())

@@ -16,9 +16,12 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -26,7 +29,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A folder in which each executable is an action of its name.
+ * A folder in which each executable is an action of its name, with - for _.
  *
  * <p>In the folder of an installed node, only root may be able to change a script, the folder, the
  * folders above it and whatever a link leads to. So nobody else can exchange a script between the
@@ -69,10 +72,14 @@ public record ScriptFolder(Path path) {
     if (files.size() > FILES_MAX) {
       found.faults().put("", path + " has more than " + FILES_MAX + " files; remove some");
     }
+    Set<String> names = new HashSet<>();
     for (Path file : files.subList(0, Math.min(files.size(), FILES_MAX))) {
-      String name = OneLine.of(file.getFileName().toString(), NAME_BYTES_MAX);
+      // Of two files for one action, the first has it; hyphens sort first.
+      boolean isFirst = ActionName.isLegal(actionOf(file)) && names.add(actionOf(file));
+      String name =
+          isFirst ? actionOf(file) : OneLine.of(file.getFileName().toString(), NAME_BYTES_MAX);
       try {
-        found.scripts().add(script(file, taken));
+        found.scripts().add(script(file, taken.or(any -> !isFirst)));
       } catch (AccessDeniedException e) {
         found.faults().put(name, OneLine.result(cannotRead(file)));
       } catch (IOException e) {
@@ -80,6 +87,20 @@ public record ScriptFolder(Path path) {
       }
     }
     return found;
+  }
+
+  /** Returns the name of a file's action, which may be illegal. */
+  public static String actionOf(Path file) {
+    return file.getFileName().toString().replace('_', '-');
+  }
+
+  /** Returns the file whose name is this one, but for _ in place of -. */
+  public Optional<Path> find(String name) {
+    try {
+      return files().stream().filter(file -> actionOf(file).equals(name)).findFirst();
+    } catch (IOException | UncheckedIOException e) {
+      return Optional.empty();
+    }
   }
 
   private List<Path> files() throws IOException {
@@ -103,10 +124,10 @@ public record ScriptFolder(Path path) {
   }
 
   private Action script(Path file, Predicate<Path> taken) throws IOException {
-    String name = file.getFileName().toString();
+    String name = actionOf(file);
     if (!ActionName.isLegal(name)) {
       throw new IOException(
-          file + ": a name has up to 32 letters a-z, digits and hyphens; rename it" + legal(name));
+          file + ": a name has up to 32 letters a-z, digits, - and _; rename it" + legal(name));
     } else if (Orders.isBuiltIn(name) || taken.test(file)) {
       throw new IOException(file + ": there is an action " + name + " already; rename the script");
     }

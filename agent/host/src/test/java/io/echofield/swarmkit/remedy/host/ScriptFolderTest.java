@@ -43,6 +43,20 @@ class ScriptFolderTest {
   }
 
   @Test
+  void anUnderscoreInAFileIsAHyphenInItsAction() throws Exception {
+    script("sync_data", "rwxr-xr-x", "# One");
+    script("a-b", "rwxr-xr-x", "# Two");
+    script("a_b", "rwxr-xr-x", "# Three");
+    script("not_ready", "rw-r--r--", "");
+    ScriptFolder.Found found = new ScriptFolder(folder).read(file -> false);
+    assertThat(found.scripts())
+        .extracting(one -> one.name() + ": " + one.help())
+        .containsExactly("a-b: Two", "sync-data: One");
+    assertThat(found.faults()).containsOnlyKeys("a_b", "not-ready");
+    assertThat(found.faults().get("a_b")).contains("there is an action a-b already");
+  }
+
+  @Test
   void aScriptFromWindowsIsAnActionAndOneWithoutItsInterpreterIsNot() throws Exception {
     script("windows", "rwxr-xr-x", "");
     Files.writeString(

@@ -67,6 +67,24 @@ class ConfigCheckIT extends InLab {
   }
 
   @Test
+  void aSharedFileIsCheckedWithItsScripts() throws Exception {
+    Path script = Files.writeString(folder.resolve("sync_data"), "PASSWORD=made-up");
+    Path file = folder.resolve("fleet.yaml");
+    Files.writeString(file, "scripts: [sync-data]\nschedules: [{do: other, every: 1h}]");
+    assertThat(said(lab.run("config", "check", file.toString())))
+        .contains("like a secret", "other is not shared", "is valid, with 2 warnings");
+
+    Files.writeString(script, "# as: root\nid");
+    Lab.Result wrong = lab.run("config", "check", file.toString());
+    assertThat(wrong.exit()).isEqualTo(Exit.CONFIG);
+    assertThat(wrong.out()).contains("never runs as root");
+
+    Files.writeString(file, "schedules: [{do: {restart: web}, at: '03:00'}]");
+    assertThat(said(lab.run("config", "check", "--shared", file.toString())).strip())
+        .endsWith("is valid");
+  }
+
+  @Test
   void aClientCertificateThatTheNodeCannotLoadIsRefused() throws Exception {
     Files.writeString(folder.resolve("van.pem"), "no certificate");
     Path file =

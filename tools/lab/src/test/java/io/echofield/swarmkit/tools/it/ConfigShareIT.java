@@ -143,6 +143,28 @@ class ConfigShareIT extends InLab {
                     .doesNotContain("scripts.update-maps", "schedules.update-maps"));
   }
 
+  @Test
+  void aScriptFromCronIsSharedAsItIs() throws Exception {
+    own =
+        write("own.yaml", "node_id: base\naccept: {scripts: true}\ndata_dir: " + lab.data("base"));
+    assertThat(type("swarm", "create", "Sea", "--yes", "--port", "" + FreePort.find()).exit())
+        .isZero();
+    Path kept = lab.data("base").resolve("fleet.yaml");
+    Files.writeString(kept, Files.readString(kept).replaceAll("(?m)^broker:.*", ""));
+    Lab.Node node = start();
+    // The launcher ignores these signals.
+    write(
+        "sync_data",
+        "token=caught\nfor s in USR1 USR2 PIPE; do trap 'echo $token' $s; kill -$s $$; done");
+    String file = write("fleet.yaml", "scripts: [sync_data] # token=1").toString();
+
+    assertThat(type("config", "share", file).out()).contains("sync_data:1:1", "--allow-secrets");
+    assertThat(type("config", "share", file, "--allow-secrets").exit()).isZero();
+    awaitState(node, "applied");
+    assertThat(type("task", "add", "sync-data", "--wait").out()).isEqualTo("caught\n".repeat(3));
+    assertThat(type("config", "shared", "--text").out()).contains("[sync-data]");
+  }
+
   private static List<String> states(Lab.Node node) {
     return node.ask("config.shared", Map.of()).docs("settings").get(0).docs("nodes").stream()
         .map(one -> one.text("state"))

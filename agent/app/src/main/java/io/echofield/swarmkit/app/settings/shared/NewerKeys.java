@@ -37,7 +37,7 @@ public final class NewerKeys {
     }
   }
 
-  private static List<Yaml.Entry> entries(String yaml, Faults faults) {
+  static List<Yaml.Entry> entries(String yaml, Faults faults) {
     return YamlReader.read("", yaml, faults).map(Yaml.Mapping::entries).orElse(List.of());
   }
 }

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.feature.shared.SplitText;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.Orders;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 
 /** Reads {@code scripts}: the files that travel with a shared text. */
 public final class ScriptList {
@@ -26,15 +26,12 @@ public final class ScriptList {
   /** A node reports at most 64 actions to others. */
   private static final int SCRIPTS_MAX = 16;
 
-  /** A value that a script computes is no secret of its text. */
-  private static final Pattern COMPUTED = Pattern.compile("[\"']?[$`{%]\\S*");
-
   private ScriptList() {}
 
   /**
    * A script in the list.
    *
-   * @param name of its action: that of the file without a suffix
+   * @param name of its action: that of the file without a suffix, and with - for _
    * @param path as it is written
    */
   public record Listed(ActionName name, String path, Origin at) {}
@@ -42,6 +39,29 @@ public final class ScriptList {
   /** Returns the scripts that a text names, whatever mistakes it has. */
   public static List<Listed> in(String source, String yaml) {
     return SharedReader.read(source, yaml, List.of(), ActionName::isLegal, new Faults()).scripts();
+  }
+
+  /** Returns a text with the scripts named as their actions, which release 3775dedd requires. */
+  public static String withActionNames(String yaml) {
+    SplitText split = NewerKeys.split(yaml);
+    String newer = split.newer();
+    for (Listed script : in("", yaml)) {
+      newer =
+          newer.replaceAll(
+              "(?<![\\w-])" + stem(script.path()) + "(?![\\w/-])", script.name().text());
+    }
+    return new SplitText(split.known(), newer).whole();
+  }
+
+  private static String stem(String path) {
+    return path.replaceFirst(".*/", "").replaceFirst("\\.[a-z0-9]+$", "");
+  }
+
+  /** Whether a text has this key and is not plainly a machine's own file. */
+  public static boolean isIn(String yaml) {
+    List<String> keys =
+        NewerKeys.entries(yaml, new Faults()).stream().map(Yaml.Entry::key).toList();
+    return keys.contains(KEY) && !keys.contains("node_id") && !keys.contains("data_dir");
   }
 
   static List<Listed> read(Section root) {
@@ -55,15 +75,15 @@ public final class ScriptList {
   }
 
   private static Decoded<Listed> listed(String path, Origin at, Set<String> taken) {
-    String name = path.replaceFirst(".*/", "").replaceFirst("\\.[a-z0-9]+$", "");
+    String name = stem(path).replace('_', '-');
     boolean builtIn =
         Orders.isBuiltIn(name)
             || ActionCatalog.builtIn("/").stream()
                 .anyMatch(action -> action.name().text().equals(name));
     if (!ActionName.isLegal(name)) {
       return new Decoded.Rejected<>(
-          Wording.shown(name)
-              + " is no name of an action: up to 32 letters a-z, digits and hyphens; rename the file");
+          Wording.shown(stem(path))
+              + " is no name of an action: up to 32 letters a-z, digits, - and _; rename the file");
     }
     return builtIn || taken.contains(name)
         ? new Decoded.Rejected<>("there is an action " + name + " already; rename the file")
@@ -83,10 +103,6 @@ public final class ScriptList {
           instanceof Decoded.Rejected<Action> fault) {
         faults.add(Origin.file(script.path()), fault.reason());
       }
-      String literal =
-          COMPUTED.matcher(text).replaceAll(value -> " ".repeat(value.group().length()));
-      SharedReader.refuseSecrets(
-          script.path(), literal, "let the script read it from a file on each machine", faults);
     }
     unlisted.forEach(name -> faults.add(file, "does not name the script " + name));
   }

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.feature.schedules.ScheduledAction;
+import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.host.CleanableFolder;
@@ -29,8 +30,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -51,13 +50,6 @@ public final class SharedReader {
   /** Keys of a configuration file that the table of single values does not have. */
   private static final Set<String> LISTS =
       Set.of("labels", "links", "peers", "no_proxy", "keep", "sync_path", "remediation.hold");
-
-  /** Passwords in addresses, and values of parameters and options with telling names. */
-  private static final Pattern SECRET =
-      Pattern.compile(
-          "(?i)(?<=://)[^\\s/@:]{0,64}:[^\\s/@]{1,256}@"
-              + "|(?:password|passwd|secret|token|api[_-]?key|(?<=[?&])(?:key|auth|pass))=[^\\s&]"
-              + "|--(?:password|secret|token|authpair|authorization)[ =]\\S");
 
   private SharedReader() {}
 
@@ -119,7 +111,6 @@ public final class SharedReader {
       Faults faults) {
     Read read = new Read(new Layer(), new TreeMap<>(), new ArrayList<>());
     known.forEach(action -> read.actions().put(action.name().text(), Optional.of(action)));
-    refuseSecrets(source, yaml, "write this line into each machine's own file", faults);
     Optional<Yaml.Mapping> content = YamlReader.read(source, yaml, faults);
     if (content.isEmpty()) {
       return read;
@@ -137,6 +128,40 @@ public final class SharedReader {
     read.scripts().addAll(ScriptList.read(root));
     ScheduleReader.read(root, read.layer());
     finish(root, "health", "remediation", "schedules");
+    return read;
+  }
+
+  /**
+   * Like {@link #read}, with all that is checked only before a file is shared.
+   *
+   * @param allowsSecrets whether the operator has overruled the guess at secrets
+   */
+  public static Read check(
+      String file,
+      SharedContent content,
+      Collection<Action> known,
+      Predicate<String> elsewhere,
+      boolean allowsSecrets,
+      Faults faults) {
+    Read read = read(file, ScriptList.withActionNames(content.yaml()), known, elsewhere, faults);
+    List<ScriptList.Listed> scripts = ScriptList.in(file, content.yaml());
+    if (faults.isEmpty()) {
+      NewerKeys.check(file, content.yaml(), faults);
+      read.refuseUnknownActions(elsewhere, faults);
+      ScriptList.check(scripts, content.scripts(), Origin.file(file), faults);
+    }
+    if (!allowsSecrets) {
+      SecretGuess.inSettings(file, content.yaml(), faults);
+      for (ScriptList.Listed script : scripts) {
+        String text = content.scripts().getOrDefault(script.name().text(), "");
+        SecretGuess.inScript(script.path(), text, faults);
+      }
+    }
+    if (faults.isEmpty() && read.layer().isEmpty() && scripts.isEmpty()) {
+      faults.add(
+          Origin.file(file),
+          "has no checks, limits, rules, scripts or schedules; to stop sharing, use --stop");
+    }
     return read;
   }
 
@@ -231,20 +256,5 @@ public final class SharedReader {
         Stream.concat(SettingKey.values().stream().map(SettingKey::name), LISTS.stream())
             .anyMatch(name -> name.equals(key) || name.startsWith(key + "."));
     return own ? Optional.of(OWN) : Optional.empty();
-  }
-
-  /** Comments are searched too, because they travel with the text. */
-  static void refuseSecrets(String source, String yaml, String next, Faults faults) {
-    List<String> lines = yaml.lines().toList();
-    for (int i = 0; i < lines.size(); i++) {
-      Matcher secret = SECRET.matcher(lines.get(i));
-      if (secret.find()) {
-        faults.add(
-            Origin.file(source, i + 1, secret.start() + 1),
-            "this looks like a secret, and brokers and all members can read shared settings for"
-                + " ever; "
-                + next);
-      }
-    }
   }
 }

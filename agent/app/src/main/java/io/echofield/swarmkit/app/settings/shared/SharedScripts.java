@@ -7,8 +7,8 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.host.ScriptFolder;
 import io.echofield.swarmkit.remedy.host.SharedScript;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -68,7 +68,9 @@ final class SharedScripts {
   }
 
   private boolean isLocal(ActionName name) {
-    return Files.exists(own.remediation().orders().scripts(own.dataDir()).resolve(name.text()));
+    return new ScriptFolder(own.remediation().orders().scripts(own.dataDir()))
+        .find(name.text())
+        .isPresent();
   }
 
   /** Returns the orders of the machine with these scripts. */

@@ -18,6 +18,7 @@ import io.echofield.swarmkit.check.host.Plugin;
 import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
@@ -84,7 +85,13 @@ class SharedLayersTest {
   void refusesWithLineAndColumn(String line, int column) {
     Faults faults = new Faults();
     SharedReader.Read unused =
-        SharedReader.read("a.yaml", "\n" + line, List.of(), name -> false, faults);
+        SharedReader.check(
+            "a.yaml",
+            new SharedContent("\n" + line, new TreeMap<>()),
+            List.of(),
+            name -> false,
+            false,
+            faults);
 
     assertThat(faults.inOrder())
         .extracting(Fault::at)

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
-import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.SettingsResult;
@@ -13,6 +12,7 @@ import io.echofield.swarmkit.app.orders.OrderRegistry;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.feature.schedules.SchedulesModule;
+import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.feature.shared.SplitText;
 import io.echofield.swarmkit.remedy.Action;
@@ -122,14 +122,20 @@ class SharedScriptsTest {
       })
   void theOperatorLearnsOfEachMistake(String yaml, String script, String fault) {
     Faults faults = new Faults();
-    SharedReader.Read read = SharedReader.read("a.yaml", yaml, List.of(), name -> false, faults);
-    NewerKeys.check("a.yaml", yaml, faults);
-    read.refuseUnknownActions(name -> false, faults);
-    ScriptList.check(read.scripts(), Map.of("maps", script), Origin.file("a.yaml"), faults);
+    SharedContent content = new SharedContent(yaml, new TreeMap<>(Map.of("maps", script)));
+    SharedReader.check("a.yaml", content, List.of(), name -> false, false, faults);
 
     assertThat(faults.inOrder())
         .hasSize(fault == null ? 0 : 1)
         .allMatch(one -> one.line().startsWith(fault));
+  }
+
+  @Test
+  void aFileWithAnUnderscoreTravelsUnderTheNameOfItsAction() {
+    String yaml =
+        "health: {checks: {service: {a_b: running}}}\nscripts: [a_b/NAME.sh]\nschedules: [{do: NAME, every: 1h}]\n";
+    assertThat(ScriptList.withActionNames(yaml.replace("NAME", "a_b")))
+        .isEqualTo(yaml.replace("NAME", "a-b"));
   }
 
   @Test

@@ -12,22 +12,38 @@ import io.echofield.swarmkit.app.settings.explain.NoticeSentences;
 import io.echofield.swarmkit.app.settings.explain.OrderSentences;
 import io.echofield.swarmkit.app.settings.schedules.ScheduleCheck;
 import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
+import io.echofield.swarmkit.app.settings.shared.ScriptList;
 import io.echofield.swarmkit.app.settings.shared.SharedLayers;
+import io.echofield.swarmkit.app.settings.shared.SharedReader;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
+import io.echofield.swarmkit.machine.FileText;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.tools.cli.ActiveSettings;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AgentOptions;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.OwnerProcess;
+import io.echofield.swarmkit.tools.cli.PathArgument;
 import io.echofield.swarmkit.tools.cli.RequiredSettings;
 import io.echofield.swarmkit.tools.cli.ServiceNode;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,7 +51,7 @@ import picocli.CommandLine.Parameters;
 
 /** Checks a configuration file, and explains what an agent would do with it. */
 @Command(
-    customSynopsis = "echofield config check [FILE] [--now] [-o json]",
+    customSynopsis = "echofield config check [FILE] [--now] [--shared] [-o json]",
     description = {
       "Lists every fault in a configuration file, with line and column.",
       "If the file is valid, it explains what each rule does, whether it is true now,",
@@ -62,13 +78,68 @@ public final class ConfigCheckCommand extends Subcommand {
       })
   private boolean now;
 
+  @Option(
+      names = "--shared",
+      description = "FILE is for \"config share\" (default: if it has scripts)")
+  private boolean shared;
+
   @Override
   public Integer call() {
+    if (shared && file == null) {
+      throw new Failure(
+          Exit.USAGE,
+          "--shared needs a file",
+          "for example: echofield config check --shared fleet.yaml");
+    } else if (shared || (file != null && hasScripts())) {
+      return checkShared();
+    }
     if (file == null && AgentChoice.meansService(globals)) {
       file = ServiceNode.file().toString();
     }
     AgentFlags flags = AgentOptions.globalFlags(globals).with(Flag.CONFIG, file);
     return RequiredSettings.read(flags).fold(this::right, this::wrong);
+  }
+
+  private boolean hasScripts() {
+    try {
+      Path path = Path.of(file).toAbsolutePath().normalize();
+      // A pipe can be read only once.
+      return Files.isRegularFile(path)
+          && !path.equals(ServiceNode.file())
+          && !path.endsWith("echo_config.yaml")
+          && ScriptList.isIn(FileText.read(path, SharedText.BYTES_MAX));
+    } catch (IOException | InvalidPathException e) {
+      return false; // the usual check reports it
+    }
+  }
+
+  /** Needs no node, so actions of other machines are only warnings. So are guessed secrets. */
+  private int checkShared() {
+    SharedContent content = ShareCommands.Share.content(PathArgument.parse(file));
+    List<Action> known = ActionCatalog.builtIn("/");
+    Faults faults = new Faults();
+    SharedReader.check(file, content, known, ActionName::isLegal, true, faults);
+    if (!faults.isEmpty()) {
+      return wrong(new SettingsResult.Faulty(faults.inOrder()));
+    }
+    Set<String> foreign = new TreeSet<>();
+    Predicate<String> noted =
+        name -> {
+          foreign.add(name);
+          return true;
+        };
+    SharedReader.check(file, content, known, noted, false, faults);
+    List<String> warnings = new ArrayList<>();
+    faults.inOrder().forEach(fault -> warnings.add(Table.printable(fault.line())));
+    foreign.forEach(name -> warnings.add(name + " is not shared; each machine needs that action"));
+    Map<String, Object> document = document(file, List.of());
+    document.put("notices", warnings);
+    List<String> lines = new ArrayList<>(warnings);
+    lines.add(verdict(file + " (for \"config share\")", warnings.size()));
+    return print(
+        new ApiAnswer(Exit.OK, document),
+        "faults",
+        (doc, colours, time) -> Paragraph.fit(lines, colours));
   }
 
   /** Returns the shared texts of the node that uses the file. A draft has no node. */

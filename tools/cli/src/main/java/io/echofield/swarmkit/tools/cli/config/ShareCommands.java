@@ -8,6 +8,7 @@ import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FileText;
+import io.echofield.swarmkit.remedy.host.ScriptFolder;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerFormatter;
@@ -21,7 +22,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -36,7 +37,8 @@ public final class ShareCommands {
   @Command(
       customSynopsis = {
         "echofield config share FILE | --previous | --stop",
-        "                            [--on NODE | --all] [--label KEY=VALUE]"
+        "                            [--on NODE | --all] [--label KEY=VALUE]",
+        "                            [--allow-secrets]"
       },
       description = {
         "Gives the checks, rules, scripts and schedules of a file to a closed swarm.",
@@ -68,6 +70,9 @@ public final class ShareCommands {
     @Option(names = "--stop", description = "take the shared settings back")
     private boolean stop;
 
+    @Option(names = "--allow-secrets", description = "share it even if it seems to have a secret")
+    private boolean allowSecrets;
+
     @Override
     public Integer call() {
       if (Stream.of(file != null, previous, stop).filter(given -> given).count() != 1) {
@@ -78,12 +83,12 @@ public final class ShareCommands {
       }
       AgentRequest request = request("config.share");
       if (file != null) {
-        String text = text(file, SharedText.BYTES_MAX, "32 kB", "remove comments");
-        Map<String, String> scripts = scripts(text);
+        SharedContent content = content(file);
         request
             .with("file", file.toString())
-            .with("text", text)
-            .withIf(!scripts.isEmpty(), "scripts", scripts);
+            .with("text", content.yaml())
+            .withIf(allowSecrets, "allow_secrets", true)
+            .withIf(!content.scripts().isEmpty(), "scripts", content.scripts());
       }
       if (machines.labels().size() > 1 || !machines.names().equals("*")) {
         // An older agent would share it with all.
@@ -100,12 +105,23 @@ public final class ShareCommands {
           .print("faults", (doc, colours, now) -> SharedFormatter.share(doc, colours));
     }
 
-    /** Reads them with the rights of this command: the agent opens no file that a caller names. */
-    private Map<String, String> scripts(String yaml) {
-      Map<String, String> scripts = new TreeMap<>();
+    /**
+     * Reads a file and its scripts with the rights of this command: the agent opens no file that a
+     * caller names.
+     */
+    static SharedContent content(Path file) {
+      String yaml = text(file, SharedText.BYTES_MAX, "32 kB", "remove comments");
+      SortedMap<String, String> scripts = new TreeMap<>();
       String tooLong = "let a short script fetch the rest";
       for (ScriptList.Listed script : ScriptList.in(file.toString(), yaml)) {
         Path path = file.resolveSibling(PathArgument.parse(script.path()));
+        if (!Files.exists(path)) {
+          // "config shared --text" names the file sync_data as sync-data.
+          path =
+              new ScriptFolder(path.toAbsolutePath().getParent())
+                  .find(path.getFileName().toString())
+                  .orElse(path);
+        }
         if (!Files.isRegularFile(path)) {
           throw new Failure(
               Exit.CONFIG,
@@ -118,7 +134,7 @@ public final class ShareCommands {
       if (String.join("", scripts.values()).length() > SharedContent.SCRIPTS_BYTES_MAX) {
         throw new Failure(Exit.CONFIG, "the scripts have more than 60 kB together", tooLong);
       }
-      return scripts;
+      return new SharedContent(yaml, scripts);
     }
 
     private static String text(Path file, int bytesMax, String size, String tooLong) {

@@ -1,0 +1,107 @@
+package io.echofield.swarmkit.app.settings.shared;
+
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import java.util.List;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Guesses which lines of a text have a secret. Comments too, because they travel with it. */
+final class SecretGuess {
+  /** Release 3775dedd refuses received settings by the same pattern. */
+  private static final Pattern IN_SETTINGS =
+      Pattern.compile(
+          "(?i)(?<=://)[^\\s/@:]{0,64}:[^\\s/@]{1,256}@"
+              + "|(?:password|passwd|secret|token|api[_-]?key|(?<=[?&])(?:key|auth|pass))=[^\\s&]"
+              + "|--(?:password|secret|token|authpair|authorization)[ =]\\S");
+
+  private static final String NAME =
+      "(?i:pass(?:word|wd|phrase)|secret|token|(?:api|access|auth|private|secret)[_-]?key"
+          + "|(?<![a-z])(?:(?:db|ssh)?pass|pw|psk)|_pwd)";
+
+  /** Variables, placeholders, paths, options and switches begin in another way. */
+  private static final String WRITTEN =
+      "(?![-$`{%<(\\[/~*.,+)=\\\\\\s\"']|(?i:true|false|none|null|yes|off)(?![\\w-])|https?://|file:|env:)";
+
+  private static final String QUOTED =
+      "(?:'" + WRITTEN + "[^']{3,}+'|\"" + WRITTEN + "[^\"$`]{3,}+\")";
+  private static final String WORD = WRITTEN + "[^\\s\"'$`&;()\\[{]{3,}+(?![$`(\\[{])";
+  private static final String VALUE = "(?:" + QUOTED + "|" + WORD + ")";
+
+  private static final Pattern IN_SCRIPT =
+      Pattern.compile(
+          String.join(
+              "|",
+              NAME + "[\"']?]?(?:: str)?\\s*+(?:=>|:=|=|:)\\s*+[bru]?" + QUOTED,
+              "(?<=://)[^\\s/@:]{0,64}:" + WRITTEN + "[^\\s/@]{1,256}@",
+              "(?<=[?&])(?:\\w{0,32}" + NAME + "|key|auth)=" + WORD,
+              "--(?!no-|ask-)[a-z-]{0,32}(?:"
+                  + NAME
+                  + "|authpair|authorization)[ =](?![|>#]|\\d>)"
+                  + VALUE,
+              "(?i:authorization[\"']?: *[\"']?(?:bearer|basic|token) |[\"'][a-z-]{1,32}-(?:key|token): )"
+                  + WORD,
+              "\\bcurl\\b[^|;]{0,256} (?:-[a-zA-Z]*u|--user) ?[\"']?[^\\s:]+:" + WORD,
+              "\\b(?:sshpass -p ?|(?:mysql|mariadb)[^|;&]{0,256} -p|mosquitto_[^|;&]{0,256} -P )"
+                  + VALUE,
+              "-----BEGIN [A-Z ]*PRIVATE KEY-----(?![\"'])",
+              "\\b(?:gh[pos]_|github_pat_|glpat-|xox[bp]-|AKIA|hooks.slack.com/services/)[\\w/-]{16}"));
+
+  /** Outside the shell and outside strings, such a word is a variable. */
+  private static final Pattern UNQUOTED =
+      Pattern.compile(
+          NAME
+              + "(?::?=|:-)"
+              + WORD
+              + "(?<!,)(?!\\))|^\\s*+\\w{0,32}"
+              + NAME
+              + "(?::| =) "
+              + WORD
+              + "$");
+
+  private static final Pattern OTHER_LANGUAGE =
+      Pattern.compile("\\s*#!(?!.*\\b(?:ba|da|k|z|a)?sh\\b)");
+
+  private SecretGuess() {}
+
+  static void inSettings(String source, String yaml, Faults faults) {
+    String next = "write this line into each machine's own file";
+    refuse(source, yaml, line -> IN_SETTINGS.matcher(line).results(), next, faults);
+  }
+
+  static void inScript(String source, String text, Faults faults) {
+    boolean isShell = !OTHER_LANGUAGE.matcher(text).lookingAt();
+    String next = "let the script read it from a file on each machine";
+    refuse(source, text, line -> secrets(line, isShell), next, faults);
+  }
+
+  private static Stream<MatchResult> secrets(String line, boolean isShell) {
+    return Stream.concat(
+        IN_SCRIPT.matcher(line).results(),
+        UNQUOTED.matcher(line).results().filter(word -> isShell || isInString(line, word.start())));
+  }
+
+  private static boolean isInString(String line, int index) {
+    return line.chars().limit(index).filter(c -> c == '"' || c == '\'').count() % 2 == 1;
+  }
+
+  private static void refuse(
+      String source,
+      String text,
+      Function<String, Stream<MatchResult>> guess,
+      String next,
+      Faults faults) {
+    List<String> lines = text.lines().toList();
+    for (int i = 0; i < lines.size(); i++) {
+      for (MatchResult secret : guess.apply(lines.get(i)).limit(1).toList()) {
+        faults.add(
+            Origin.file(source, i + 1, secret.start() + 1),
+            "this looks like a secret, and brokers and all members can read shared settings for ever; "
+                + next
+                + ", or add --allow-secrets");
+      }
+    }
+  }
+}
