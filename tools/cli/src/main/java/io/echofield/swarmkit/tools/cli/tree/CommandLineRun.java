@@ -29,6 +29,7 @@ import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
+import picocli.CommandLine.OverwrittenOptionException;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -98,7 +99,10 @@ public final class CommandLineRun {
     root.setExecutionExceptionHandler(
         (thrown, line, parsed) -> AnswerPrinter.failed(globals, arguments, thrown));
     root.setExecutionStrategy(
-        parsed -> help(globals.terminal(), parsed).orElseGet(() -> execute(parsed)));
+        parsed -> {
+          RepeatedOptions.check(parsed);
+          return help(globals.terminal(), parsed).orElseGet(() -> execute(parsed));
+        });
     return root.execute(words.toArray(String[]::new));
   }
 
@@ -198,6 +202,10 @@ public final class CommandLineRun {
             : thrown instanceof MissingParameterException missing && !missing.getMissing().isEmpty()
                 ? missing(spec, missing)
                 : plain(thrown.getMessage());
+    if (thrown instanceof OverwrittenOptionException twice
+        && twice.getOverwritten() instanceof OptionSpec option) {
+      line = RepeatedOptions.refusal(option.longestName());
+    }
     if (spec.userObject() instanceof CheckCommand) {
       return CheckCommand.unknown(globals, line + "; see echofield check --help");
     }

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
 
 /** Parsing, output and exit codes of commands, with a scripted agent. */
 class CommandParsingTest {
@@ -63,6 +67,51 @@ class CommandParsingTest {
     assertThat(run("help", "all")).isZero();
     assertThat(out().lines()).allMatch(line -> line.length() <= 80);
     assertThat(out()).containsPattern("(?m)^ +" + command.replace(" ", "[^\\n]* ") + "\\b");
+  }
+
+  @ParameterizedTest
+  @MethodSource("commands")
+  void aRepeatedOptionAddsUpOrIsRefused(String command) {
+    assertRefusedAsRepeated("-n a " + command + " --node-id b");
+    Globals globals = Globals.ofProcess();
+    CommandLine root = new CommandLine(globals);
+    List<String> words = List.of(command.split(" ", -1));
+    CommandTree.register(root, globals, words);
+    CommandLine line = root;
+    for (String word : words) {
+      line = line.getSubcommands().get(word);
+    }
+    for (OptionSpec option : line.getCommandSpec().options()) {
+      String name = " " + option.longestName() + "=";
+      if (option.typeInfo().isMap() || option.paramLabel().contains("=")) {
+        assertRefusedAsRepeated(command + name + "k=1" + name + "k=2");
+        assertThat(run((command + name + "k=1" + name + "l=2 --help").split(" ", -1))).isZero();
+      } else if (option.isMultiValue()) {
+        root.parseArgs((command + name + "a" + name + "b --help").split(" ", -1));
+        assertThat(option.<List<String>>getValue()).containsExactly("a", "b");
+      } else if (!option.inherited() && !option.typeInfo().isBoolean()) {
+        String unit =
+            option.type() == Duration.class ? "s" : option.paramLabel().equals("SIZE") ? "MB" : "";
+        assertRefusedAsRepeated(command + name + 1 + unit + name + 2 + unit);
+      }
+    }
+  }
+
+  @Test
+  void aRepetitionThatDropsNothingStaysLegal() {
+    assertThat(run("-n", "a", "task", "add", "x", "-n", "a", "--param=k=1", "--param=k=1", "-h"))
+        .isZero();
+    assertRefusedAsRepeated("swarm create x --encrypt --no-encrypt");
+  }
+
+  /** With {@code --help}, so that a command that is not refused does not run. */
+  private void assertRefusedAsRepeated(String typed) {
+    out.reset();
+    err.reset();
+    assertThat(run((typed + " --help").split(" ", -1)))
+        .as(typed)
+        .isEqualTo(typed.matches("(-n a )?check .*") ? 3 : Exit.USAGE);
+    assertThat(out() + err()).as(typed).contains("is given twice");
   }
 
   static List<String> commands() {

@@ -1,0 +1,39 @@
+package io.echofield.swarmkit.tools.cli.tree;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
+
+/**
+ * Refuses the repetitions of which picocli would silently keep the last: a key with two values, and
+ * an option that stands both before and after a word of the command.
+ */
+final class RepeatedOptions {
+  private RepeatedOptions() {}
+
+  static void check(ParseResult parsed) {
+    Map<String, String> values = new HashMap<>();
+    List<CommandLine> commands = parsed.asCommandLineList();
+    for (CommandLine command : commands) {
+      for (OptionSpec option : command.getParseResult().matchedOptionsSet()) {
+        boolean keyed = option.paramLabel().equals("KEY=VALUE");
+        for (String value : option.originalStringValues()) {
+          String name = option.longestName() + (keyed ? " " + value.split("=", 2)[0] : "");
+          String before = values.put(name, value);
+          if ((keyed || !option.isMultiValue()) && before != null && !before.equals(value)) {
+            throw new ParameterException(commands.get(commands.size() - 1), refusal(name));
+          }
+        }
+      }
+    }
+  }
+
+  /** Leaves out the values, which may be secret. */
+  static String refusal(String name) {
+    return name + " is given twice; give it only once";
+  }
+}
