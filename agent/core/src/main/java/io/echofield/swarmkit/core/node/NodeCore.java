@@ -52,7 +52,13 @@ final class NodeCore {
     gateway = new RadioGateway(node, this::nameOf);
     peers = new PeerTracker(node, gateway::isRadio);
     feeds = new FeedSummary(settings, node.board, node.engine);
-    far = new RelayedNodeMonitor(settings, node.board, node.engine, feeds);
+    far =
+        new RelayedNodeMonitor(
+            settings,
+            node.board,
+            node.engine,
+            feeds,
+            writer.runner().claims().distances()::mayBeOnAir);
     peers.dropRemoved();
     messages = new MessageHandler(node, writer, peers, reporter, gateway, far, feeds);
     commands = new CommandHandler(node, writer, peers, reporter, this::nameOf, this::leave);

@@ -12,6 +12,9 @@ public record Distance(Reach reach, long delayMillis) implements Comparable<Dist
   /** Longer delays count as this one, so that a wrong report cannot hold a task for ever. */
   public static final long DELAY_MILLIS_MAX = 3_600_000;
 
+  /** Every radio has a longer delay. */
+  private static final long RADIO_DELAY_MILLIS_MIN = 60_000;
+
   /** The kind of way, nearest first. Radio and metered links are slow, all others fast. */
   public enum Reach {
     /** Fast links alone lead to the peer. */
@@ -31,6 +34,11 @@ public record Distance(Reach reach, long delayMillis) implements Comparable<Dist
     Reach whole =
         further.reach == Reach.LOCAL && reach != Reach.LOCAL ? Reach.OTHER_SITE : further.reach;
     return new Distance(whole, delayMillis + further.delayMillis);
+  }
+
+  /** Whether the way is as slow as one with a radio; reports do not name its links. */
+  public boolean crossesRadio() {
+    return reach != Reach.LOCAL && delayMillis > RADIO_DELAY_MILLIS_MIN;
   }
 
   public long roundTripMillis() {

@@ -127,7 +127,7 @@ class ScenarioCampaignTest {
   }
 
   static LongStream radioStartSeeds() {
-    return LongStream.of(1280, 1615, 1622).limit(Sizes.shortened(1, Integer.MAX_VALUE));
+    return LongStream.of(1280, 1615, 1622, 880052).limit(Sizes.shortened(1, Integer.MAX_VALUE));
   }
 
   /** A node starts beside a radio and gets a task before it knows who is behind that. */

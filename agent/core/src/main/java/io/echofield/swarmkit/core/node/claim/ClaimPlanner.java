@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Decides the next step of an any-node task: wait for this node's turn, claim the task, wait
@@ -325,18 +326,25 @@ public final class ClaimPlanner {
 
   /** Decides about a task that another node holds. */
   private NextStep respect(TaskView task, Watch watch, boolean handsFree, Now now) {
-    if (task.body().exclusive()) {
-      return new NextStep.Waits(WaitCode.WAIT_EXCLUSIVE.reason());
-    }
-    if (task.attempts() >= task.spec().attemptsMax() + TAKEOVERS_MAX) {
-      return new NextStep.Waits(
-          WaitCode.WAIT_TAKEOVERS_USED.reason().with("attempts", task.attempts()));
+    Optional<Reason> stays = whyNoTakeover(task);
+    if (stays.isPresent()) {
+      return new NextStep.Waits(stays.get());
     }
     Author holder = watch.holder().orElseThrow();
     long untilMono = respectedUntilMono(holder, watch.heardMono());
     return now.monoMillis() < untilMono
         ? new NextStep.WaitsUntil(WaitCode.WAIT_OTHER_HOLDER.reason(), untilMono)
         : bid(task, watch, handsFree, now);
+  }
+
+  /** Returns why a task stays with its holder even after the lease has ended. */
+  public static Optional<Reason> whyNoTakeover(TaskView task) {
+    if (task.body().exclusive()) {
+      return Optional.of(WaitCode.WAIT_EXCLUSIVE.reason());
+    }
+    return task.attempts() >= task.spec().attemptsMax() + TAKEOVERS_MAX
+        ? Optional.of(WaitCode.WAIT_TAKEOVERS_USED.reason().with("attempts", task.attempts()))
+        : Optional.empty();
   }
 
   /** The lease of a removed member ends immediately, because its entries no longer count. */
@@ -359,13 +367,14 @@ public final class ClaimPlanner {
 
   /** Returns for how long a holder keeps its task whose renewals do not arrive here. */
   private long longestMillis(Author holder) {
-    if (candidates.present().contains(holder)) {
+    boolean reported = distances.way(holder).filter(way -> !way.next().equals(holder)).isPresent();
+    if (candidates.present().contains(holder) || (reported && distances.mayBeOnAir(holder))) {
       return PRESENT_MILLIS_MAX;
     }
     boolean mayBeHidden =
         !holder.equals(node.self)
             && node.board.peer(holder).isEmpty()
-            && candidates.present().stream()
+            && Stream.concat(candidates.present().stream(), distances.sitesOnAir().stream())
                 .anyMatch(peer -> distances.of(peer).reach() == Distance.Reach.OTHER_SITE);
     return mayBeHidden ? BEHIND_RADIO_MILLIS : 0;
   }

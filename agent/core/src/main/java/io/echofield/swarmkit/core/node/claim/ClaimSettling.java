@@ -100,6 +100,11 @@ final class ClaimSettling {
         neighbours.add(peer);
       }
     }
+    for (Author site : distances.sitesOnAir()) {
+      if (!candidates.isAtHome(task) && !hasReceived(site, claim)) {
+        wait = wait.orLater(roundTripMono(distances.of(site), sentMono), site);
+      }
+    }
     for (Author peer : neighbours) {
       boolean skips =
           distances.fastLinkTo(peer).filter(link -> backlog.wasSkipped(link, sentMono)).isPresent();

@@ -114,6 +114,26 @@ public final class Distances {
         .filter(ClaimLink::up);
   }
 
+  /** Whether a peer behind a radio may be there even if it is not present: statuses get lost. */
+  public boolean mayBeOnAir(Author peer) {
+    return of(peer).crossesRadio()
+        && node.board
+            .peer(peer)
+            .filter(known -> !known.hasLeft())
+            .filter(
+                known ->
+                    Math.abs(node.now.wallMillis() - known.heardWallMillis())
+                        < LeaseTable.RADIO_MILLIS)
+            .isPresent();
+  }
+
+  /** Returns the nodes of other sites that {@link #mayBeOnAir}. */
+  List<Author> sitesOnAir() {
+    return ways.keySet().stream()
+        .filter(peer -> of(peer).reach() == Distance.Reach.OTHER_SITE && mayBeOnAir(peer))
+        .toList();
+  }
+
   /** Whether links are up, and all of them are slow. */
   boolean isRemote() {
     List<ClaimLink> up = node.engine.claimLinks().stream().filter(ClaimLink::up).toList();

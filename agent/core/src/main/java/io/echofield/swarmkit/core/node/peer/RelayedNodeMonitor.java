@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * Reports to the members on one link the nodes that are reachable only on others (X-45). A node
@@ -39,6 +40,7 @@ public final class RelayedNodeMonitor {
   private final HealthBoard board;
   private final SyncEngine engine;
   private final FeedSummary feeds;
+  private final Predicate<Author> onAir;
 
   // while the process runs: the links that were up
   private final SortedSet<LinkName> links = new TreeSet<>();
@@ -104,12 +106,18 @@ public final class RelayedNodeMonitor {
     }
   }
 
+  /** {@code onAir}: whether a node behind a radio may be there, even if it is silent. */
   public RelayedNodeMonitor(
-      NodeSettings settings, HealthBoard board, SyncEngine engine, FeedSummary feeds) {
+      NodeSettings settings,
+      HealthBoard board,
+      SyncEngine engine,
+      FeedSummary feeds,
+      Predicate<Author> onAir) {
     this.settings = settings;
     this.board = board;
     this.engine = engine;
     this.feeds = feeds;
+    this.onAir = onAir;
   }
 
   public void linkUp(LinkName link, LinkLimits limits) {
@@ -232,7 +240,9 @@ public final class RelayedNodeMonitor {
    */
   private boolean isLacking(LinkName link, LastReport last, Peer peer, Now now) {
     long age = now.wallMillis() - peer.heardWallMillis();
-    if (Math.abs(age) > settings.healthMaxAgeMillis()
+    // The claims of a new peer must allow for a site whose last status was lost (C-17).
+    boolean introduces = last == null && onAir.test(peer.author());
+    if ((Math.abs(age) > settings.healthMaxAgeMillis() && !introduces)
         || engine.hears(link, peer.author(), now.monoMillis())) {
       return false;
     }

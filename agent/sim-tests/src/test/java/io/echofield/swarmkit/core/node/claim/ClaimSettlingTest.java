@@ -108,6 +108,30 @@ class ClaimSettlingTest {
     assertThat(van.executed).isEmpty();
   }
 
+  @ParameterizedTest(name = "restarted: {0}")
+  @ValueSource(booleans = {false, true})
+  @Shows("C-17")
+  void aClaimWaitsForASiteWhoseStatusWasLost(boolean restarted) {
+    VirtualCell radio = swarm.cell("radio", RADIO);
+    VirtualCell lan = swarm.cell("south");
+    VirtualNode north = swarm.node(swarm.cell("north"), radio);
+    VirtualNode gateway = swarm.node(lan, radio);
+    VirtualNode office = swarm.node(lan);
+    office.labels.put("role", "worker");
+    start();
+    radio.mute(north, true);
+    swarm.run(31 * MINUTE);
+    if (restarted) {
+      office.restart();
+      swarm.run(MINUTE);
+    }
+    TaskId task = SwarmTasks.addLabelled(north, "role=worker");
+    gateway.importEntries(List.of(SwarmTasks.view(north, task).create()));
+    assertThat(swarm.runUntil(() -> runs(office, task) > 0, 10 * MINUTE))
+        .as("a round trip by radio")
+        .isGreaterThan(2 * MINUTE);
+  }
+
   @Test
   @Shows("C-16")
   void ofTwoSitesThatARadioJoinsEachRunsItsOwnTasksWithoutDelay() {
