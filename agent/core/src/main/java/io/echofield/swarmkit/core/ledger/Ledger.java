@@ -83,7 +83,7 @@ public final class Ledger implements Trust {
   /**
    * The changes of a merge, which the caller stores.
    *
-   * @param reopens whether a new standing may change a task that is known here
+   * @param reopens whether a new standing may change or orphan a task that is known here
    * @param newStanding whether other entries are accepted now, so that any task state may change: a
    *     roster came into force, or it is now known what a revoked author wrote before
    */
@@ -190,6 +190,7 @@ public final class Ledger implements Trust {
     liveIndex.changed(TaskKey.ROSTER, List.of(), List.of(stored));
     boolean newRoster = false;
     boolean reopens = false;
+    int removed = roster.revoked().size();
     if (addToRoster(stored)) {
       SortedMap<LogId, Rights> before = new TreeMap<>();
       logs.keySet().forEach(log -> before.put(log, rights(log.author())));
@@ -208,7 +209,7 @@ public final class Ledger implements Trust {
         Optional.of(TaskKey.ROSTER),
         rosterEntries.liveList(),
         newRoster || othersCount,
-        reopens || othersCount);
+        reopens || othersCount || roster.revoked().size() > removed);
   }
 
   /** Returns whether the roster must be updated. */

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.ledger.Proofs;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Restored;
@@ -54,9 +55,7 @@ final class LedgerWriter {
 
   LedgerWriter(NodeContext node, RepairRecorder repairs, Restored restored) {
     this.node = node;
-    this.runner =
-        new TaskRunner(
-            node, repairs, (task, body) -> writeOwn(task.id().key().bytes(), body), restored.due());
+    this.runner = new TaskRunner(node, repairs, this::writeStep, restored.due());
     if (restored.counter(Write.Counter.Name.ROSTER_VERSION) != node.roster.version()) {
       // The previous process ended before it had searched all tasks for due ones.
       runner.rosterChanged(true);
@@ -255,6 +254,10 @@ final class LedgerWriter {
     Entry start = node.own.newEpoch(cause, known, node.now.wallMillis());
     node.out.counter(Write.Counter.Name.EPOCH, node.own.epoch());
     mergeOwn(start);
+  }
+
+  private void writeStep(TaskView task, Body body) {
+    writeOwn(body instanceof Body.Cancel ? task.id().bytes() : task.id().key().bytes(), body);
   }
 
   /** Writes an entry of this node. */

@@ -84,6 +84,7 @@ final class TaskRunner {
   private final TargetedTasks bound;
   private final ClaimPlanner claims;
   private final RestoreGate restore;
+  private final OrphanedTasks orphans;
   private final LeaseTable leases;
   private final RepairRecorder repairs;
   private final Steps steps;
@@ -111,6 +112,7 @@ final class TaskRunner {
     this.bound = new TargetedTasks(node, gate, repairs);
     this.claims = new ClaimPlanner(node, gate, leases);
     this.restore = new RestoreGate(node, claims.backlog());
+    this.orphans = new OrphanedTasks(node, claims.backlog(), steps);
     this.repairs = repairs;
     this.steps = steps;
     this.due = new DueTasks(due);
@@ -481,11 +483,12 @@ final class TaskRunner {
     } else {
       boolean order =
           node.parts.gate().isOrder(task.get()) && repairs.episode(task.get()).isEmpty();
-      follow(key, task.get(), order, look(task.get(), order, now));
+      follow(key, task.get(), order, orphans.look(task.get(), look(task.get(), order, now)));
     }
   }
 
   private void settle(TaskKey key) {
+    orphans.drop(key);
     transfers.remove(key);
     if (due.drop(key)) {
       node.out.due(key, false);
@@ -509,6 +512,11 @@ final class TaskRunner {
       transfers.remove(task.id().key());
       return new NextStep.Waits(WaitCode.WAIT_FLOOR.reason());
     }
+    if (!takesPart(task)) {
+      return undone(task)
+          .<NextStep>map(first -> new NextStep.Behind(behind(first), first))
+          .orElseGet(NextStep.Rests::new);
+    }
     Optional<Reason> restored =
         restore
             .holds(task)
@@ -522,6 +530,7 @@ final class TaskRunner {
     if (isTransfer) {
       transfers.put(task);
       if (!task.target().equals(Optional.of(node.self))) {
+        undone(task).ifPresent(first -> due.behind(task.id().key(), first));
         return new NextStep.Rests();
       }
     }
@@ -713,6 +722,10 @@ final class TaskRunner {
   }
 
   private boolean concerns(TaskView task) {
+    return takesPart(task) || orphans.watches(task);
+  }
+
+  private boolean takesPart(TaskView task) {
     return task.target().isEmpty()
         || task.target().get().equals(node.self)
         || (task.creator().equals(node.self) && TransferKind.of(task).isPresent());

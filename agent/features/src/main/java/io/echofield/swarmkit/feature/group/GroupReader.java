@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.OrphanedTasks;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
@@ -149,7 +150,8 @@ final class GroupReader {
     }
     return switch (task.status()) {
       case DONE -> isConfirmed(node, task) ? State.DONE : State.UNCONFIRMED;
-      case CANCELLED -> State.CANCELLED;
+      case CANCELLED ->
+          task.reason().equals(OrphanedTasks.TARGET_REMOVED) ? State.REMOVED : State.CANCELLED;
       case RUNNING -> State.RUNNING;
       case FAILED -> task.settled() ? State.FAILED : waiting(node, nowMillis);
       case OPEN, CLAIMED -> waiting(node, nowMillis);

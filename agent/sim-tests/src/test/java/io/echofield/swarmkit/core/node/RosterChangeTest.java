@@ -239,13 +239,15 @@ class RosterChangeTest {
     assertThat(ofX).isNotEmpty();
     int executed = x.executed.size();
     a.importEntries(revoke(x));
+    swarm.run(5_000);
+    assertThat(view(x, bound).status()).isEqualTo(TaskStatus.OPEN);
+    assertThat(x.core().waitingFor(bound.key())).contains(WaitCode.WAIT_NO_MEMBER.reason());
     swarm.run(5 * MINUTE);
     assertThat(swarm.converged()).isTrue();
     assertThat(any)
         .allSatisfy(task -> assertThat(view(x, task).status()).isEqualTo(TaskStatus.DONE));
     assertThat(ofX).allSatisfy(task -> assertThat(runs(a, task) + runs(b, task)).isEqualTo(1));
-    assertThat(view(x, bound).status()).isEqualTo(TaskStatus.OPEN);
-    assertThat(x.core().waitingFor(bound.key())).contains(WaitCode.WAIT_NO_MEMBER.reason());
+    assertThat(view(x, bound).status()).isEqualTo(TaskStatus.CANCELLED);
     assertThat(x.executed).hasSize(executed);
   }
 

@@ -151,6 +151,14 @@ public final class BacklogGate {
         : Optional.empty();
   }
 
+  /** Whether the end of any task may be on its way here. */
+  public boolean mayArrive() {
+    return readsFile()
+        || !forwarding.isEmpty()
+        || (hasRivals() && awaitsComparison())
+        || node.engine.claimLinks().stream().anyMatch(link -> link.catchUp().behind());
+  }
+
   /** Call when a link has broken, and peers are no longer reachable without it. */
   public void cutOff(LinkName link) {
     long mono = node.now.monoMillis();

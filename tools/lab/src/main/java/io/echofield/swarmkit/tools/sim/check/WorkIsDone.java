@@ -94,7 +94,28 @@ final class WorkIsDone extends Checker {
     return !task.settled()
         && task.counts()
         && !task.collision()
-        && CARRIED_OUT.contains(task.body().action().text())
+        && (canRun(task) || lostItsNode(task));
+  }
+
+  /** Whether the operator must cancel the task, because its only node was removed (C-20). */
+  private boolean lostItsNode(TaskView task) {
+    VirtualNode operator = simulation().swarm().node(0);
+    return operator.running()
+        && task.target()
+            .or(
+                () ->
+                    task.holder()
+                        .filter(
+                            any ->
+                                givenUp(task)
+                                    || (task.body().exclusive()
+                                        && task.status() != TaskStatus.FAILED)))
+            .filter(operator.core().roster().revoked()::containsKey)
+            .isPresent();
+  }
+
+  private boolean canRun(TaskView task) {
+    return CARRIED_OUT.contains(task.body().action().text())
         // An exclusive task is not taken over, and another may wait for one that is never done.
         && !task.body().exclusive()
         && task.body().after().isEmpty()

@@ -1,0 +1,141 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.claim.BacklogGate;
+import io.echofield.swarmkit.core.node.claim.ClaimPlanner;
+import io.echofield.swarmkit.core.node.context.NextStep;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.text.WaitCode;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Cancels the tasks that no node can finish because a member was removed (C-20). Only operators do
+ * so, since every release accepts their cancels. One thread.
+ */
+public final class OrphanedTasks {
+  /** The stored reason of a task whose target was removed. */
+  public static final String TARGET_REMOVED = "its machine was removed before it reported a result";
+
+  static final String AUTHOR_REMOVED = "the machine that asked for it was removed; add it again";
+  static final String HOLDER_REMOVED = "the machine that took it was removed, outcome unknown";
+  static final String EARLIER_LOST = "the task before it cannot run: a machine was removed";
+
+  /** One operator's turn. The first also lets {@code swarm replace} move the tasks. */
+  private static final long TURN_MILLIS = 10_000;
+
+  private static final int TURNS_MAX = 6;
+
+  // fixed
+  private final NodeContext node;
+  private final BacklogGate backlog;
+  private final TaskRunner.Steps steps;
+
+  // while the process runs
+  private final SortedMap<TaskKey, Long> cancelMono = new TreeMap<>();
+
+  OrphanedTasks(NodeContext node, BacklogGate backlog, TaskRunner.Steps steps) {
+    this.node = node;
+    this.backlog = backlog;
+    this.steps = steps;
+  }
+
+  /** Whether this node may have to cancel a task that is targeted at another. */
+  boolean watches(TaskView task) {
+    return mayCancel(task) && (isRemoved(task.target()) || !task.body().after().isEmpty());
+  }
+
+  /** Cancels an unsettled task, or waits to do so; returns {@code usual} if it is no orphan. */
+  NextStep look(TaskView task, NextStep usual) {
+    TaskKey key = task.id().key();
+    Long planned = cancelMono.remove(key);
+    Optional<String> reason =
+        mayCancel(task) && !mayGoOn(task, usual) ? reason(task) : Optional.empty();
+    if (reason.isEmpty()) {
+      return usual;
+    }
+    long now = node.now.monoMillis();
+    // A backlog may bring a failure, which a cancel would hide.
+    long mono = planned == null || backlog.mayArrive() ? now + turnMillis() : planned;
+    if (now < mono) {
+      cancelMono.put(key, mono);
+      return new NextStep.WaitsUntil(
+          WaitCode.WAIT_REFUSED.reason().with("text", reason.get()), mono);
+    }
+    steps.write(task, new Body.Cancel(task.gen(), reason.get()));
+    return new NextStep.Rests();
+  }
+
+  void drop(TaskKey key) {
+    cancelMono.remove(key);
+  }
+
+  private boolean mayCancel(TaskView task) {
+    return !node.roster.revoked().isEmpty()
+        && node.ledger.mayWrite(node.self)
+        && node.ledger.operator(node.self)
+        && task.counts()
+        && !task.collision()
+        && !InternalTasks.has(task);
+  }
+
+  /** A member keeps a task that it runs until this node would consider a takeover. */
+  private boolean mayGoOn(TaskView task, NextStep usual) {
+    boolean leaseEnded = waits(usual, WaitCode.WAIT_REFUSED) || waits(usual, WaitCode.WAIT_LABEL);
+    return usual instanceof NextStep.Writes
+        || usual instanceof NextStep.Starts
+        || waits(usual, WaitCode.WAIT_FLOOR)
+        || (task.status() == TaskStatus.RUNNING && !isRemoved(task.holder()) && !leaseEnded);
+  }
+
+  private static boolean waits(NextStep step, WaitCode code) {
+    return step instanceof NextStep.Waits waits && waits.reason().is(code);
+  }
+
+  private Optional<String> reason(TaskView task) {
+    boolean held = task.status() == TaskStatus.CLAIMED || task.status() == TaskStatus.RUNNING;
+    if (isRemoved(task.target())) {
+      return Optional.of(TARGET_REMOVED);
+    } else if (held && isRemoved(task.holder()) && ClaimPlanner.whyNoTakeover(task).isPresent()) {
+      return Optional.of(HOLDER_REMOVED);
+    } else if (task.target().isEmpty() && isOfRemoved(task)) {
+      return Optional.of(AUTHOR_REMOVED); // a target refuses such a task itself
+    }
+    return Optional.of(task.body().after())
+        .filter(after -> !held && !after.isEmpty())
+        .flatMap(after -> node.ledger.task(new TaskId(after).key()))
+        .filter(this::isLost)
+        .map(earlier -> EARLIER_LOST);
+  }
+
+  /** Whether a task has not succeeded, and neither a retry nor a reopen can change that. */
+  private boolean isLost(TaskView task) {
+    return task.status() != TaskStatus.DONE
+        && (task.settled() || !task.counts())
+        && (isRemoved(task.target()) || isOfRemoved(task) || task.reason().equals(EARLIER_LOST));
+  }
+
+  private boolean isOfRemoved(TaskView task) {
+    return node.roster.revoked().containsKey(task.creator())
+        || node.roster.revoked().containsKey(task.specEntry().author());
+  }
+
+  private boolean isRemoved(Optional<Author> author) {
+    return author.filter(node.roster.revoked()::containsKey).isPresent();
+  }
+
+  private long turnMillis() {
+    long before =
+        node.board.present(node.now.wallMillis()).stream()
+            .filter(peer -> peer.compareTo(node.self) < 0 && node.ledger.operator(peer))
+            .count();
+    return TURN_MILLIS * Math.min(1 + before, TURNS_MAX);
+  }
+}
