@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -31,6 +32,9 @@ import org.slf4j.LoggerFactory;
 /**
  * The browsers that may act, and the codes that log one in. The file has only hashes, so a backup
  * of it opens nothing. Any thread.
+ *
+ * <p>Logins end with the log epoch in which they were made. A restored node begins a new one, and
+ * cannot know which logins were ended after its backup.
  */
 final class BrowserLogins {
   private static final Logger LOG = LoggerFactory.getLogger(BrowserLogins.class);
@@ -65,18 +69,25 @@ final class BrowserLogins {
 
   private final Path file;
   private final InstantSource clock;
+  private final LongSupplier epoch;
   private final SecureRandom random = new SecureRandom();
 
   // by hash, the oldest first; under this object's monitor
   private final Map<String, Code> codes = new LinkedHashMap<>();
   private final Map<String, Login> logins = new LinkedHashMap<>();
 
-  BrowserLogins(Path dataDir, InstantSource clock) {
+  private long epochOfLogins;
+
+  /** {@code restored} decides about the file of an earlier release, which names no epoch. */
+  BrowserLogins(Path dataDir, InstantSource clock, LongSupplier epoch, boolean restored) {
+    this.epoch = epoch;
+    this.epochOfLogins = restored ? -1 : epoch.getAsLong();
     this.file = dataDir.resolve("page-logins");
     this.clock = clock;
     if (Files.exists(file)) {
       try {
         PrivateText.read(file, FILE_BYTES_MAX).lines().forEach(this::read);
+        saveIfPossible(); // from now on it names an epoch
       } catch (IOException e) {
         LOG.warn("page=logins-lost reason=\"{}\"", FileErrors.of(e));
       }
@@ -88,6 +99,8 @@ final class BrowserLogins {
     if (line.matches("[0-9a-f]{64} [0-9]{1,12} [0-9]{1,12} .+")
         && NAME.matcher(words[3]).matches()) {
       logins.put(words[0], new Login(words[0], words[3], time(words[1]), time(words[2])));
+    } else if (line.matches("epoch -?[0-9]{1,10}")) {
+      epochOfLogins = Long.parseLong(words[1]);
     }
   }
 
@@ -139,7 +152,7 @@ final class BrowserLogins {
   /** Returns the login of a token, and records its use. */
   synchronized Optional<Login> of(String token) {
     Login login = logins.get(hash(token));
-    if (login == null || (isOver(login) && !all().contains(login))) {
+    if (login == null || !all().contains(login)) {
       return Optional.empty();
     }
     Instant now = clock.instant();
@@ -155,7 +168,9 @@ final class BrowserLogins {
   }
 
   synchronized List<Login> all() {
-    if (logins.values().removeIf(this::isOver)) {
+    long before = epochOfLogins;
+    epochOfLogins = epoch.getAsLong();
+    if (logins.values().removeIf(login -> before != epochOfLogins || isOver(login))) {
       saveIfPossible();
     }
     return List.copyOf(logins.values());
@@ -191,7 +206,7 @@ final class BrowserLogins {
   /** On a full disk a login lasts until the next start: that is when a phone is needed. */
   @CanIgnoreReturnValue
   private boolean saveIfPossible() {
-    StringBuilder text = new StringBuilder();
+    StringBuilder text = new StringBuilder("epoch " + epochOfLogins + "\n");
     for (Login login : logins.values()) {
       text.append(login.hash()).append(' ').append(login.since().getEpochSecond()).append(' ');
       text.append(login.used().getEpochSecond()).append(' ').append(login.name()).append('\n');

@@ -9,7 +9,6 @@ import io.echofield.swarmkit.feature.HttpContext;
 import io.echofield.swarmkit.machine.FileErrors;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,9 +21,9 @@ final class Dashboard {
   private final AuditLog audit;
   private final DashboardServer host;
 
-  private Dashboard(HttpContext http) {
+  private Dashboard(HttpContext http, BrowserLogins logins) {
     this.http = http;
-    this.logins = new BrowserLogins(http.dataDir(), InstantSource.system());
+    this.logins = logins;
     this.audit = new AuditLog(http.dataDir());
     this.host =
         new DashboardServer(
@@ -35,8 +34,8 @@ final class Dashboard {
   }
 
   /** Starts to serve; throws {@link CallRefusal} if the address for other machines is taken. */
-  static Dashboard open(HttpContext http) {
-    Dashboard dashboard = new Dashboard(http);
+  static Dashboard open(HttpContext http, BrowserLogins logins) {
+    Dashboard dashboard = new Dashboard(http, logins);
     try {
       dashboard.host.serve(http.server());
       http.remote().ifPresent(dashboard::serve);

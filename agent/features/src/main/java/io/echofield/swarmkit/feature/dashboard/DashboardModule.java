@@ -4,8 +4,11 @@ import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.core.node.ContinuityView;
+import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.DashboardAddress;
 import io.echofield.swarmkit.feature.Feature;
@@ -13,6 +16,7 @@ import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.HttpContext;
 import io.echofield.swarmkit.setting.Setting;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +26,9 @@ public final class DashboardModule extends FeatureModule {
 
   /** Empty if the agent does not run. */
   private volatile Optional<Dashboard> dashboard = Optional.empty();
+
+  /** The log epoch of the node that runs now. */
+  private volatile long epoch;
 
   @Override
   protected void configure() {
@@ -35,9 +42,24 @@ public final class DashboardModule extends FeatureModule {
 
   @Override
   public Runnable serve(HttpContext http) {
-    Dashboard opened = Dashboard.open(http);
+    ContinuityView start =
+        new NodeClient(http.driver().get()).ask(node -> node.continuity(node.now().wallMillis()));
+    epoch = start.epoch();
+    boolean restored = start.shown().isPresent();
+    Dashboard opened =
+        Dashboard.open(
+            http, new BrowserLogins(http.dataDir(), InstantSource.system(), () -> epoch, restored));
     dashboard = Optional.of(opened);
     return opened::close;
+  }
+
+  /** A node learns only from its peers that its disk image was restored. */
+  @ProvidesIntoSet
+  AfterCommitHook followEpoch() {
+    return (driver, node, now) -> {
+      epoch = node.epoch();
+      return Long.MAX_VALUE;
+    };
   }
 
   /** Returns the port for other machines; empty if they are not served. */

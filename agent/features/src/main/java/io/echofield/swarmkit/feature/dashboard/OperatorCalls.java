@@ -33,7 +33,7 @@ final class OperatorCalls {
 
   /** The arguments that say what a request is about. */
   private static final List<String> SUBJECT =
-      List.of("action", "id", "on", "all", "labels", "node", "about", "service", "until", "params");
+      List.of("action", "id", "on", "about", "service", "until", "params");
 
   private final AgentCalls calls;
   private final AuditLog audit;
@@ -46,15 +46,14 @@ final class OperatorCalls {
     this.audit = audit;
   }
 
-  static boolean has(String call) {
-    return CHANGING.contains(call) || READING.contains(call);
-  }
-
   /** {@code request}: 32 hex digits that the browser repeats if it got no answer. */
   ApiAnswer call(
       BrowserLogins.Login login, String call, Map<String, Object> arguments, String request) {
     if (READING.contains(call)) {
       return calls.call(call, arguments);
+    } else if (!CHANGING.contains(call) || !ButtonRequests.include(call, arguments)) {
+      return ApiAnswer.error(
+          Exit.DENIED, "the dashboard cannot do that", "use the echofield command");
     } else if (!TaskRequests.isId(request)) {
       return ApiAnswer.error(Exit.USAGE, "the header Idempotency-Key needs 32 hex digits", "");
     }
@@ -88,6 +87,7 @@ final class OperatorCalls {
     boolean isNew = audit.begin(request, login.name(), call, subject(arguments));
     Map<String, Object> given = new LinkedHashMap<>(arguments);
     if (call.equals(ADD)) {
+      given.put("check", !given.containsKey("unchecked"));
       given.putAll(Map.of("request", request, "repeated", !isNew)); // the ledger knows the rest
     } else if (!isNew) {
       return ApiAnswer.error(

@@ -66,9 +66,7 @@ final class OperatorHandler {
       end(login.orElseThrow());
       return Documents.of("page.logout").ok();
     }
-    return OperatorCalls.has(call)
-        ? calls.call(login.orElseThrow(), call, arguments, request)
-        : ApiAnswer.error(Exit.DENIED, "the dashboard cannot do that", "use the echofield command");
+    return calls.call(login.orElseThrow(), call, arguments, request);
   }
 
   /** {@code before}: the browser's earlier login, whose token it is about to forget. */

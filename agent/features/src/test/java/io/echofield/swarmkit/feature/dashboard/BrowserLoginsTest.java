@@ -15,10 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BrowserLoginsTest {
   @TempDir private Path folder;
+  private long epoch = 1;
   private Instant now = Instant.parse("2026-12-21T02:10:00Z");
 
   private BrowserLogins started() {
-    return new BrowserLogins(folder, () -> now);
+    return new BrowserLogins(folder, () -> now, () -> epoch, false);
   }
 
   private static String token(BrowserLogins logins, String name) {
@@ -92,5 +93,27 @@ class BrowserLoginsTest {
       })
   void aNameCannotForgeALine(String name) {
     assertThatThrownBy(() -> started().invite(name)).hasMessageContaining("1 to 40 letters");
+  }
+
+  @Test
+  void loginsEndWhenTheRunningNodeLearnsOfARestore() {
+    BrowserLogins logins = started();
+    String before = token(logins, "phone");
+    epoch++;
+    assertThat(logins.of(before)).isEmpty();
+    String after = token(logins, "tablet");
+    assertThat(started().of(before)).isEmpty();
+    assertThat(started().of(after)).isPresent();
+  }
+
+  @Test
+  void loginsOfAnEarlierReleaseOutlastAnUpgradeButNoRestore() throws Exception {
+    String token = token(started(), "phone");
+    Path file = folder.resolve("page-logins");
+    String released = Files.readString(file).replace("epoch 1\n", "");
+    Files.writeString(file, released);
+    assertThat(started().of(token)).isPresent();
+    Files.writeString(file, released);
+    assertThat(new BrowserLogins(folder, () -> now, () -> epoch, true).of(token)).isEmpty();
   }
 }

@@ -1,0 +1,44 @@
+package io.echofield.swarmkit.feature.dashboard;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Tells the requests that the dashboard's buttons send from all others. Pure. */
+final class ButtonRequests {
+  private static final Set<String> OF_ORDER =
+      Set.of("action", "on", "params", "batch", "risked", "check", "unchecked");
+  private static final Set<String> OF_OTHERS =
+      Set.of("id", "on", "about", "until", "reason", "service");
+
+  private ButtonRequests() {}
+
+  /** Whether a button could have sent these arguments of a call that changes something. */
+  static boolean include(String call, Map<String, Object> arguments) {
+    if (!call.equals("task.add")) {
+      return OF_OTHERS.containsAll(arguments.keySet());
+    }
+    return OF_ORDER.containsAll(arguments.keySet())
+        && arguments.get("action") instanceof String name
+        && ActionName.isLegal(name)
+        && isOffered(new ActionName(name), arguments);
+  }
+
+  private static boolean isOffered(ActionName action, Map<String, Object> arguments) {
+    if (Stream.of(TransferKind.LOGS, TransferKind.OUTPUT)
+        .anyMatch(kind -> kind.action().equals(action))) {
+      return true;
+    }
+    // Without parameters it is a script of the same name.
+    boolean transfer =
+        Stream.of(TransferKind.values()).anyMatch(kind -> kind.action().equals(action))
+            && !Map.of().equals(arguments.getOrDefault("params", Map.of()));
+    return !transfer
+        && !arguments.containsKey("unchecked")
+        && !InternalTasks.has(action, TaskStatus.DONE);
+  }
+}
