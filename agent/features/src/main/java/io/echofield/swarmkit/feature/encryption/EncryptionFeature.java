@@ -83,18 +83,17 @@ final class EncryptionFeature implements Feature {
     // Not by the keys: they also follow a member's encrypted frame, which no roster records.
     if (!client.ask(core -> core.roster().encrypts())) {
       encryption.requireAuthority();
-      if (check) {
-        return state(false);
-      } else if (ask(poll -> poll.missing().isEmpty())) {
-        encryption.switchOn(EncryptionFeature::requireAnswers);
-      } else {
-        if (!ask(MemberPoll::isAsked)) {
+      // Read once: if the last answer came between two readings, nobody would be named.
+      List<Author> missing = ask(MemberPoll::missing);
+      if (check || !missing.isEmpty()) {
+        if (!check && !ask(MemberPoll::isAsked)) {
           client.command(EncryptionPoll.question(), CALL).orRefuse();
         }
-        return state(false);
+        return state(false, missing);
       }
+      encryption.switchOn(EncryptionFeature::requireAnswers);
     }
-    return state(true);
+    return state(true, List.of());
   }
 
   private static void requireAnswers(SwarmNode core) {
@@ -103,8 +102,7 @@ final class EncryptionFeature implements Feature {
     }
   }
 
-  private Row state(boolean on) {
-    List<Author> missing = on ? List.of() : ask(MemberPoll::missing);
+  private Row state(boolean on, List<Author> missing) {
     List<Row> rows = client.ask(core -> MemberRows.of(core, missing));
     return Documents.of(CALL).with("encrypted", on).with("waiting_for", rows);
   }
