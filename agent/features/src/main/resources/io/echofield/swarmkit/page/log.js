@@ -10,7 +10,7 @@ const ROWS_MAX = 500;
 const MODES = {
   auto: 'Repairs run.',
   approve: 'Repairs wait until a person approves them.',
-  'dry-run': 'Repairs are only simulated, but orders run',
+  'dry-run': 'Orders and repairs with consent run; other repairs are simulated',
   off: 'No repairs',
 };
 

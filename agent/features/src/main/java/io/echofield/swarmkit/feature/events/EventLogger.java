@@ -167,7 +167,8 @@ final class EventLogger {
   synchronized Map<String, Object> repairs() {
     long from = System.currentTimeMillis() - TimeUnit.DAYS.toMillis(1);
 
-    long begun = repairs(from, "running") - repairs(from, RepairEventFinder.SPARED);
+    long rehearsed = repairs(from, RepairEventFinder.REHEARSED);
+    long begun = repairs(from, "running") - repairs(from, RepairEventFinder.SPARED) - rehearsed;
     long helped = repairs(from, "done");
     long failed = repairs(from, "failed");
     // Those that somebody approved have no event of their own at their start.
@@ -175,7 +176,7 @@ final class EventLogger {
         .with("begun", Math.max(begun, helped + failed))
         .with("helped", helped)
         .with("failed", failed)
-        .with("rehearsed", repairs(from, RepairEventFinder.REHEARSED));
+        .with("rehearsed", rehearsed);
   }
 
   private long repairs(long fromMillis, String state) {

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Finds events about rules of all machines in new entries of the ledger. One thread. */
 final class RepairEventFinder {
-  /** The state of a repair on a machine that only reports what it would do. */
+  /** The state of a repair whose action only reported what it would do. */
   static final String REHEARSED = "open";
 
   /** The state of a repair that began no action, because the trouble ended before. */
@@ -45,6 +45,8 @@ final class RepairEventFinder {
     for (StoredEntry stored : entries) {
       cursor = Math.max(cursor, stored.arrival());
       if (stored.entry().body() instanceof Body.Note
+          || (stored.entry().body() instanceof Body.Result result
+              && result.text().startsWith(RepairNote.DRY_RUN))
           || stored.entry().body() instanceof Body.Cancel) {
         happening(stored.entry(), node).ifPresent(found::add);
       }
@@ -76,18 +78,18 @@ final class RepairEventFinder {
                       .byRule(rule.get().condition()));
     }
     String action = task.get().body().action().text();
-    boolean asks = isInMode("approve", entry, node);
-    if (entry.body() instanceof Body.Note note && note.text().startsWith(RepairNote.ASKS)) {
-      if (asks) {
-        return Optional.empty(); // the first note said it
-      }
+    long at = entry.hlc().wallMillis();
+    if (entry.body() instanceof Body.Result result) {
+      String text =
+          name
+              + " only simulated its repair: "
+              + result.text().substring(RepairNote.DRY_RUN.length())
+              + ".";
       return Optional.of(
-          FleetEvent.of(
-                  entry.hlc().wallMillis(),
-                  "degraded",
-                  List.of(name),
-                  name + " " + note.text() + ".",
-                  false)
+          FleetEvent.of(at, REHEARSED, List.of(name), text, false).byRule(rule.get().condition()));
+    } else if (entry.body() instanceof Body.Note note && note.text().startsWith(RepairNote.ASKS)) {
+      return Optional.of(
+          FleetEvent.of(at, "degraded", List.of(name), name + " " + note.text() + ".", false)
               .byRule(rule.get().condition()));
     }
     // By this note, not by the task: several notes may arrive together.
@@ -97,7 +99,9 @@ final class RepairEventFinder {
     if (cured.isEmpty() && back.isEmpty() && !RepairNote.isFired(noted)) {
       return Optional.empty();
     }
-    boolean rehearsed = isInMode("dry-run", entry, node);
+    // A rule may have another mode than its machine, so only later entries say what happens.
+    boolean asks = isInMode("approve", entry, node);
+    boolean unsure = asks || isInMode("dry-run", entry, node);
     String text =
         cured
             .map(seen -> "%s repaired itself: %s. It used %s.".formatted(name, seen, action))
@@ -108,16 +112,12 @@ final class RepairEventFinder {
                         .formatted(
                             name,
                             RepairNote.plainSeen(rule.get().seen()),
-                            rehearsed
-                                ? "It only reports that it would try"
-                                : asks ? "It waits for your approval of" : "It tries",
+                            unsure ? "Its rule calls for" : "It tries",
                             action));
     String state =
-        cured.isPresent()
-            ? "done"
-            : back.isPresent() ? "failed" : rehearsed ? REHEARSED : asks ? "degraded" : "running";
+        cured.isPresent() ? "done" : back.isPresent() ? "failed" : asks ? "degraded" : "running";
     return Optional.of(
-        FleetEvent.of(entry.hlc().wallMillis(), state, List.of(name), text, cured.isPresent())
+        FleetEvent.of(at, state, List.of(name), text, cured.isPresent())
             .byRule(rule.get().condition()));
   }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.echofield.swarmkit.core.heal.Hold;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
+import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -15,7 +16,11 @@ import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RepairEventFinderTest {
   @Test
@@ -75,5 +80,27 @@ class RepairEventFinderTest {
     assertThat(repairs.next(van.core()))
         .extracting(FleetEvent::state, FleetEvent::over)
         .containsExactly(tuple(RepairEventFinder.SPARED, true));
+  }
+
+  @ParameterizedTest(name = "machine in mode {0}, rule simulated: {1}")
+  @CsvSource({"dry-run, false", "dry-run, true", "auto, true"})
+  void theResultSaysWhetherARepairWasSimulated(String mode, boolean simulated) {
+    VirtualSwarm swarm = VirtualSwarm.closed(5);
+    VirtualNode van = swarm.node("van", swarm.cell("lan"));
+    van.rules =
+        List.of(
+            new Rule(
+                "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("restart"))));
+    van.card = Optional.of(new Card(new TreeMap<>(), mode, "", List.of(), false));
+    van.tells = simulated;
+    van.start();
+    RepairEventFinder repairs = new RepairEventFinder(null);
+    assertThat(repairs.next(van.core())).isEmpty();
+    van.machine = () -> Findings.of(List.of(new Reading("web_up", 0, HealthState.CRITICAL)));
+    swarm.run(300_000);
+    assertThat(repairs.next(van.core()))
+        .extracting(FleetEvent::state)
+        .isEqualTo(
+            simulated ? List.of("running", RepairEventFinder.REHEARSED) : List.of("running"));
   }
 }

@@ -42,7 +42,7 @@ public final class ActionFormatter {
       case "off" -> "; its remediation.mode is off, so nothing runs";
       case "dry-run" ->
           "; its remediation.mode is dry-run, so repairs only report what they would do"
-              + ", but orders run";
+              + ", but orders and repairs with consent run";
       case "approve" -> "; actions that change something wait for echofield task approve";
       default -> "";
     };

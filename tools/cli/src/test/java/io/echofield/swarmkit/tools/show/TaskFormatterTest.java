@@ -190,7 +190,7 @@ class TaskFormatterTest {
     assertThat(ActionFormatter.lines(actions, PLAIN))
         .containsExactly(
             "van-2 can do this; its remediation.mode is dry-run, so repairs only report what they"
-                + " would do, but orders run:",
+                + " would do, but orders and repairs with consent run:",
             "",
             "reset: runs reset?[2J; for operators only",
             "  port  a or b, default a",
