@@ -3,6 +3,7 @@ package io.echofield.swarmkit.store;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
+import java.nio.file.Path;
 import java.util.List;
 
 /** Port: stores everything durable of one node. One thread, except {@link #close}. */
@@ -70,6 +71,11 @@ public interface NodeStore extends AutoCloseable {
    * @throws StoreException if the disk refuses writes; stored data can still be read
    */
   default void checkDisk(boolean byWriting) throws StoreException {}
+
+  /** Returns the files in use that are no longer in the folder. Any thread; takes no lock. */
+  default List<Path> lostFiles() {
+    return List.of();
+  }
 
   /** Returns about how much heap the latest writes take, which later ones free. Any thread. */
   default long bufferBytes() {

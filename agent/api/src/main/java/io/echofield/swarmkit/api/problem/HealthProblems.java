@@ -105,6 +105,8 @@ final class HealthProblems {
                         (Reading each) ->
                             snapshot.known(machine, each.name(), each.state()).isPresent())
                     .thenComparing(Reading::state, Comparator.reverseOrder())
+                    // Lost files also look like a failing disk.
+                    .thenComparing(each -> !ReadingReasons.isLoss(each))
                     // A node that cannot write does no work at all.
                     .thenComparing(each -> !each.name().startsWith("store_")))
             .toList();

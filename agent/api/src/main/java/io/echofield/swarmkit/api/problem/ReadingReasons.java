@@ -19,6 +19,11 @@ public final class ReadingReasons {
         .with("value", Reading.decimal(Math.round((double) milli / step) * step));
   }
 
+  /** Whether a reading says that files of the data folder are gone. */
+  public static boolean isLoss(Reading reading) {
+    return reading.name().equals("key_files_lost") || reading.name().equals("ledger_files_lost");
+  }
+
   private static Reason reason(Reading reading) {
     ProblemCode code =
         switch (reading.name()) {
@@ -36,6 +41,8 @@ public final class ReadingReasons {
           case "clock_off_min" -> ProblemCode.CLOCK_OFF;
           case "store_full" -> ProblemCode.STORE_FULL;
           case "store_failed" -> ProblemCode.STORE_FAILED;
+          case "key_files_lost" -> ProblemCode.KEY_FILES_LOST;
+          case "ledger_files_lost" -> ProblemCode.LEDGER_FILES_LOST;
           case "heap_pct" -> ProblemCode.HEAP_HIGH;
           case "heap_full" -> ProblemCode.HEAP_FULL;
           case "ledger_disk_pct" -> ProblemCode.LEDGER_DISK_HIGH;

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.folder.StoreErrors;
 import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.app.membership.LostKeys;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.text.Texts;
@@ -66,6 +67,7 @@ public final class LedgerMaintenance {
           "there is no ledger in " + dataDir,
           "choose the node with -n or --data-dir");
     }
+    LostKeys.refuse(folders, Optional.empty());
     return new LedgerMaintenance(folders.store(), holder, Identity.load(folders.keys(), swarm));
   }
 

@@ -28,6 +28,7 @@ import io.echofield.swarmkit.app.membership.Admissions;
 import io.echofield.swarmkit.app.membership.Authority;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.JoinResponder;
+import io.echofield.swarmkit.app.membership.LostKeys;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.roster.EnrolmentDispatcher;
 import io.echofield.swarmkit.app.orders.OrderRegistry;
@@ -118,6 +119,7 @@ public final class AgentNode implements AutoCloseable {
     this.brokerSlot = brokerSlot;
     this.sharedTexts = SharedFile.read(folder.root()).texts();
     this.settings = SharedLayers.over(StoredSettings.read(folder).over(configured), sharedTexts);
+    LostKeys.refuse(folder, Optional.of(settings.nodeId()));
     this.identity = Identity.load(folder.keys(), settings.topicRoot());
     this.admissions = Admissions.load(folder.keys(), settings.topicRoot());
     Module ofFeatures = Modules.combine(Modules.combine(modules), new FeaturePorts(this, timers));

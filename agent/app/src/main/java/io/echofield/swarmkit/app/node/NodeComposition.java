@@ -5,10 +5,12 @@ import com.google.inject.Injector;
 import com.google.inject.Key;
 import com.google.inject.Module;
 import com.google.inject.Stage;
+import com.google.inject.multibindings.MapBinder;
 import io.echofield.swarmkit.app.BrokerFactory;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import java.util.ArrayList;
@@ -40,6 +42,12 @@ record NodeComposition(LinkModule links, RemedyModule.Memory memory, Injector in
     modules.add(new StoreModule(true));
     modules.add(links);
     modules.add(new CheckModule(settings));
+    modules.add(
+        binder ->
+            MapBinder.newMapBinder(binder, String.class, HealthCheck.class)
+                .addBinding("data folder")
+                .to(LostFilesCheck.class)
+                .asEagerSingleton());
     modules.add(new RemedyModule(settings, memory));
     modules.add(new BrokerModule(brokers));
     modules.add(features);

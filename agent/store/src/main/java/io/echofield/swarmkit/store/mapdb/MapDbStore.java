@@ -34,6 +34,7 @@ import io.echofield.swarmkit.store.mapdb.table.WriteBatch;
 import io.echofield.swarmkit.wire.WriteWire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,6 +43,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.mapdb.DBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -281,6 +283,16 @@ public final class MapDbStore implements NodeStore {
         throw StoreFailures.working(folder.root(), "trying to write", e);
       }
     }
+  }
+
+  @Override
+  public List<Path> lostFiles() {
+    // Asks again, because the upkeep may just have replaced a file.
+    return inUse().filter(Files::notExists).filter(file -> inUse().anyMatch(file::equals)).toList();
+  }
+
+  private Stream<Path> inUse() {
+    return open.stream().flatMap(OpenLedger::filesInUse);
   }
 
   @Override

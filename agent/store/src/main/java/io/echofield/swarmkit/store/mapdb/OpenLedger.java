@@ -13,6 +13,7 @@ import io.echofield.swarmkit.store.mapdb.run.RunBuilder;
 import io.echofield.swarmkit.store.mapdb.run.RunFiles;
 import io.echofield.swarmkit.store.mapdb.table.Tables;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.mapdb.DBException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -87,6 +89,13 @@ final class OpenLedger {
 
   List<Run> runs() {
     return tables.cells().runs();
+  }
+
+  /** Returns the files that the next start needs. Any thread, without the lock. */
+  Stream<Path> filesInUse() {
+    return Stream.concat(
+        Stream.of(files.folder().format(), journal.current()),
+        runs().stream().flatMap(run -> Stream.of(files.data(run.span()), files.seal(run.span()))));
   }
 
   void setCursor(LinkName link, long arrival) {

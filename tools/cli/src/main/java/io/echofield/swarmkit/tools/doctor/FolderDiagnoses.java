@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.tools.doctor;
 
+import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.membership.LostKeys;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FileErrors;
@@ -169,6 +171,11 @@ public final class FolderDiagnoses {
   }
 
   private static Diagnosis keys(NodeFolders folders) {
+    try {
+      LostKeys.refuse(folders, Optional.empty());
+    } catch (AgentException e) {
+      return Diagnosis.fix(KEYS, e.getMessage(), e.next(), "");
+    }
     if (Files.notExists(folders.keys())) {
       return Diagnosis.ok(KEYS, "are created by the first start");
     }

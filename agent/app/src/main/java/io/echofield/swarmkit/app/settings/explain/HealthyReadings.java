@@ -53,6 +53,8 @@ final class HealthyReadings {
           Map.entry("load1", new Span(0, 1)),
           Map.entry("mem_pct", new Span(10, 60)),
           Map.entry("repairs_week", NONE),
+          Map.entry("key_files_lost", NONE),
+          Map.entry("ledger_files_lost", NONE),
           Map.entry("store_failed", NONE),
           Map.entry("store_full", NONE),
           Map.entry("swap_pct", new Span(0, 10)),

@@ -32,7 +32,7 @@ public final class Journal implements AutoCloseable {
   private final NavigableMap<Long, Old> older;
 
   private SegmentWriter writer;
-  private long firstInWriter;
+  private volatile long firstInWriter;
   private long arrivalsBeforeWriter;
   private long nextBatch;
 
@@ -257,6 +257,11 @@ public final class Journal implements AutoCloseable {
       bytes += segment.bytes();
     }
     return bytes;
+  }
+
+  /** Returns the segment that is being written. Any thread. */
+  public Path current() {
+    return segment(folder, firstInWriter);
   }
 
   public int segments() {

@@ -35,7 +35,8 @@ public final class Replay implements SegmentReader.Sink {
       throw new StoreException(
           StoreException.Reason.DAMAGED,
           Texts.format(
-              "batch %d of the journal %s does not fit the ledger: %s",
+              "batch %d of the journal %s does not fit the ledger: %s; if keys were lost,"
+                  + " restore them from a backup, or move the data folder away and join again",
               number, journal, e.getMessage()),
           e);
     }

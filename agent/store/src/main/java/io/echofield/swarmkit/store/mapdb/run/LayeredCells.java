@@ -22,7 +22,7 @@ public final class LayeredCells {
   private Optional<Memtable> flushing = Optional.empty();
 
   /** Oldest first; disjoint spans, ascending. */
-  private List<Run> runs;
+  private volatile List<Run> runs;
 
   public LayeredCells(Memtable memtable, List<Run> runs) {
     this.memtable = memtable;

@@ -1,0 +1,62 @@
+package io.echofield.swarmkit.app.membership;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.folder.ContinuityText;
+import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
+import io.echofield.swarmkit.app.membership.keys.RosterFile;
+import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.node.event.ContinuityBreak;
+import io.echofield.swarmkit.security.PrivateText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Keeps a node that has lost a key from starting as another node, or outside its swarm. */
+public final class LostKeys {
+  private LostKeys() {}
+
+  /**
+   * Refuses a data folder that was used with a key that it no longer has. Changes nothing.
+   *
+   * @param name under which the node is to start; empty for a command that only reads
+   */
+  public static void refuse(NodeFolders folder, Optional<NodeId> name) throws AgentException {
+    Path keys = folder.keys();
+    Path own = keys.resolve(NodeKeyFile.NAME);
+    boolean member = Files.exists(keys.resolve(RosterFile.NAME));
+    Path key = member && Files.exists(own) ? keys.resolve(SwarmKeyFile.NAME) : own;
+    Path root = folder.root().toAbsolutePath().normalize();
+    // The archived ledger of an earlier swarm never had the node's key.
+    if (Files.notExists(key)
+        && !root.toFile().getName().matches("past-[0-9]{4}-.*")
+        && (Files.exists(keys) ? Files.exists(folder.store()) : isSameNode(root, name))) {
+      throw new AgentException(
+          Exit.CANNOT_CREATE,
+          "this node has lost its key " + key,
+          "restore its keys from a backup, or move " + root + " away and join again");
+    }
+  }
+
+  /** A copy of a node gets its own identity by starting without the keys folder. */
+  private static boolean isSameNode(Path root, Optional<NodeId> name) {
+    try {
+      return ContinuityText.parse(
+              PrivateText.read(new NodeFolders(root).continuity(), ContinuityText.BYTES_MAX))
+          .filter(last -> last.path().equals(root.toString()))
+          .filter(last -> name.isEmpty() || last.node().equals(name))
+          .filter(last -> last.record().lastBreak().filter(LostKeys::isCopy).isEmpty())
+          .isPresent();
+    } catch (IOException e) {
+      return false; // a new folder
+    }
+  }
+
+  private static boolean isCopy(ContinuityBreak seen) {
+    return seen.kind() == ContinuityBreak.Kind.COPIED
+        || seen.kind() == ContinuityBreak.Kind.ELSEWHERE;
+  }
+}

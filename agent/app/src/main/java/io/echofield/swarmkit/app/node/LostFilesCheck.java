@@ -1,0 +1,76 @@
+package io.echofield.swarmkit.app.node;
+
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.membership.keys.NewSwarm;
+import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
+import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
+import io.echofield.swarmkit.check.HealthCheck;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.security.BrokerCertificate;
+import io.echofield.swarmkit.store.NodeStore;
+import jakarta.inject.Inject;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * Reports deleted files that the next start needs. The node works on from memory and open files, so
+ * nothing else would show the loss in time. There is no reading while nothing is lost.
+ */
+final class LostFilesCheck implements HealthCheck {
+  private final NodeStore store;
+  private final List<Path> keys;
+
+  /** A node has only some of them, and gets others while it runs. */
+  private final Set<Path> seen = ConcurrentHashMap.newKeySet();
+
+  @Inject
+  LostFilesCheck(Settings settings, NodeStore store) {
+    NodeFolders folder = new NodeFolders(settings.dataDir());
+    Stream<String> names =
+        Stream.of(
+            NodeKeyFile.NAME,
+            SwarmKeyFile.NAME,
+            NewSwarm.AUTHORITY_FILE,
+            BrokerCertificate.STORE_NAME);
+    this.store = store;
+    this.keys = Stream.concat(names.map(folder.keys()::resolve), Stream.of(folder.kept())).toList();
+    noteKeys();
+  }
+
+  private void noteKeys() {
+    keys.stream().filter(key -> !seen.contains(key) && key.toFile().exists()).forEach(seen::add);
+  }
+
+  @Override
+  public List<Reading> run(long deadlineNanos) {
+    return look(deadlineNanos).readings();
+  }
+
+  /** Lost keys hide a lost ledger, whose remedy is a restart that would fail. */
+  @Override
+  public Findings look(long deadlineNanos) {
+    noteKeys();
+    List<Path> lost = keys.stream().filter(seen::contains).filter(Files::notExists).toList();
+    return lost.isEmpty()
+        ? found("ledger_files_lost", store.lostFiles())
+        : found("key_files_lost", lost);
+  }
+
+  private static Findings found(String name, List<Path> lost) {
+    if (lost.isEmpty()) {
+      return Findings.of(List.of());
+    }
+    Reading reading = new Reading(name, lost.size() * 1_000L, HealthState.CRITICAL);
+    return new Findings(
+        List.of(reading), List.of(), new TreeMap<>(Map.of(name, lost.get(0) + " is gone")));
+  }
+}
