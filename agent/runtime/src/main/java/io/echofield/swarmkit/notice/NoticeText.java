@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.notice;
 
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Sanitises the text of every outgoing notice. Pure. */
@@ -23,6 +24,13 @@ public final class NoticeText {
   /** A tag of HTML, or a link, a mention or a symbol of a chat service; not a comparison. */
   private static final Pattern TAG = Pattern.compile("<(?=[^\\s\\p{N}=<>.\u2039-])");
 
+  /** Where a next step begins: at the last clause or sentence, or at a command. */
+  private static final Pattern NEXT_STEP =
+      Pattern.compile("[;.] (?!.*[;.] )|:? (?:sudo|echofield) ");
+
+  /** A shortened text keeps so much of its beginning, which names the machine. */
+  private static final int HEAD_CHARACTERS_MIN = 40;
+
   private NoticeText() {}
 
   /**
@@ -33,7 +41,7 @@ public final class NoticeText {
   public static String clean(String text) {
     StringBuilder line = new StringBuilder();
     text.codePoints().forEach(point -> add(line, point));
-    String plain = cut(BLANKS.matcher(line).replaceAll(" ").strip());
+    String plain = fit(BLANKS.matcher(line).replaceAll(" ").strip(), Notice.TEXT_CHARACTERS_MAX);
     plain = MENTION.matcher(plain).replaceAll("");
     plain = GROUP.matcher(plain).replaceAll("");
     return TAG.matcher(plain).replaceAll(HARMLESS_BRACKET);
@@ -52,13 +60,18 @@ public final class NoticeText {
     }
   }
 
-  private static String cut(String text) {
-    if (text.length() <= Notice.TEXT_CHARACTERS_MAX) {
+  /** Shortens a text that is too long. A next step at its end stays whole: the cut is before it. */
+  public static String fit(String text, int charactersMax) {
+    if (text.length() <= charactersMax) {
       return text;
     }
-    int end = Notice.TEXT_CHARACTERS_MAX - CUT.length();
+    Matcher next = NEXT_STEP.matcher(text);
+    int from = text.length() - Math.max(0, charactersMax - HEAD_CHARACTERS_MIN);
+    String tail = next.find(from) ? text.substring(next.start()) : "";
+    int end = charactersMax - CUT.length() - tail.length();
     return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end)
             .strip()
-        + CUT;
+        + CUT
+        + tail;
   }
 }

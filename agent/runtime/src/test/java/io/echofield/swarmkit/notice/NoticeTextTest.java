@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class NoticeTextTest {
   private static final int TEXTS = 5_000;
@@ -102,5 +103,21 @@ class NoticeTextTest {
   void aLongTextIsCutBetweenCharacters() {
     String clean = NoticeText.clean("x" + "\ud83d\ude00".repeat(150));
     assertThat(clean).endsWith("\ud83d\ude00\u2026").hasSize(200);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        ": echofield why task 2eea1f53 #q68j (02:10)",
+        "; on that machine, type: sudo echofield config accept orders: echofield why task 2eea1f53",
+        "; free disk space there",
+        ". Switch the pump off.",
+        " sudo reboot; and 3 more"
+      })
+  void aLongTextIsCutBeforeItsNextStep(String step) {
+    assertThat(NoticeText.clean("van-1: " + "x".repeat(300) + step))
+        .startsWith("van-1: xxx")
+        .endsWith("x\u2026" + step)
+        .hasSize(200);
   }
 }

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.NoticeText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,8 +35,6 @@ final class AlarmTexts {
 
   /** Leaves room for the incident's number, so that a command at the end is never cut. */
   private static final int TEXT_CHARACTERS_MAX = Notice.TEXT_CHARACTERS_MAX - 6;
-
-  private static final int REASON_CHARACTERS_MAX = 60;
 
   private final NoticeTimes times;
 
@@ -117,15 +116,16 @@ final class AlarmTexts {
                 .map("; "::concat)
                 .orElse("")
             : "";
-    return clipped(text + often + others, TEXT_CHARACTERS_MAX - wish.length()) + wish;
+    return NoticeText.fit(text + often + others + wish, TEXT_CHARACTERS_MAX);
   }
 
-  /** Returns what to do about a ledger that outgrows heap or disk, which few people know. */
+  /** Returns what to do about lost files or a ledger that outgrows heap or disk. */
   private static Optional<String> advice(Alert alert) {
     AlertedMachine first = alert.machines().get(0);
     return faults(first, Incident.readings(alert.subject())).stream()
         .limit(1)
-        .filter(reading -> Resource.of(reading.name()).isPresent())
+        .filter(
+            reading -> Resource.of(reading.name()).isPresent() || ReadingReasons.isLoss(reading))
         .map(reading -> MessageCatalog.of(ReadingReasons.of(first.name(), reading), "next"))
         .map(next -> Character.toLowerCase(next.charAt(0)) + next.substring(1))
         .map(next -> next.replaceFirst("\\.$", ""))
@@ -151,18 +151,10 @@ final class AlarmTexts {
           "the task "
               + stalled.action()
               + " has failed"
-              + (stalled.reason().isEmpty()
-                  ? ""
-                  : ", " + clipped(RepairNote.plain(stalled.reason()), REASON_CHARACTERS_MAX))
+              + (stalled.reason().isEmpty() ? "" : ", " + RepairNote.plain(stalled.reason()))
               + ": echofield why task "
               + task;
     };
-  }
-
-  private static String clipped(String text, int characters) {
-    return text.length() <= characters
-        ? text
-        : text.substring(0, characters - 1).strip() + "\u2026";
   }
 
   private static String critical(Alert alert) {

@@ -278,8 +278,7 @@ public final class AlertService implements AutoCloseable {
             .toList();
     String number = " #" + alert.number();
     String clean = NoticeText.clean(text);
-    int most = Notice.TEXT_CHARACTERS_MAX - number.length();
-    String cut = clean.length() > most ? clean.substring(0, most - 1).strip() + "\u2026" : clean;
+    String cut = NoticeText.fit(clean, Notice.TEXT_CHARACTERS_MAX - number.length());
     return new Notice(
         node,
         cut + number,

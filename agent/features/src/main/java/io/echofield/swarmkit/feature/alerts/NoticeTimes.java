@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.alerts;
 
 import io.echofield.swarmkit.api.ReturnTimeFormat;
 import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.NoticeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -38,7 +39,8 @@ final class NoticeTimes {
 
   /** Returns a delayed notice, with the time when it was written. */
   Notice late(Notice notice, boolean over, Instant now) {
-    String text = notice.text() + " (" + of(notice.time(), now) + (over ? ", over now)" : ")");
+    String when = " (" + of(notice.time(), now) + (over ? ", over now)" : ")");
+    String text = NoticeText.fit(notice.text(), Notice.TEXT_CHARACTERS_MAX - when.length()) + when;
     return with(notice, text, now);
   }
 
@@ -56,7 +58,8 @@ final class NoticeTimes {
         text.append("; and ").append(notices.size() - i).append(" more");
         break;
       }
-      text.append(i == 0 ? "" : "; ").append(part);
+      text.append(i == 0 ? "" : "; ")
+          .append(i == 0 ? NoticeText.fit(part, SUMMARY_CHARACTERS_MAX - text.length()) : part);
     }
     return with(last, text.toString(), now);
   }

@@ -39,7 +39,9 @@ final class RuleTexts {
       text = summary(alerts, names, times.of(at, now));
     } else {
       String when = at.isBefore(now.minus(SOON)) ? " (" + times.of(at, now) + ")" : "";
-      text = cut(line(alerts.get(0), names), Notice.TEXT_CHARACTERS_MAX - when.length()) + when;
+      text =
+          NoticeText.fit(line(alerts.get(0), names), Notice.TEXT_CHARACTERS_MAX - when.length())
+              + when;
     }
     // The same time at each retry, so that services recognise duplicates.
     return new Notice(sender, text, "", at, false);
@@ -71,17 +73,9 @@ final class RuleTexts {
       if (!first && each.getKey().length() > room) {
         return text + "; and " + left + " more";
       }
-      text.append(first ? ". " : "; ").append(cut(each.getKey(), room)).append(often);
+      text.append(first ? ". " : "; ").append(NoticeText.fit(each.getKey(), room)).append(often);
       left -= each.getValue();
     }
     return text.toString();
-  }
-
-  private static String cut(String text, int charactersMax) {
-    if (text.length() <= charactersMax) {
-      return text;
-    }
-    int end = charactersMax - (Character.isHighSurrogate(text.charAt(charactersMax - 2)) ? 2 : 1);
-    return text.substring(0, end).strip() + "\u2026";
   }
 }
