@@ -500,6 +500,7 @@ class ArchitectureTest {
             "AtomicFile.java",
             "RealDisk.java", // the store orders its own syncs
             "SwarmMove.java", // moves folders, and replaces nothing
+            "ScriptHome.java", // likewise
             "InitScripts.java"); // moves another program's PID file away
   }
 
