@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature;
 
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.RemediationHandler;
@@ -17,6 +18,11 @@ public interface ExecutionHook {
   /** Returns the handler to run in place of an action's own. */
   default RemediationHandler handler(Action action, RemediationHandler handler) {
     return handler;
+  }
+
+  /** Like {@link #handler(Action, RemediationHandler)}, for a hook that must know the job. */
+  default RemediationHandler handler(Action action, Job.RunRemedy job, RemediationHandler handler) {
+    return handler(action, handler);
   }
 
   /** Returns what runs checks and actions in place of {@code jobs}. */

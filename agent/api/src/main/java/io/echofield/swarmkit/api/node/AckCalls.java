@@ -49,6 +49,14 @@ final class AckCalls {
 
   /** One thing that is wrong with one machine. */
   private record Mark(Problem part, Problem.Machine machine, String about) {
+    /** Whether the word names the problem of this mark's group. */
+    boolean isOfGroup(Problem problem, String word) {
+      String group = part.reason.text("group");
+      return !group.isEmpty()
+          && group.equals(problem.reason.text("group"))
+          && word.equals(problem.about());
+    }
+
     boolean isCalled(String word) {
       return word.equals(about)
           || (word.equals(part.reason.code().word()) && about.equals(part.about()));
@@ -132,7 +140,9 @@ final class AckCalls {
     for (Problem problem : all) {
       boolean its = problem.machines.stream().anyMatch(one -> ids.contains(one.id()));
       for (Mark mark : its ? marks(snapshot, problem, untilMillis > 0) : List.<Mark>of()) {
-        if (about.filter(word -> !mark.isCalled(word)).isPresent()) {
+        if (about
+            .filter(word -> !mark.isCalled(word) && !mark.isOfGroup(problem, word))
+            .isPresent()) {
           left.add(mark.about());
           continue;
         }

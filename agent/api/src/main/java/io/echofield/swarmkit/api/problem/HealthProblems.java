@@ -293,6 +293,7 @@ final class HealthProblems {
         reason(code, stalled)
             .with("node", machine.name())
             .with("cause", stalled.reason())
+            .with("group", stalled.group().map(TaskKey::brief).orElse(""))
             .with("cancel_on", code == ProblemCode.TASK_FAILED ? cancelOn(stalled) : "");
     Problem problem = new Problem(reason, List.of(machine)).since(stalled.sinceMillis());
     mark(problem, stalled, machine);

@@ -25,6 +25,7 @@ public enum Phrase implements Reason.Code {
   APPROVE,
   APPROVE_ORDER,
   APPROVE_THERE,
+  GROUP_FAILED,
 
   // absences
   AWAY_UNTIL,

@@ -122,15 +122,19 @@ public final class Problem {
 
   /** Returns one problem that stands for several that are alike, the worst first. */
   static Problem joined(List<Problem> alike) {
+    return joined(alike, alike.get(0).reason);
+  }
+
+  /** {@code reason}: in place of that of the worst. */
+  static Problem joined(List<Problem> alike, Reason reason) {
     Problem worst = alike.get(0);
     List<Machine> machines =
         alike.stream().flatMap(each -> each.machines.stream()).distinct().toList();
     // A reading has another value on each machine; a task's trouble is the same on all.
     List<String> names = machines.stream().map(Machine::name).toList();
     Problem all =
-        new Problem(
-            worst.stuck.isEmpty() ? worst.reason : worst.reason.with("node", names), machines);
-    all.parts = alike;
+        new Problem(worst.stuck.isEmpty() ? reason : reason.with("node", names), machines);
+    all.parts = alike.stream().flatMap(each -> each.parts().stream()).toList();
     all.marks.putAll(worst.marks);
     all.details.addAll(worst.details);
     all.known = worst.known;

@@ -43,7 +43,7 @@ public final class Problems {
       new HealthProblems(snapshot).own().ifPresent(found::add);
     }
     found.forEach(problem -> complete(problem, snapshot));
-    List<Problem> once = joined(found, snapshot.self());
+    List<Problem> once = joined(byGroup(found), snapshot.self());
     once.sort(Problem.ORDER);
     return once;
   }
@@ -86,6 +86,36 @@ public final class Problems {
         : words.stream()
             .map(Optional::get)
             .min(Comparator.comparingLong(Acknowledgement::untilMillis));
+  }
+
+  /** Joins the failed tasks of each group, and the stop of its roll. */
+  private static List<Problem> byGroup(List<Problem> problems) {
+    Map<Object, List<Problem>> groups = new LinkedHashMap<>();
+    for (Problem problem : problems) {
+      String group = problem.reason.text("group");
+      Object key = group.isEmpty() ? problem : List.of(group, problem.isKnown());
+      groups.computeIfAbsent(key, any -> new ArrayList<>()).add(problem);
+    }
+    return groups.values().stream()
+        .map(all -> all.size() == 1 ? all.get(0) : ofGroup(all))
+        .toList();
+  }
+
+  private static Problem ofGroup(List<Problem> parts) {
+    parts.sort(
+        Comparator.comparing((Problem part) -> part.reason.is(ProblemCode.TASK_FAILED))
+            .thenComparing(part -> part.names().get(0)));
+    Reason first = parts.get(0).reason;
+    if (!first.is(ProblemCode.TASK_FAILED)) {
+      return Problem.joined(parts);
+    }
+    String group = first.text("group");
+    String cause = first.text("cause");
+    boolean same = parts.stream().allMatch(part -> part.reason.text("cause").equals(cause));
+    Reason all = first.with("task", group).with("cause", same ? cause : "the causes differ");
+    Reason next =
+        Phrase.GROUP_FAILED.reason().with("task", group).with("cancel_on", first.text("cancel_on"));
+    return Problem.joined(parts, all).advise(Responsible.YOU, next);
   }
 
   /**

@@ -216,7 +216,7 @@ final class RemedyModule extends AbstractModule {
         .map(any -> any instanceof CollectDiagnosticsHandler ? diagnostics : any)
         .map(local -> rootActions.handler(action, job, local))
         .map(handler -> action.handler().equals(PowerHandler.REBOOT) ? noted(handler) : handler)
-        .map(handler -> hooked(action, handler, hooks))
+        .map(handler -> hooked(action, job, handler, hooks))
         .map(handler -> restarts ? new DiagnosedHandler(handler, diagnostics) : handler)
         .map(handler -> output.around(handler, restarts));
   }
@@ -226,10 +226,10 @@ final class RemedyModule extends AbstractModule {
   }
 
   private static RemediationHandler hooked(
-      Action action, RemediationHandler handler, Set<ExecutionHook> hooks) {
+      Action action, Job.RunRemedy job, RemediationHandler handler, Set<ExecutionHook> hooks) {
     RemediationHandler hooked = handler;
     for (ExecutionHook hook : hooks) {
-      hooked = hook.handler(action, hooked);
+      hooked = hook.handler(action, job, hooked);
     }
     return hooked;
   }

@@ -8,6 +8,8 @@ import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.node.RepairUnderWay;
 import io.echofield.swarmkit.core.node.StalledTask;
@@ -48,6 +50,7 @@ public final class AlarmWatch {
   // while the process runs
   private final ReturnTracker returns = new ReturnTracker();
   private final SortedMap<String, Command> records = new TreeMap<>();
+  private boolean sendsStops;
 
   /** Continues with the incidents that an earlier process could not report. */
   public AlarmWatch(AlarmSettings settings, Collection<PendingIncident> waiting) {
@@ -131,7 +134,7 @@ public final class AlarmWatch {
   }
 
   /** Returns what each machine waits for from people. Reads no tasks if all are done. */
-  private static List<StalledTask> stalledTasks(SwarmNode node, Now now) {
+  private List<StalledTask> stalledTasks(SwarmNode node, Now now) {
     boolean any =
         node.ledger().statuses().entrySet().stream()
             .anyMatch(
@@ -139,7 +142,28 @@ public final class AlarmWatch {
                     each.getKey() != TaskStatus.DONE
                         && each.getKey() != TaskStatus.CANCELLED
                         && each.getValue() > 0);
-    return any ? StalledTask.all(node, now.wallMillis() - FAILED_MILLIS) : List.of();
+    List<StalledTask> all =
+        any ? StalledTask.all(node, now.wallMillis() - FAILED_MILLIS) : List.of();
+    List<TaskKey> told =
+        all.stream()
+            .flatMap(task -> task.group().stream())
+            .distinct()
+            .filter(
+                head ->
+                    sendsStops
+                        && node.ledger()
+                            .task(head)
+                            .filter(GroupTasks::isStoppedByFailure)
+                            .isPresent())
+            .toList();
+    return all.stream().filter(task -> task.group().filter(told::contains).isEmpty()).toList();
+  }
+
+  /**
+   * Sets whether this node sends the alerts of stopped rolls, which stand for their failed tasks.
+   */
+  public void sendsStops(boolean sends) {
+    sendsStops = sends;
   }
 
   /** Returns this node as the others see it; empty before its first health report. */

@@ -36,12 +36,20 @@ record AlertCondition(
         .orElse("");
   }
 
+  /** Whether it is a failed task of a group. */
+  boolean isOfGroup() {
+    return kind == Kind.STUCK && stalled.flatMap(StalledTask::group).isPresent();
+  }
+
   /** Whether an incident of its machine with this kind and subject is about it. */
   boolean belongsTo(Kind other, String subject) {
     return kind.isLike(other)
         && switch (kind) {
           case CRITICAL -> subject.isEmpty() || Incident.readings(subject).contains(subject());
-          case STUCK -> subject.equals(subject());
+          // Released senders name the single task of a group.
+          case STUCK ->
+              subject.equals(subject())
+                  || (isOfGroup() && subject.startsWith(stalled.orElseThrow().task() + " "));
           case SILENT, OFF, SHUTDOWN, LATE -> true;
         };
   }

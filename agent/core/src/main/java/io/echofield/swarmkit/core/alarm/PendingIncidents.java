@@ -181,7 +181,7 @@ final class PendingIncidents {
         } else if (trouble.kind() == Kind.CRITICAL && !isKnown(trouble)) {
           readings.add(trouble);
         } else if (trouble.lasts() && !isKnown(trouble)) {
-          add(trouble.kind(), trouble.subject(), List.of(trouble), now);
+          add(trouble.kind(), trouble.subject(), withItsGroup(trouble, fleet), now);
         }
       }
       // Readings that fail together are one alert, also for all machines on which they do.
@@ -222,9 +222,28 @@ final class PendingIncidents {
     }
   }
 
+  private static List<AlertCondition> withItsGroup(AlertCondition trouble, FleetSnapshot fleet) {
+    return !trouble.isOfGroup()
+        ? List.of(trouble)
+        : fleet.troubles().values().stream()
+            .flatMap(List::stream)
+            .filter(other -> other.belongsTo(Kind.STUCK, trouble.subject()))
+            .toList();
+  }
+
+  /** The alert about a group also stands for the machines that fail before its incident is over. */
+  private boolean isGroupKnown(AlertCondition trouble) {
+    String subject = trouble.subject();
+    return waiting.values().stream().anyMatch(each -> each.subject().equals(subject))
+        || alarmIndex.incidents().stream()
+            .filter(each -> each.subject().equals(subject))
+            .anyMatch(each -> !each.isOver() || each.overMillis() >= trouble.sinceMillis());
+  }
+
   /** Whether a problem is reported or pending. */
   private boolean isKnown(AlertCondition trouble) {
-    return reported(trouble).isPresent()
+    return (trouble.isOfGroup() && isGroupKnown(trouble))
+        || reported(trouble).isPresent()
         || waiting.values().stream()
             .filter(each -> each.machines().containsKey(trouble.machine()))
             .anyMatch(each -> trouble.belongsTo(each.kind(), each.subject()));

@@ -165,6 +165,11 @@ public final class RuleWatch {
     return patience.asked();
   }
 
+  /** Returns the tasks of the unsent alerts, after {@link #catchUp}. */
+  public List<TaskKey> queued(long nowWallMillis) {
+    return unsent.all(nowWallMillis).stream().map(RuleAlert::task).toList();
+  }
+
   /** Returns how many alerts no node had sent at the last poll, without those sent since. */
   public int unsent() {
     return (int) found.keySet().stream().filter(key -> !sent.contains(key)).count();

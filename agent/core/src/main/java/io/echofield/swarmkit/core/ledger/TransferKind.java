@@ -1,6 +1,9 @@
 package io.echofield.swarmkit.core.ledger;
 
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
 import java.util.List;
 import java.util.Optional;
 
@@ -25,6 +28,15 @@ public enum TransferKind {
 
   public ActionName action() {
     return new ActionName(action);
+  }
+
+  /** Returns the task whose output a task fetches. */
+  public static Optional<TaskKey> outputOf(TaskView task) {
+    return of(task)
+        .filter(kind -> kind == OUTPUT)
+        .map(kind -> task.spec().parameters().get("task"))
+        .filter(id -> id.matches("[0-9a-f]{32}"))
+        .map(id -> new TaskId(Bytes.ofHex(id)).key());
   }
 
   /** Returns the kind of a task. Scripts take no parameters, so one may have the same name. */

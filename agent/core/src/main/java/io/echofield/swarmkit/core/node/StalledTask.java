@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -10,6 +11,8 @@ import io.echofield.swarmkit.core.ledger.TransferKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A task that goes on only with a person, as far as the ledger shows it.
@@ -20,6 +23,7 @@ import java.util.Optional;
  * @param reason why the last attempt failed; may be empty
  * @param sinceMillis since when it waits
  * @param mine whether this node may approve it
+ * @param group the head of a failed task's group
  */
 public record StalledTask(
     For kind,
@@ -29,12 +33,16 @@ public record StalledTask(
     Optional<RepairNote> repair,
     String reason,
     long sinceMillis,
-    boolean mine) {
+    boolean mine,
+    Optional<TaskKey> group) {
   /** How long {@code status} shows a failure; no floor forgets it meanwhile. */
   public static final long FAILED_SHOWN_MILLIS = 7 * 86_400_000L;
 
   /** Unsettled and failed tasks that are searched, of each the newest. */
   private static final int TASKS_MAX = 50;
+
+  /** The recent failures of one group count as one, up to so many tasks in all. */
+  private static final int GROUPED_TASKS_MAX = 1_000;
 
   /** Failures after the last action of a rule, from which on it is repeated only every hour. */
   private static final int QUICK_FAILURES = 3;
@@ -58,9 +66,9 @@ public record StalledTask(
     }
   }
 
-  /** Returns what distinguishes this task from others of the same machine. */
+  /** Returns what distinguishes this task from others of the same machine. A group has one. */
   public String subject() {
-    return task + " " + action;
+    return group.orElse(task) + " " + action;
   }
 
   /**
@@ -74,16 +82,22 @@ public record StalledTask(
     unsettled(node).forEach(task -> ofUnsettled(node, task).ifPresent(stalled::add));
     TaskFilter failed =
         new TaskFilter(Optional.of(TaskStatus.FAILED), Optional.empty(), Optional.empty());
-    for (TaskSortKey place : node.ledger().page(failed, Optional.empty(), TASKS_MAX)) {
-      node.ledger()
-          .task(place.task())
-          .filter(task -> task.counts() && task.settled() && !isFetch(task))
-          .filter(
-              task ->
-                  task.updated().wallMillis() >= failedAfterMillis
-                      || ScheduleNote.isFailing(node, task))
-          .flatMap(task -> of(node, For.FAILED, task))
-          .ifPresent(stalled::add);
+    Set<TaskKey> orders = new TreeSet<>();
+    for (TaskSortKey place : node.ledger().page(failed, Optional.empty(), GROUPED_TASKS_MAX)) {
+      Optional<StalledTask> found =
+          node.ledger()
+              .task(place.task())
+              .filter(task -> task.counts() && task.settled() && !isFetch(task))
+              .filter(
+                  task ->
+                      task.updated().wallMillis() >= failedAfterMillis
+                          || ScheduleNote.isFailing(node, task))
+              .flatMap(task -> of(node, For.FAILED, task));
+      orders.add(found.flatMap(StalledTask::group).orElse(place.task()));
+      if (orders.size() > TASKS_MAX) {
+        break;
+      }
+      found.ifPresent(stalled::add);
     }
     return stalled;
   }
@@ -139,6 +153,7 @@ public record StalledTask(
         RepairNote.of(task),
         task.reason(),
         task.updated().wallMillis(),
-        node.ledger().governs(node.self(), task));
+        node.ledger().governs(node.self(), task),
+        GroupTasks.headOf(task).filter(any -> kind == For.FAILED));
   }
 }

@@ -152,8 +152,10 @@ final class AlarmTexts {
               + stalled.action()
               + " has failed"
               + (stalled.reason().isEmpty() ? "" : ", " + RepairNote.plain(stalled.reason()))
-              + ": echofield why task "
-              + task;
+              + stalled
+                  .group()
+                  .map(head -> ": echofield task show " + head.brief())
+                  .orElse(": echofield why task " + task);
     };
   }
 

@@ -100,6 +100,7 @@ public final class AlertService implements AutoCloseable {
     this.dispatcher = dispatcher;
     this.file = new PendingIncidentsFile(AlertsModule.folder(context));
     this.watch = new AlarmWatch(AlertsModule.alarmSettings(context), file.read());
+    watch.sendsStops(context.setting(AlertsModule.RULES));
     this.rules = new RuleAlertService(context, dispatcher, watch.alarmIndex());
   }
 

@@ -41,15 +41,27 @@ record EarlierRolls(FeatureContext context, NodeClient client, GroupRunner runne
           && other.notes().cancel().isEmpty()
           && !Collections.disjoint(machines, other.plan().machines())) {
         Roll roll = other.read();
-        requireAtRest(other, roll);
+        boolean ranOut = ranOutOfTime(other, roll);
+        if (!ranOut) {
+          requireAtRest(other, roll);
+        }
         List<GroupMember> open =
-            roll.members().stream().filter(one -> one.state().isOpen()).toList();
+            ranOut
+                ? roll.in(GroupMember.State.EXPIRED)
+                : roll.members().stream().filter(one -> one.state().isOpen()).toList();
         if (!open.isEmpty() && open.stream().allMatch(one -> machines.contains(one.machine()))) {
           replaced.add(other);
         }
       }
     }
     return replaced;
+  }
+
+  /** Whether it has expired, and nothing else is wrong with it. */
+  private static boolean ranOutOfTime(GroupReader group, Roll roll) {
+    return roll.failure().filter(one -> !one.hasTask()).isPresent()
+        && group.notes().stop().stream().allMatch(why -> why.startsWith(GroupRunner.EXPIRED_BEFORE))
+        && roll.members().stream().noneMatch(roll::holdsBatch);
   }
 
   private static boolean isSameOrder(GroupPlan one, GroupPlan other) {
@@ -65,7 +77,9 @@ record EarlierRolls(FeatureContext context, NodeClient client, GroupRunner runne
       throw new CallRefusal(
           Exit.FAILED,
           earlier + " has stopped",
-          "continue it: echofield task retry " + id + "; or end it: echofield task cancel " + id);
+          (group.plan().isExpired() ? "" : "continue it: echofield task retry " + id + "; or ")
+              + "end it: echofield task cancel "
+              + id);
     } else if (!roll.next().isEmpty()
         || !roll.missing().isEmpty()
         || roll.members().stream().anyMatch(roll::holdsBatch)) {

@@ -48,14 +48,15 @@ final class GroupChanges {
         "the group is " + (group.notes().cancel().isPresent() ? "cancelled" : "done") + " already");
   }
 
-  Row retry() {
+  Row retry(RollTexts texts) {
     requireNotCancelled();
-    int changed =
-        writer.retry(
-            group,
-            roll.members().stream()
-                .filter(one -> one.state() == GroupMember.State.FAILED)
-                .toList());
+    if (group.plan().isExpired() && !roll.isDone()) {
+      throw new CallRefusal(
+          Exit.FAILED,
+          "the group has expired, so no task of it can start",
+          "add it again, after: echofield task cancel " + group.key().brief());
+    }
+    int changed = writer.retry(group, roll.in(GroupMember.State.FAILED));
     boolean continues =
         !group.isOver()
             && (group.notes().stop().isPresent()
@@ -63,6 +64,9 @@ final class GroupChanges {
                 || !roll.missing().isEmpty());
     if (continues) {
       group.readNotes();
+      if (group.plan().isRoll()) {
+        writer.note(group, texts.retried(group, roll));
+      }
       group.notes().continuing(roll.toSkip()).forEach(note -> writer.note(group, note));
     }
     return document("task.retry", changed, continues, "no task of this group has failed")

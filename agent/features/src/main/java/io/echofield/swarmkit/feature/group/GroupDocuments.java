@@ -206,8 +206,10 @@ final class GroupDocuments {
 
   private String next(List<Row> machines) {
     String id = group.key().brief();
-    if (group.notes().cancel().isPresent()) {
+    if (group.notes().cancel().isPresent() || !group.entries().archived().isEmpty()) {
       return "";
+    } else if (group.plan().isExpired() && status().equals("failed")) {
+      return "echofield task cancel " + id + ", and add it again: it has expired";
     } else if (group.notes().stop().isPresent()) {
       return "echofield task retry "
           + id
@@ -345,7 +347,7 @@ final class GroupDocuments {
         one.state().isOpen()
             ? nowMillis
             : RebootReport.back(task).map(Entry::hlc).orElse(task.updated()).wallMillis();
-    return node.ledger().reader().history(task.id().key(), 0, HISTORY_MAX).stream()
+    return group.entries().history(node, task.id().key(), 0, HISTORY_MAX).stream()
         .map(StoredEntry::entry)
         .filter(entry -> entry.body().equals(running))
         .findFirst()

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.alarm.AlarmSettings;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -18,8 +19,6 @@ import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.OnDemandTimer;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,15 +30,17 @@ import java.util.Set;
 final class GroupFeature implements Feature {
   private final FeatureContext node;
   private final NodeClient client;
+  private final RollTexts texts;
   private final GroupRunner runner;
   private final GroupCreation creation;
   private final RebootReport reboot;
   private final OnDemandTimer rebootTimer;
 
-  GroupFeature(FeatureContext node, AlarmSettings alarms) {
+  GroupFeature(FeatureContext node, AlarmSettings alarms, RollTexts texts) {
     this.node = node;
     this.client = new NodeClient(node.driver());
-    this.runner = new GroupRunner(node, client, alarms.silentAfterMillis());
+    this.texts = texts;
+    this.runner = new GroupRunner(node, client, texts, alarms.silentAfterMillis());
     this.creation = new GroupCreation(node, client, runner);
     this.reboot = new RebootReport(node);
     this.rebootTimer = new OnDemandTimer("reboot-report", reboot::report);
@@ -82,7 +83,7 @@ final class GroupFeature implements Feature {
               () ->
                   new GroupChanges(client, group)
                       .cancel(arguments.optionalText("reason").orElse("")));
-      case "task.retry" -> runner.between(() -> new GroupChanges(client, group).retry());
+      case "task.retry" -> runner.between(() -> new GroupChanges(client, group).retry(texts));
       case "task.approve" -> runner.between(() -> new GroupChanges(client, group).approve());
       default ->
           throw new CallRefusal(
@@ -138,31 +139,12 @@ final class GroupFeature implements Feature {
   }
 
   private static Optional<TaskView> head(SwarmNode core, TaskKey key) {
-    return core.ledger()
-        .task(key)
-        .flatMap(
-            task ->
-                GroupPlan.headOf(task)
-                    .flatMap(core.ledger()::task)
-                    .filter(head -> head.creator().equals(task.creator())));
+    return core.ledger().task(key).flatMap(task -> GroupTasks.head(task, core.ledger()::task));
   }
 
-  /** A group that goes on needs its finished tasks too, and one that stays should stay whole. */
   @Override
   public Set<TaskKey> neededTasks(long afterArrival) {
-    List<TaskKey> heads = new ArrayList<>();
-    client.eachTask(InternalTasks.GROUP, (core, head) -> heads.add(head.id().key()));
-    Set<TaskKey> needed = new HashSet<>();
-    for (TaskKey head : heads) {
-      GroupReader.of(client, head)
-          .filter(
-              group ->
-                  !group.isOver()
-                      || client.ask(
-                          core -> !core.ledger().reader().history(head, afterArrival, 1).isEmpty()))
-          .ifPresent(group -> needed.addAll(group.tasks()));
-    }
-    return needed;
+    return new StoredGroups(node).needed();
   }
 
   @Override

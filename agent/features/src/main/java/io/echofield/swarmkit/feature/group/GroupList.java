@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.task.TaskCalls;
 import io.echofield.swarmkit.api.task.TaskCounts;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import java.util.ArrayList;
@@ -103,7 +104,7 @@ final class GroupList {
             }
             node.ledger()
                 .task(key)
-                .flatMap(GroupPlan::headOf)
+                .flatMap(GroupTasks::headOf)
                 .filter(found -> !heads.contains(found))
                 .ifPresentOrElse(head::add, () -> single.add(places.get(single.size())));
           }

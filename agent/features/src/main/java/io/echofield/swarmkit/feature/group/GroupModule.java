@@ -1,17 +1,30 @@
 package io.echofield.swarmkit.feature.group;
 
+import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.core.alarm.AlarmSettings;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.feature.Groups;
+import io.echofield.swarmkit.feature.ScriptTexts;
 
 /** Tasks for several machines, rolls, and the report after a reboot. */
 public final class GroupModule extends FeatureModule {
   @ProvidesIntoSet
-  Feature feature(FeatureContext node, AlarmSettings alarms) {
-    return new GroupFeature(node, alarms);
+  Feature feature(FeatureContext node, AlarmSettings alarms, ScriptTexts scripts) {
+    return new GroupFeature(node, alarms, new RollTexts(node, scripts));
+  }
+
+  @Provides
+  Groups groups(FeatureContext node) {
+    return new StoredGroups(node);
+  }
+
+  @ProvidesIntoSet
+  ExecutionHook checkTexts(FeatureContext node, ScriptTexts scripts) {
+    return new RollTexts(node, scripts);
   }
 
   @ProvidesIntoSet

@@ -6,8 +6,10 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,6 +45,10 @@ final class GroupNotes {
   private static final Pattern CONTINUED =
       Pattern.compile("continued ([0-9]{1,9})(?: without ([0-9 ]+))?");
   private static final String CANCELLED = "cancelled";
+  private static final String TEXTS = "texts";
+
+  /** As many as fit into a note. */
+  private static final int TEXTS_MAX = 56;
 
   private final TaskView head;
   private final int machines;
@@ -57,6 +63,7 @@ final class GroupNotes {
   private int continued;
   private String cause = "";
   private Optional<String> cancelled = Optional.empty();
+  private Optional<Entry> texts = Optional.empty();
   private boolean approved;
   private boolean ended;
 
@@ -74,6 +81,37 @@ final class GroupNotes {
 
   static String cancelled(String reason) {
     return CANCELLED + (reason.isEmpty() ? "" : ": " + reason);
+  }
+
+  /** Returns the note that lets a roll run only these texts of a shared script. */
+  static String accepting(Stream<String> scripts) {
+    return TEXTS
+        + scripts.distinct().limit(TEXTS_MAX).map(GroupNotes::mark).collect(Collectors.joining());
+  }
+
+  private static String mark(String script) {
+    return " "
+        + Bytes.copyOf(SwarmHash.sha256().digest(script.getBytes(StandardCharsets.UTF_8)), 0, 4)
+            .hex();
+  }
+
+  private static String text(Entry note) {
+    return ((Body.Note) note.body()).text();
+  }
+
+  boolean namesTexts() {
+    return texts.isPresent();
+  }
+
+  /** Whether this text of a shared script may run. Only a roll names its texts. */
+  boolean accepts(String script) {
+    return texts.map(note -> text(note).contains(mark(script))).orElse(true);
+  }
+
+  /** Like {@link #accepts}, for a machine whose signed task may arrive before a head signature. */
+  boolean mayAccept(String script) {
+    return accepts(script)
+        || unverified.stream().anyMatch(note -> text(note.entry()).contains(mark(script)));
   }
 
   /** Returns the note that stops the roll. Stops are numbered, because clocks may be wrong. */
@@ -98,9 +136,9 @@ final class GroupNotes {
   }
 
   /** Reads the next notes, on the node's thread; returns whether none is left. */
-  boolean follow(SwarmNode node) {
+  boolean follow(SwarmNode node, TaskEntries entries) {
     Ledger ledger = node.ledger();
-    List<StoredEntry> page = ledger.reader().history(head.id().key(), arrival, PAGE_ENTRIES);
+    List<StoredEntry> page = entries.history(node, head.id().key(), arrival, PAGE_ENTRIES);
     for (StoredEntry stored : page) {
       arrival = stored.arrival();
       Entry entry = stored.entry();
@@ -142,14 +180,22 @@ final class GroupNotes {
       cancelled = Optional.of(text.substring(CANCELLED.length()).replaceFirst("^: ", ""));
     } else if (ofCreator && text.equals(ENDED)) {
       ended = true;
-    } else if (text.equals(APPROVED) || CONTINUED.matcher(text).matches()) {
+    } else if (text.startsWith(TEXTS) && texts.isEmpty()) {
+      texts = Optional.of(stored.entry());
+    } else if (text.equals(APPROVED)
+        || text.startsWith(TEXTS)
+        || CONTINUED.matcher(text).matches()) {
       unverified.add(stored);
     }
   }
 
   private void release(StoredEntry stored) {
-    Matcher note = CONTINUED.matcher(((Body.Note) stored.entry().body()).text());
-    if (!note.matches()) {
+    Entry entry = stored.entry();
+    Matcher note = CONTINUED.matcher(text(entry));
+    if (text(entry).startsWith(TEXTS)) {
+      texts = texts.map(known -> known.hlc().compareTo(entry.hlc()) > 0 ? known : entry);
+      return;
+    } else if (!note.matches()) {
       approved = true;
       return;
     }

@@ -6,10 +6,12 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.remedy.Orders;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -51,8 +53,10 @@ record GroupPlan(
   /** Enough for the 16,384 peers that a node knows at most. */
   private static final int PARTS_MAX = 300;
 
-  /** In a salt after the head's key, so that other tasks need no look-up. */
-  private static final int SALT_MARK = 0x67727570;
+  boolean isExpired() {
+    long notAfter = spec.notAfterSeconds();
+    return notAfter != 0 && System.currentTimeMillis() > HybridTime.BASE_MILLIS + notAfter * 1_000;
+  }
 
   boolean isRoll() {
     return batch > 0;
@@ -75,23 +79,7 @@ record GroupPlan(
         spec,
         exclusive,
         false,
-        Optional.of(salt(head, index)));
-  }
-
-  static Bytes salt(TaskKey head, int index) {
-    return head.bytes()
-        .concat(
-            Bytes.copyOf(ByteBuffer.allocate(Long.BYTES).putInt(SALT_MARK).putInt(index).array()));
-  }
-
-  /**
-   * Returns the head that a task's salt names. Only the head's notes show that it belongs to it.
-   */
-  static Optional<TaskKey> headOf(TaskView task) {
-    Bytes salt = task.body().salt();
-    return salt.intAt(TaskKey.BYTES) == SALT_MARK
-        ? Optional.of(new TaskKey(salt.slice(0, TaskKey.BYTES)))
-        : Optional.empty();
+        Optional.of(GroupTasks.salt(head, index)));
   }
 
   /**

@@ -5,17 +5,19 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.OrphanedTasks;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.feature.Groups;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
 import io.echofield.swarmkit.feature.group.GroupMember.State;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -30,13 +32,15 @@ final class GroupReader {
   private static final int HISTORY_MAX = 1_024;
 
   private final NodeClient client;
+  private final TaskEntries entries;
   private final TaskView head;
   private final GroupPlan plan;
   private final GroupNotes notes;
   private List<GroupMember> members = List.of();
 
-  private GroupReader(NodeClient client, TaskView head, GroupPlan plan) {
+  private GroupReader(NodeClient client, TaskEntries entries, TaskView head, GroupPlan plan) {
     this.client = client;
+    this.entries = entries;
     this.head = head;
     this.plan = plan;
     this.notes = new GroupNotes(head, plan.machines().size());
@@ -46,15 +50,19 @@ final class GroupReader {
    * Returns a reader that has read the notes; empty if this is not the head of a complete group.
    */
   static Optional<GroupReader> of(NodeClient client, TaskKey key) {
+    return of(client, key, new TaskEntries(Map.of()));
+  }
+
+  static Optional<GroupReader> of(NodeClient client, TaskKey key, TaskEntries entries) {
     Optional<GroupReader> reader =
         client.ask(
             node ->
-                node.ledger()
-                    .task(key)
+                entries
+                    .task(node, key)
                     .flatMap(
                         head ->
-                            GroupPlan.of(head, node.ledger()::task)
-                                .map(plan -> new GroupReader(client, head, plan))));
+                            GroupPlan.of(head, part -> entries.task(node, part))
+                                .map(plan -> new GroupReader(client, entries, head, plan))));
     reader.ifPresent(GroupReader::readNotes);
     return reader;
   }
@@ -67,6 +75,10 @@ final class GroupReader {
     return head.id().key();
   }
 
+  TaskEntries entries() {
+    return entries;
+  }
+
   GroupPlan plan() {
     return plan;
   }
@@ -76,7 +88,7 @@ final class GroupReader {
   }
 
   void readNotes() {
-    client.untilTrue(notes::follow);
+    client.untilTrue(node -> notes.follow(node, entries));
   }
 
   /** Whether the creator has nothing left to do for it. */
@@ -95,7 +107,7 @@ final class GroupReader {
                   head,
                   part -> {
                     all.add(part);
-                    return node.ledger().task(part);
+                    return entries.task(node, part);
                   });
         });
     return all;
@@ -119,16 +131,17 @@ final class GroupReader {
   Optional<TaskView> task(SwarmNode node, int index) {
     return notes
         .task(index)
-        .flatMap(node.ledger()::task)
+        .flatMap(key -> entries.task(node, key))
         .filter(task -> task.counts() && task.creator().equals(head.creator()))
-        .filter(task -> task.body().salt().equals(GroupPlan.salt(key(), index)));
+        .filter(task -> task.body().salt().equals(GroupTasks.salt(key(), index)));
   }
 
   private GroupMember member(SwarmNode node, int index, long nowMillis) {
     Author machine = plan.machines().get(index);
     boolean wasDone = index < members.size() && members.get(index).state() == State.DONE;
-    State state = wasDone ? State.DONE : state(node, index, nowMillis);
-    boolean isRemoved = state.isOpen() && node.roster().member(machine).isEmpty();
+    State state = wasDone ? State.DONE : state(node, index);
+    boolean isRemoved =
+        (state.isOpen() || state == State.EXPIRED) && node.roster().member(machine).isEmpty();
     return new GroupMember(
         index,
         machine,
@@ -137,10 +150,10 @@ final class GroupReader {
         Contact.of(node, machine, nowMillis));
   }
 
-  private State state(SwarmNode node, int index, long nowMillis) {
+  private State state(SwarmNode node, int index) {
     Optional<TaskView> found = task(node, index);
     if (found.isEmpty()) {
-      return notes.cancel().isPresent() ? State.CANCELLED : waiting(node, nowMillis);
+      return notes.cancel().isPresent() ? State.CANCELLED : waiting(node);
     }
     TaskView task = found.get();
     Optional<Entry> back = plan.awaitsBoot() ? RebootReport.back(task) : Optional.empty();
@@ -150,11 +163,10 @@ final class GroupReader {
     }
     return switch (task.status()) {
       case DONE -> isConfirmed(node, task) ? State.DONE : State.UNCONFIRMED;
-      case CANCELLED ->
-          task.reason().equals(OrphanedTasks.TARGET_REMOVED) ? State.REMOVED : State.CANCELLED;
+      case CANCELLED -> cancelled(task.reason());
       case RUNNING -> State.RUNNING;
-      case FAILED -> task.settled() ? State.FAILED : waiting(node, nowMillis);
-      case OPEN, CLAIMED -> waiting(node, nowMillis);
+      case FAILED -> task.settled() ? State.FAILED : waiting(node);
+      case OPEN, CLAIMED -> waiting(node);
     };
   }
 
@@ -163,7 +175,7 @@ final class GroupReader {
       return !plan.isRoll();
     }
     // Not the live entries: there a forged DONE may displace the true one.
-    return node.ledger().reader().history(task.id().key(), 0, HISTORY_MAX).stream()
+    return entries.history(node, task.id().key(), 0, HISTORY_MAX).stream()
         .map(StoredEntry::entry)
         .filter(entry -> task.target().equals(Optional.of(entry.author())))
         .filter(
@@ -174,9 +186,17 @@ final class GroupReader {
         .anyMatch(entry -> node.ledger().isVerified(entry));
   }
 
-  private State waiting(SwarmNode node, long nowMillis) {
-    long notAfter = plan.spec().notAfterSeconds();
-    if (notAfter != 0 && nowMillis > HybridTime.BASE_MILLIS + notAfter * 1_000) {
+  private State cancelled(String reason) {
+    return switch (reason) {
+      case Groups.EXPIRED -> State.EXPIRED;
+      case Groups.REMOVED, OrphanedTasks.TARGET_REMOVED -> State.REMOVED;
+      case Groups.BLOCKED -> plan.after().isPresent() ? State.BLOCKED : State.CANCELLED;
+      default -> State.CANCELLED;
+    };
+  }
+
+  private State waiting(SwarmNode node) {
+    if (plan.isExpired()) {
       return State.EXPIRED;
     }
     return plan.after()

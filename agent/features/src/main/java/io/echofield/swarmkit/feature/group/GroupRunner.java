@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
@@ -40,6 +41,8 @@ final class GroupRunner implements AutoCloseable {
 
   private static final int PAGE_TASKS = 100;
 
+  static final String EXPIRED_BEFORE = "it expired before the turn of ";
+
   /** An unfinished group. */
   private static final class Watched {
     final GroupReader group;
@@ -58,6 +61,7 @@ final class GroupRunner implements AutoCloseable {
   private final FeatureContext context;
   private final NodeClient client;
   private final GroupWriter writer;
+  private final RollTexts texts;
   private final long silentAfterMillis;
   private final OnDemandTimer timer = new OnDemandTimer("groups", this::run);
 
@@ -68,10 +72,11 @@ final class GroupRunner implements AutoCloseable {
   private long pauseMillis = PAUSE_MILLIS_MIN;
 
   /** {@code silentAfterMillis}: a machine that is missing for so long stops a roll. */
-  GroupRunner(FeatureContext context, NodeClient client, long silentAfterMillis) {
+  GroupRunner(FeatureContext context, NodeClient client, RollTexts texts, long silentAfterMillis) {
     this.context = context;
     this.client = client;
     this.writer = new GroupWriter(client);
+    this.texts = texts;
     this.silentAfterMillis = silentAfterMillis;
   }
 
@@ -171,6 +176,8 @@ final class GroupRunner implements AutoCloseable {
                 GroupProblem.ROLL_STOPPED
                     .reason()
                     .with("task", group.key().brief())
+                    .with("group", group.key().brief())
+                    .with("retry", group.plan().isExpired() ? "" : group.key().brief())
                     .with("action", group.plan().action().text())
                     .with("cause", cause));
   }
@@ -193,7 +200,10 @@ final class GroupRunner implements AutoCloseable {
       pauseMillis = PAUSE_MILLIS_MIN;
     }
     watched.last = Optional.of(roll);
-    Optional<String> cause = roll.isDone() ? Optional.empty() : cause(watched, roll);
+    Optional<String> cause =
+        roll.isDone()
+            ? Optional.empty()
+            : cause(watched, roll).or(() -> texts.untried(group, roll.next()));
     if (notes.cancel().isPresent()) {
       // The node that cancelled it may not have known the newest tasks.
       int unused = writer.cancel(group, roll.members(), notes.cancel().get());
@@ -206,6 +216,9 @@ final class GroupRunner implements AutoCloseable {
       if (notes.isApproved()) {
         int unused =
             writer.approve(group, roll.members().stream().filter(GroupMember::isUnderWay).toList());
+      }
+      if (group.plan().isRoll() && !notes.namesTexts() && !roll.next().isEmpty()) {
+        writer.note(group, texts.first(group, roll.next()));
       }
       writer.add(group, roll.next());
     }
@@ -256,9 +269,9 @@ final class GroupRunner implements AutoCloseable {
   private static String failure(SwarmNode node, GroupMember one) {
     String name = node.nameOf(one.machine());
     return switch (one.state()) {
-      case FAILED -> "it failed on " + name;
+      case FAILED -> GroupTasks.FAILED_ON + name;
       case REMOVED -> name + " was removed";
-      case EXPIRED -> "the task of " + name + " expired";
+      case EXPIRED -> one.hasTask() ? "the task of " + name + " expired" : EXPIRED_BEFORE + name;
       default -> "the task of " + name + " was " + one.state().word();
     };
   }

@@ -16,13 +16,23 @@ import java.util.stream.Stream;
  * @param skipped the indexes of the machines that a person has let the roll pass
  */
 record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skipped) {
-  /** Returns the first machine whose task has ended without being done, and so stops the roll. */
+  List<GroupMember> in(State state) {
+    return members.stream().filter(one -> one.state() == state).toList();
+  }
+
+  /**
+   * Returns the machine that stops the roll: the first whose task has ended without being done, or
+   * else the first whose turn did not come in time.
+   */
   Optional<GroupMember> failure() {
     return members.stream()
         .filter(
             one -> batch > 0 && one.hasTask() && !one.state().isOpen() && one.state() != State.DONE)
         .filter(one -> one.state() == State.FAILED || !isSkipped(one))
-        .findFirst();
+        .findFirst()
+        .or(
+            () ->
+                in(State.EXPIRED).stream().filter(one -> batch > 0 && !one.hasTask()).findFirst());
   }
 
   /**

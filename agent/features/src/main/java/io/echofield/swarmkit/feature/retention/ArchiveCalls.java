@@ -8,13 +8,16 @@ import io.echofield.swarmkit.api.Lookup;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.task.TaskDocuments;
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.Groups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -34,6 +37,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Answers calls about tasks from the archive. Any thread but the node's. */
 final class ArchiveCalls {
@@ -49,11 +53,13 @@ final class ArchiveCalls {
 
   private final FeatureContext node;
   private final NodeClient client;
+  private final Groups groups;
   private final ArchiveFolder archive;
 
-  ArchiveCalls(FeatureContext node, NodeClient client, ArchiveFolder archive) {
+  ArchiveCalls(FeatureContext node, NodeClient client, Groups groups, ArchiveFolder archive) {
     this.node = node;
     this.client = client;
+    this.groups = groups;
     this.archive = archive;
   }
 
@@ -71,7 +77,12 @@ final class ArchiveCalls {
             "task.reopen",
             "task.approve" ->
             find(arguments.text("id").toLowerCase(Locale.ROOT))
-                .map(entries -> client.ask(core -> document(call, arguments, entries, core)));
+                .map(
+                    entries ->
+                        group(call, entries)
+                            .orElseGet(
+                                () -> client.ask(core -> document(call, arguments, entries, core)))
+                            .with("archived", true));
         case "task.add", "task.check" -> {
           refuseArchived(arguments.optionalText("after").orElse(""));
           yield Optional.empty();
@@ -79,11 +90,46 @@ final class ArchiveCalls {
         default -> Optional.empty();
       };
     } catch (IOException e) {
-      throw new CallRefusal(
-          Exit.FAILED,
-          "cannot read the archive: " + e.getMessage(),
-          "restore that file from a backup, or move it out of the folder",
-          e);
+      throw unreadable(e);
+    }
+  }
+
+  private static CallRefusal unreadable(IOException e) {
+    return new CallRefusal(
+        Exit.FAILED,
+        "cannot read the archive: " + e.getMessage(),
+        "restore that file from a backup, or move it out of the folder",
+        e);
+  }
+
+  /** A head is done from the start, whatever became of its group. */
+  private Optional<Row> group(String call, List<StoredEntry> entries) {
+    if (!List.of("task.show", "why.task").contains(call)
+        || entries.stream().noneMatch(stored -> creates(stored.entry(), InternalTasks.GROUP))) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        groups
+            .archived(call, entries.get(0).entry().key().orElseThrow(), this::withParts)
+            .orElseThrow(
+                () ->
+                    new CallRefusal(
+                        Exit.FAILED,
+                        "the archive lacks a part of that group",
+                        "see its tasks: echofield task list --archived")));
+  }
+
+  private static boolean creates(Entry entry, ActionName action) {
+    return entry.body() instanceof Body.Create create && create.action().equals(action);
+  }
+
+  private Map<TaskKey, List<StoredEntry>> withParts(Collection<TaskKey> tasks) {
+    Set<Long> keys = tasks.stream().map(key -> key.bytes().longAt(0)).collect(Collectors.toSet());
+    try {
+      return byTask(
+          archive.entries(keys::contains, entry -> creates(entry, InternalTasks.GROUP_PART)));
+    } catch (IOException e) {
+      throw unreadable(e);
     }
   }
 
@@ -118,14 +164,24 @@ final class ArchiveCalls {
     } else if (keys.isEmpty()) {
       return Optional.empty();
     }
-    Set<Entry> all = new LinkedHashSet<>();
-    found.stream().filter(entry -> entry.key().equals(Optional.of(keys.get(0)))).forEach(all::add);
-    client.run(
-        core ->
-            core.ledger().reader().history(keys.get(0), 0, PAGE_MAX).stream()
-                .filter(late -> !late.entry().body().isSkind() || core.ledger().proven(late))
-                .forEach(late -> all.add(late.entry())));
-    return Optional.of(stored(all));
+    return Optional.of(byTask(found).get(keys.get(0)));
+  }
+
+  /** Sorts archived entries by task, and adds those that came late. */
+  private Map<TaskKey, List<StoredEntry>> byTask(List<Entry> archived) {
+    Map<TaskKey, List<StoredEntry>> tasks = new TreeMap<>();
+    archived.stream()
+        .collect(Collectors.groupingBy(entry -> entry.key().orElseThrow()))
+        .forEach((key, its) -> tasks.put(key, client.ask(core -> withLate(core, key, its))));
+    return tasks;
+  }
+
+  private static List<StoredEntry> withLate(SwarmNode core, TaskKey key, List<Entry> archived) {
+    Set<Entry> all = new LinkedHashSet<>(archived);
+    core.ledger().reader().history(key, 0, PAGE_MAX).stream()
+        .filter(late -> !late.entry().body().isSkind() || core.ledger().proven(late))
+        .forEach(late -> all.add(late.entry()));
+    return stored(all);
   }
 
   private static boolean mayBeArchived(SwarmNode core, String prefix) {
@@ -138,27 +194,24 @@ final class ArchiveCalls {
     return stored;
   }
 
-  private Map<String, Object> document(
+  private Row document(
       String call, Arguments arguments, List<StoredEntry> entries, SwarmNode core) {
     TaskView task = core.ledger().taskOf(entries).orElseThrow();
     TaskDocuments documents = node.api().tasks().documentsOf(core);
     int limit = (int) arguments.number("limit", PAGE_MAX, 1, PAGE_MAX);
     long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
-    Row document =
-        switch (call) {
-          case "task.show" -> documents.show(task);
-          case "why.task" -> documents.why(task);
-          case "task.history" ->
-              documents.history(
-                  task.id().key(), entries.stream().skip(after).limit(limit).toList(), limit);
-          default ->
-              throw new CallRefusal(
-                  Exit.FAILED,
-                  "task " + task.id().key().brief() + " is archived and cannot be changed",
-                  "to run it again, add it again; see: echofield task show "
-                      + task.id().key().brief());
-        };
-    return document.with("archived", true);
+    return switch (call) {
+      case "task.show" -> documents.show(task);
+      case "why.task" -> documents.why(task);
+      case "task.history" ->
+          documents.history(
+              task.id().key(), entries.stream().skip(after).limit(limit).toList(), limit);
+      default ->
+          throw new CallRefusal(
+              Exit.FAILED,
+              "task " + task.id().key().brief() + " is archived and cannot be changed",
+              "to run it again, add it again; see: echofield task show " + task.id().key().brief());
+    };
   }
 
   /** Lists the newest first. A place is a volume and the number of tasks before it there. */

@@ -35,6 +35,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -154,6 +155,11 @@ public final class ArchiveFolder implements Archive {
 
   /** Returns all entries of the tasks whose keys pass a test, the oldest volume's first. */
   List<Entry> entries(LongPredicate wanted) throws IOException {
+    return entries(wanted, entry -> false);
+  }
+
+  /** {@code beside}: selects further tasks of the same volumes, by one of their entries. */
+  List<Entry> entries(LongPredicate wanted, Predicate<Entry> beside) throws IOException {
     Set<Entry> found = new LinkedHashSet<>();
     List<Path> volumes = volumes();
     for (int i = volumes.size() - 1; i >= 0; i--) {
@@ -161,7 +167,8 @@ public final class ArchiveFolder implements Archive {
         read(
             volumes.get(i),
             task -> {
-              if (task.get(0).key().filter(key -> wanted.test(key.bytes().longAt(0))).isPresent()) {
+              if (task.get(0).key().filter(key -> wanted.test(key.bytes().longAt(0))).isPresent()
+                  || task.stream().anyMatch(beside)) {
                 found.addAll(task);
               }
             });

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.feature.Groups;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,13 +56,13 @@ final class DeadTasks {
     }
     long notAfter = task.spec().notAfterSeconds();
     if (task.target().filter(target -> node.roster().revoked().containsKey(target)).isPresent()) {
-      add(task.id().key(), "its machine was removed");
+      add(task.id().key(), Groups.REMOVED);
     } else if (!isWaiting(task)) {
       return;
     } else if (notAfter != 0 && surelyMillis > HybridTime.BASE_MILLIS + notAfter * 1_000) {
-      add(task.id().key(), "it has expired");
+      add(task.id().key(), Groups.EXPIRED);
     } else if (earlier(task).flatMap(node.ledger()::task).filter(this::blocks).isPresent()) {
-      add(task.id().key(), "the task before it did not succeed");
+      add(task.id().key(), Groups.BLOCKED);
     }
   }
 
@@ -89,8 +90,7 @@ final class DeadTasks {
 
   List<Command> cancels() {
     return reasons.entrySet().stream()
-        .<Command>map(
-            dead -> new Command.CancelTask(dead.getKey(), "cannot start: " + dead.getValue()))
+        .<Command>map(dead -> new Command.CancelTask(dead.getKey(), dead.getValue()))
         .toList();
   }
 }

@@ -83,6 +83,7 @@ final class FloorDraft {
   private final Set<TaskKey> forgotten;
   private final SortedMap<LogId, Growing> marks = new TreeMap<>();
 
+  private final Set<TaskKey> old;
   private final Iterator<TaskKey> undecided;
   private final Set<TaskKey> going = new HashSet<>();
   private final LogWalk walk;
@@ -99,9 +100,10 @@ final class FloorDraft {
     Ledger ledger = node.ledger();
     this.from = ledger.floor();
     this.lastArrival = ledger.arrivals();
-    this.needed = needed;
+    this.needed = new HashSet<>(needed);
     this.forgotten = forgotten;
-    this.undecided = survey.keys.keySet().iterator();
+    this.old = survey.keys.keySet();
+    this.undecided = old.iterator();
     from.marks()
         .forEach((log, mark) -> marks.put(log, new Growing(mark, mark.seq(), Optional.empty())));
     survey.ends.forEach((log, end) -> raise(node, ledger.log(log), end));
@@ -132,6 +134,19 @@ final class FloorDraft {
 
   long goingTasks() {
     return goingTasks;
+  }
+
+  /** Whether a task is in the ledger and would stay. */
+  boolean keeps(SwarmNode node, TaskKey key) {
+    List<StoredEntry> history = node.ledger().reader().history(key, 0, Integer.MAX_VALUE);
+    boolean isFree =
+        old.contains(key) && !needed.contains(key) && history.stream().allMatch(this::isCovered);
+    return node.ledger().taskOf(history).filter(task -> !isFree || !isOver(node, task)).isPresent();
+  }
+
+  /** Lets further tasks stay; before the first step. */
+  void keep(List<TaskKey> tasks) {
+    needed.addAll(tasks);
   }
 
   /** Takes the next step; returns entries for the archive. */

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.Groups;
 import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.machine.FileErrors;
 import java.io.IOException;
@@ -44,6 +45,7 @@ final class FloorService implements AutoCloseable {
   private final FeatureContext node;
   private final NodeClient client;
   private final RetentionPort port;
+  private final Groups groups;
   private final Archive archive;
   private final OnDemandTimer timer = new OnDemandTimer("floors", this::run);
 
@@ -57,10 +59,12 @@ final class FloorService implements AutoCloseable {
   /** Since when members do not say that they follow the floor, by {@link System#nanoTime}. */
   private final Map<Author, Long> withoutFloor = new ConcurrentSkipListMap<>();
 
-  FloorService(FeatureContext node, NodeClient client, RetentionPort port, Archive archive) {
+  FloorService(
+      FeatureContext node, NodeClient client, RetentionPort port, Groups groups, Archive archive) {
     this.node = node;
     this.client = client;
     this.port = port;
+    this.groups = groups;
     this.archive = archive;
   }
 
@@ -169,6 +173,11 @@ final class FloorService implements AutoCloseable {
     @Override
     public Set<TaskKey> neededTasks(long afterArrival) {
       return port.neededTasks(afterArrival);
+    }
+
+    @Override
+    public List<List<TaskKey>> groups() {
+      return groups.all();
     }
   }
 }

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.FloorNotes;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -38,7 +39,7 @@ final class FloorSurvey {
   /** The keys of all entries up to the cut, oldest first, and whether a create was among them. */
   final Map<TaskKey, Boolean> keys = new LinkedHashMap<>();
 
-  /** The tasks that unsettled ones must follow. */
+  /** The tasks that unsettled ones must follow, or whose output they fetch. */
   final Set<TaskKey> awaited = new HashSet<>();
 
   /** Waiting tasks, each with the unknown one that it must follow. */
@@ -134,6 +135,7 @@ final class FloorSurvey {
       Optional<TaskView> task = ledger.task(key).filter(one -> !one.settled() && one.counts());
       Optional<TaskKey> earlier = task.flatMap(DeadTasks::earlier);
       earlier.ifPresent(awaited::add);
+      task.flatMap(TransferKind::outputOf).ifPresent(awaited::add);
       earlier
           .filter(first -> DeadTasks.isWaiting(task.get()) && ledger.task(first).isEmpty())
           .ifPresent(first -> behindUnknown.put(key, first));

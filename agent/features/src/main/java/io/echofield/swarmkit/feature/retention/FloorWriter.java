@@ -41,6 +41,11 @@ public final class FloorWriter {
 
     /** See {@link Feature#neededTasks}. */
     Set<TaskKey> neededTasks(long afterArrival);
+
+    /** Returns lists of tasks that are forgotten together or not at all. */
+    default List<List<TaskKey>> groups() {
+      return List.of();
+    }
   }
 
   /** The result of one look. */
@@ -136,10 +141,17 @@ public final class FloorWriter {
     survey.behindUnknown.forEach(
         (task, earlier) -> {
           if (forgotten.contains(earlier)) {
-            survey.dead.add(task, "the swarm has forgotten the task before it; add it again");
+            survey.dead.add(
+                task, "cannot start: the swarm has forgotten the task before it; add it again");
           }
         });
     FloorDraft draft = ask(start, node -> new FloorDraft(node, survey, needed, forgotten));
+    for (List<TaskKey> group : base.groups()) {
+      if (group.stream().anyMatch(survey.keys::containsKey)
+          && group.stream().anyMatch(key -> ask(start, node -> draft.keeps(node, key)))) {
+        draft.keep(group);
+      }
+    }
     long number = ask(start, node -> node.ledger().floors().newestNumber()) + 1;
     Result result = sign(start, draft, number);
     base.write(survey.dead.cancels());

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.Groups;
 import io.echofield.swarmkit.feature.MemberRows;
 import io.echofield.swarmkit.machine.FileErrors;
 import java.io.IOException;
@@ -37,13 +38,13 @@ final class RetentionFeature implements Feature {
   private final ArchiveCalls archived;
   private final FloorService floors;
 
-  RetentionFeature(FeatureContext node, RetentionPort port) {
+  RetentionFeature(FeatureContext node, RetentionPort port, Groups groups) {
     this.node = node;
     this.port = port;
     this.client = new NodeClient(node.driver());
     this.archive = new ArchiveFolder(node.dataDir(), node.swarmId(), node.signer());
-    this.archived = new ArchiveCalls(node, client, archive);
-    this.floors = new FloorService(node, client, port, archive);
+    this.archived = new ArchiveCalls(node, client, groups, archive);
+    this.floors = new FloorService(node, client, port, groups, archive);
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.feature.ScriptTexts;
 import jakarta.inject.Singleton;
 import java.util.concurrent.TimeUnit;
 
@@ -15,6 +16,11 @@ public final class SharedSettingsModule extends FeatureModule {
   @Singleton
   ScriptWait orders() {
     return new ScriptWait(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+  }
+
+  @Provides
+  ScriptTexts scripts(FeatureContext node) {
+    return new NewestScripts(node);
   }
 
   @ProvidesIntoSet

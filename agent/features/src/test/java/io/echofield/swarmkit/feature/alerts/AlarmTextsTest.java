@@ -167,7 +167,8 @@ class AlarmTextsTest {
             Optional.of(new RepairNote("disk low", List.of("clean-video"), "disk_free_pct", "")),
             "no such folder",
             SINCE,
-            true);
+            true,
+            Optional.empty());
     return new AlertedMachine(
         van.id(), 1, van.name(), van.report(), List.of(), false, Optional.of(plea));
   }

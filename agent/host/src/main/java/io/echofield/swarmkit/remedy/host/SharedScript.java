@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public final class SharedScript {
   /** The parameter with the text. */
-  static final String TEXT = "script_text";
+  public static final String TEXT = "script_text";
 
   private SharedScript() {}
 

@@ -14,7 +14,11 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.GroupTasks;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.node.StalledTask;
+import io.echofield.swarmkit.core.node.SwarmTasks;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.sync.LinkView;
@@ -30,8 +34,10 @@ import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -435,6 +441,70 @@ class AlarmWatchTest {
     assertThat(alerts)
         .extracting(each -> each.machines().get(0).stalled().map(StalledTask::action))
         .containsExactly(Optional.of("noop"), Optional.empty());
+  }
+
+  private TaskKey group() {
+    return SwarmTasks.accepted(base, new Command.RecordTask(InternalTasks.GROUP, new TreeMap<>()))
+        .key();
+  }
+
+  private TaskKey fails(TaskKey group, VirtualNode machine) {
+    return SwarmTasks.accepted(
+            base,
+            new Command.AddTask(
+                new ActionName("broken"),
+                Optional.of(machine.author()),
+                List.of(),
+                Optional.empty(),
+                Spec.of(Map.of()),
+                false,
+                false,
+                Optional.of(GroupTasks.salt(group, 0))))
+        .key();
+  }
+
+  @Test
+  void aFailedGroupIsOneAlertAlsoIfItsMachinesFailAtDifferentTimes() {
+    TaskKey group = group();
+    List<TaskKey> tasks = new ArrayList<>(List.of(fails(group, mast)));
+    run(3);
+    tasks.add(fails(group, distant.get(0)));
+    run(10);
+    tasks.add(fails(group, distant.get(1)));
+    run(10);
+    assertThat(told).containsExactly("BEGUN STUCK  [hut-1, mast] []");
+
+    tasks.forEach(task -> record("", new Command.CancelTask(task, "")));
+    run(5);
+    TaskKey later = fails(group, distant.get(2));
+    run(10);
+    assertThat(alerts).hasSize(2);
+    assertThat(alerts.get(1).machines().get(0).stalled().map(StalledTask::task)).contains(later);
+  }
+
+  @Test
+  void theAlertOfAStoppedRollStandsForItsFailedTasksIfItIsSent() {
+    watch.sendsStops(true);
+    TaskKey group = group();
+    TaskKey unused = fails(group, mast);
+    record("", new Command.AddNote(group, "stopped 1: it failed on mast"));
+    run(10);
+    assertThat(told).isEmpty();
+
+    watch.sendsStops(false);
+    run(5);
+    assertThat(told).containsExactly("BEGUN STUCK  [mast] []");
+  }
+
+  @Test
+  void aLargeFailedGroupHidesNoEarlierFailure() {
+    base.add(mast, "broken");
+    run(1);
+    TaskKey group = group();
+    List<TaskKey> tasks = Stream.generate(() -> fails(group, mast)).limit(60).toList();
+    run(10);
+    assertThat(StalledTask.all(base.core(), 0)).hasSize(tasks.size() + 1);
+    assertThat(told).hasSize(2);
   }
 
   @Test

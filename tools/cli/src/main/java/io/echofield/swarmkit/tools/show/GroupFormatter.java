@@ -100,6 +100,7 @@ public final class GroupFormatter {
         .add(
             task.text("why")
                 + (again ? " Later: echofield task show " + Lists.shortId(task.text("id")) : ""))
+        .addIf(answer.flag("archived"), "This is from the archive: the swarm has forgotten it.")
         .labelled("Next: ", task.text("next"))
         .fit(colours);
   }

@@ -1,0 +1,96 @@
+package io.echofield.swarmkit.feature.group;
+
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.GroupTasks;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.feature.ExecutionHook;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.ScriptTexts;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.RemediationHandler;
+import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.remedy.host.SharedScript;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Keeps a roll of a shared script to the texts that its first batch got, or that an operator has
+ * accepted since. The leader checks before each batch. Each machine checks again before it runs its
+ * task, which may have waited. Any thread but the node's own.
+ */
+record RollTexts(FeatureContext context, ScriptTexts scripts) implements ExecutionHook {
+  /** Ends the cause of a stop. */
+  private static final String UNTRIED = " would run an untried text of the script";
+
+  /** Returns why the next batch must not begin; empty if it may. */
+  Optional<String> untried(GroupReader group, List<GroupMember> next) {
+    return of(group, next).entrySet().stream()
+        .filter(its -> !its.getValue().isEmpty())
+        .filter(its -> its.getValue().stream().noneMatch(group.notes()::accepts))
+        .findFirst()
+        .map(
+            its ->
+                new NodeClient(context.driver()).ask(node -> node.nameOf(its.getKey())) + UNTRIED);
+  }
+
+  /** Returns the note that goes before the first batch. */
+  String first(GroupReader group, List<GroupMember> batch) {
+    return GroupNotes.accepting(texts(group, batch));
+  }
+
+  /**
+   * Returns the note of a retry. The failed machines try their texts. Other new texts are accepted
+   * only if the stop has told the operator about them.
+   */
+  String retried(GroupReader group, Roll roll) {
+    boolean wasTold = group.notes().stop().filter(cause -> cause.endsWith(UNTRIED)).isPresent();
+    List<GroupMember> open = roll.members().stream().filter(one -> one.state().isOpen()).toList();
+    return GroupNotes.accepting(
+        Stream.concat(
+            texts(group, roll.in(GroupMember.State.FAILED)),
+            texts(group, open).filter(text -> wasTold || group.notes().accepts(text))));
+  }
+
+  private Stream<String> texts(GroupReader group, List<GroupMember> machines) {
+    return of(group, machines).values().stream().flatMap(Set::stream).distinct();
+  }
+
+  private Map<Author, Set<String>> of(GroupReader group, List<GroupMember> machines) {
+    return machines.isEmpty() || !group.plan().isRoll()
+        ? Map.of()
+        : scripts.of(group.plan().action(), machines.stream().map(GroupMember::machine).toList());
+  }
+
+  @Override
+  public RemediationHandler handler(Action action, Job.RunRemedy job, RemediationHandler handler) {
+    if (!SharedScript.is(action) || job.term() == Job.RunRemedy.NO_TASK) {
+      return handler;
+    }
+    return (parameters, dryRun, deadlineNanos) -> {
+      if (!mayRun(job.task().key(), action.fixed().get(SharedScript.TEXT))) {
+        throw RemedyException.untried("not run: the roll has not tried this text of the script");
+      }
+      return handler.run(parameters, dryRun, deadlineNanos);
+    };
+  }
+
+  /** An operator who retries or reopens a task asks for the newest text. */
+  private boolean mayRun(TaskKey key, String text) {
+    NodeClient client = new NodeClient(context.driver());
+    return client
+        .ask(
+            node ->
+                node.ledger()
+                    .task(key)
+                    .filter(task -> task.gen() == 0 && task.specEntry().equals(task.create()))
+                    .flatMap(task -> GroupTasks.head(task, node.ledger()::task)))
+        .flatMap(head -> GroupReader.of(client, head.id().key()))
+        .map(group -> group.notes().mayAccept(text))
+        .orElse(true);
+  }
+}

@@ -1,0 +1,53 @@
+package io.echofield.swarmkit.feature.shared;
+
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.ScriptTexts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Finds in this node's ledger which text of a shared script other machines get. */
+record NewestScripts(FeatureContext context) implements ScriptTexts {
+  @Override
+  public Map<Author, Set<String>> of(ActionName script, List<Author> machines) {
+    NodeClient client = new NodeClient(context.driver());
+    Map<Author, Set<String>> texts = new TreeMap<>();
+    machines.forEach(machine -> texts.put(machine, new TreeSet<>()));
+    List<Rollout> layers =
+        SharedVersions.read(context.driver()).byLabel().values().stream()
+            .map(shares -> shares.get(0))
+            .sorted(Rollout.LAYERS)
+            .toList();
+    for (Rollout share : layers) {
+      client
+          .ask(share::intactContent)
+          .map(content -> content.scripts().get(script.text()))
+          .ifPresent(text -> client.run(node -> apply(node, share.label(), text, texts)));
+    }
+    return texts;
+  }
+
+  private static void apply(
+      SwarmNode node, String label, String text, Map<Author, Set<String>> texts) {
+    boolean namesOne = label.startsWith(NodeSettings.NODE_LABEL + "=");
+    texts.forEach(
+        (machine, its) -> {
+          Optional<Card> card = node.card(machine);
+          if (Rollout.isFor(label, node.nameOf(machine), card.orElse(Card.BLANK).labels())) {
+            its.clear();
+            its.add(text);
+          } else if (card.isEmpty() && !namesOne) {
+            its.add(text);
+          }
+        });
+  }
+}
