@@ -79,12 +79,14 @@ final class TaskCheck {
 
   private Found forOne(Command.AddTask task, Author target) {
     Found found = asReported(task, target);
-    boolean mayBeScript =
-        !found.equals(Found.GOOD)
-            && task.spec().parameters().isEmpty()
-            && isOperator()
-            && !offers(target, task.action());
-    return mayBeScript && own.arriving().include(node, target, task.action()) ? Found.GOOD : found;
+    return !found.equals(Found.GOOD) && isArriving(task, target) ? Found.GOOD : found;
+  }
+
+  private boolean isArriving(Command.AddTask task, Author target) {
+    return task.spec().parameters().isEmpty()
+        && isOperator()
+        && !offers(target, task.action())
+        && own.arriving().include(node, target, task.action());
   }
 
   private boolean offers(Author target, ActionName action) {
@@ -204,7 +206,7 @@ final class TaskCheck {
         KnownActions known = self ? own : told(card.orElseThrow());
         String name = node.nameOf(author);
         Found found = look(task, name, known, self ? "" : " " + name);
-        if (!found.bad()) {
+        if (!found.bad() || isArriving(task, author)) {
           return Found.GOOD;
         }
         anyFits = true;
