@@ -56,7 +56,9 @@ final class GroupChanges {
           "the group has expired, so no task of it can start",
           "add it again, after: echofield task cancel " + group.key().brief());
     }
-    int changed = writer.retry(group, roll.in(GroupMember.State.FAILED));
+    int changed =
+        writer.retry(group, roll.in(GroupMember.State.FAILED))
+            + writer.retry(group, roll.in(GroupMember.State.CANCELLED)); // on their replacements
     boolean continues =
         !group.isOver()
             && (group.notes().stop().isPresent()

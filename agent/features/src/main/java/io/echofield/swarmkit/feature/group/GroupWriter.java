@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.event.Command;
@@ -82,6 +83,9 @@ record GroupWriter(NodeClient client) {
                 .flatMap(one -> group.task(node, one.index()).stream())
                 .filter(isLegal)
                 .forEach(task -> commands.add(command.apply(task.id().key()))));
+    moved(group, machines).stream()
+        .filter(isLegal)
+        .forEach(task -> commands.add(command.apply(task.id().key())));
     int changed = 0;
     for (ApiAnswer answer : client.commands(commands, "task")) {
       // A task that has ended meanwhile refuses the step with this code.
@@ -91,5 +95,30 @@ record GroupWriter(NodeClient client) {
       }
     }
     return changed;
+  }
+
+  /** Returns the tasks that {@code swarm replace} has added in place of those of these machines. */
+  private List<TaskView> moved(GroupReader group, List<GroupMember> machines) {
+    List<Bytes> salts =
+        client.ask(
+            node ->
+                machines.stream()
+                    .filter(one -> one.hasTask() && node.roster().member(one.machine()).isEmpty())
+                    .map(one -> GroupTasks.salt(group.key(), one.index()))
+                    .toList());
+    List<TaskView> moved = new ArrayList<>();
+    if (!salts.isEmpty()) {
+      client.eachTask(
+          group.plan().action(),
+          (node, task) -> {
+            if (task.target().isEmpty()
+                && salts.contains(task.body().salt())
+                && node.ledger().operator(task.creator())
+                && node.ledger().governs(node.self(), task)) {
+              moved.add(task);
+            }
+          });
+    }
+    return moved;
   }
 }

@@ -133,7 +133,8 @@ final class OpenTasks {
         new Spec(1, spec.priority(), spec.notAfterSeconds(), spec.attemptsMax(), spec.parameters()),
         task.body().exclusive(),
         task.body().exclusive(),
-        // A program that repeats its request then finds the task in the new swarm.
-        node.isPresent() ? Optional.empty() : Optional.of(task.body().salt()));
+        // By the salt, a repeated request finds the task in the new swarm, and a group finds it on
+        // the new machine.
+        Optional.of(task.body().salt()));
   }
 }
