@@ -23,7 +23,10 @@ final class ScriptEnvironment {
   /** The launcher and nohup ignore signals, and a shell cannot trap those. From coreutils 8.31. */
   private static final List<String> WITH_SIGNALS = List.of("/usr/bin/env", "--default-signal");
 
-  private static final boolean RESETS_SIGNALS = ProgramFile.succeeds(WITH_SIGNALS);
+  /** Tried at the first script, so that a node without scripts starts no process for it. */
+  private static final class Trial {
+    static final boolean RESETS_SIGNALS = ProgramFile.succeeds(WITH_SIGNALS);
+  }
 
   private ScriptEnvironment() {}
 
@@ -62,7 +65,7 @@ final class ScriptEnvironment {
 
   /** Returns the command so that it starts with no signal ignored, if the machine supports it. */
   static List<String> withSignals(List<String> command) {
-    return RESETS_SIGNALS && !command.get(0).contains("=")
+    return Trial.RESETS_SIGNALS && !command.get(0).contains("=")
         ? Stream.concat(WITH_SIGNALS.stream(), command.stream()).toList()
         : command;
   }

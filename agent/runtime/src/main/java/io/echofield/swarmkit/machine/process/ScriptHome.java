@@ -72,7 +72,6 @@ public record ScriptHome(Path account) {
         offer(entry, stays);
       } catch (IOException e) {
         // The script may be needed because the disk is full. The next one tries again.
-        continue;
       }
     }
   }

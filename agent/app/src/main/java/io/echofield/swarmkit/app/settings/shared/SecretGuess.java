@@ -100,7 +100,7 @@ final class SecretGuess {
             Origin.file(source, i + 1, secret.start() + 1),
             "this looks like a secret, and brokers and all members can read shared settings for ever; "
                 + next
-                + ", or add --allow-secrets");
+                + ", or share it with --allow-secrets");
       }
     }
   }

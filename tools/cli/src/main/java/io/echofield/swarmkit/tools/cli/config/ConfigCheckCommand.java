@@ -134,8 +134,9 @@ public final class ConfigCheckCommand extends Subcommand {
     foreign.forEach(name -> warnings.add(name + " is not shared; each machine needs that action"));
     Map<String, Object> document = document(file, List.of());
     document.put("notices", warnings);
-    List<String> lines = new ArrayList<>(warnings);
-    lines.add(verdict(file + " (for \"config share\")", warnings.size()));
+    List<String> lines = new ArrayList<>();
+    warnings.forEach(line -> lines.addAll(Paragraph.lines(line)));
+    lines.addAll(Paragraph.lines(verdict("the shared file " + file, warnings.size())));
     return print(
         new ApiAnswer(Exit.OK, document),
         "faults",
