@@ -155,6 +155,28 @@ final class FloorsOnDiskTest {
   }
 
   @Test
+  void aCancelledTaskStaysWhileItsMachineMayStillRunIt() throws Exception {
+    FloorWriter writer = forget();
+    VirtualNode van = swarm.node(1);
+    van.remedyMillis = 3_600_000;
+    TaskId running = base.add(van, "noop", 1).orElseThrow();
+    swarm.run(120_000);
+    van.crash();
+    TaskId waiting = base.add(van, "noop", 1).orElseThrow();
+    base.command(new Command.CancelTask(running.key(), ""));
+    base.command(new Command.CancelTask(waiting.key(), ""));
+
+    for (int i = 0; i < 2 * KEEP; i++) {
+      base.add(base, "noop");
+    }
+    swarm.run(30_000);
+    write(writer);
+
+    assertThat(base.task(waiting)).isEmpty();
+    assertThat(base.task(running)).isPresent();
+  }
+
+  @Test
   void aBurstGoesWhenItEndsAlthoughNoTaskFollows() throws Exception {
     FloorWriter writer = forget();
     for (int i = 0; i < 5 * KEEP; i++) {
