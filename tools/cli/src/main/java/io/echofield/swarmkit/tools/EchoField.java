@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools;
 
 import io.echofield.swarmkit.app.root.RootProcess;
 import io.echofield.swarmkit.app.root.RootSetup;
+import io.echofield.swarmkit.machine.MachineZone;
 import io.echofield.swarmkit.tools.cli.DaemonSignals;
 import io.echofield.swarmkit.tools.cli.agent.AgentRunParser;
 import io.echofield.swarmkit.tools.cli.agent.LogLines;
@@ -18,6 +19,7 @@ public final class EchoField {
     if (Boolean.getBoolean("echofield.daemon")) {
       DaemonSignals.install();
     }
+    MachineZone.follow();
     LogLines.install();
     if (List.of(arguments).equals(List.of(RootSetup.COMMAND))) {
       new RootProcess(System.err).serve(System.in, System.out);

@@ -1,0 +1,89 @@
+package io.echofield.swarmkit.machine;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.TimeZone;
+
+/**
+ * Gives Java the time zone that other programs of this machine have: that of {@code TZ}, or else of
+ * {@code /etc/localtime}. Java 17 prefers {@code /etc/timezone}, which {@code timedatectl} may
+ * leave as it was, and reads it only once. Any thread.
+ */
+public final class MachineZone {
+  private static final String PROPERTY = "user.timezone";
+  private static final Path FILE = Path.of("/etc/localtime");
+  private static final Path ZONES = Path.of("/usr/share/zoneinfo");
+
+  // guarded by the class, as the default zone belongs to the process
+  private static boolean follows;
+  private static String lastRules = "";
+
+  private MachineZone() {}
+
+  /** Makes the default zone follow the machine's from now on, unless an option of Java sets it. */
+  public static synchronized void follow() {
+    follows = System.getProperty(PROPERTY, "").isEmpty();
+    update();
+  }
+
+  /** Returns the default zone, brought up to date. */
+  public static synchronized ZoneId current() {
+    update();
+    return ZoneId.systemDefault();
+  }
+
+  private static void update() {
+    String tz = System.getenv().getOrDefault("TZ", "");
+    Path file = tz.isEmpty() ? FILE : ZONES.resolve(tz.substring(tz.startsWith(":") ? 1 : 0));
+    // Without such a file, TZ is a rule like CET-1CEST,M3.5.0,M10.5.0/3.
+    String rules = follows ? read(file).orElse(tz.isEmpty() ? "" : "\n" + tz + "\n") : "";
+    if (!rules.isEmpty() && !rules.equals(lastRules)) {
+      lastRules = rules;
+      name(file, rules, ZONES)
+          .ifPresent(
+              name -> {
+                System.setProperty(PROPERTY, name);
+                TimeZone.setDefault(null); // Java reads the property when it next needs the zone
+              });
+    }
+  }
+
+  /**
+   * Returns the name of a zone file. A copy, or a file that a container has mounted over UTC, gets
+   * that of a zone with the same rules, or at least the same last line, which has those of today
+   * (RFC 8536, 3.3).
+   */
+  static Optional<String> name(Path file, String rules, Path zones) {
+    String today = rules.substring(Math.max(0, rules.lastIndexOf('\n', rules.length() - 2)));
+    boolean isUtc = today.equals("\nUTC0\n");
+    try {
+      String path = file.toRealPath().toString();
+      String name = path.replaceFirst(".*/zoneinfo/(posix/|right/)?", "");
+      if (!name.equals(path) && (isUtc || !name.endsWith("UTC"))) {
+        return Optional.of(name);
+      }
+    } catch (IOException e) {
+      // Only its rules are known.
+    }
+    return isUtc
+        ? Optional.of("UTC")
+        : ZoneId.getAvailableZoneIds().stream()
+            .filter(name -> name.contains("/") && !name.startsWith("Etc/"))
+            .sorted()
+            .filter(name -> read(zones.resolve(name)).orElse("").endsWith(today))
+            .min(Comparator.comparing(name -> !read(zones.resolve(name)).orElse("").equals(rules)));
+  }
+
+  private static Optional<String> read(Path file) {
+    try {
+      return Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}
