@@ -126,7 +126,7 @@ final class ProcessTree {
     return killed;
   }
 
-  private List<ProcessHandle> alive() {
+  List<ProcessHandle> alive() {
     List<ProcessHandle> alive = new ArrayList<>();
     if (proc) {
       for (long pid : ProcessTable.pids()) {

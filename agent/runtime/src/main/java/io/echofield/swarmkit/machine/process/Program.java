@@ -30,6 +30,11 @@ public final class Program {
   /** Time between the request to end (TERM) and KILL. */
   public static final long GRACE_MILLIS = 5_000;
 
+  /**
+   * Longest time by which a package installation delays the end of a script beyond its deadline.
+   */
+  public static final long INSTALLATION_NANOS_MAX = TimeUnit.MINUTES.toNanos(45);
+
   /** Longest time by which {@link #run} may exceed its deadline, in milliseconds. */
   public static final long OVERTIME_MILLIS_MAX = GRACE_MILLIS + 4_000;
 
@@ -272,7 +277,10 @@ public final class Program {
             terms.verbose() ? OutputReader.ofLong(pipe.output()) : OutputReader.of(pipe.output());
         OutputReader errors = terms.apart() ? OutputReader.of(process.getErrorStream()) : null;
         give(process, input);
-        boolean late = !tree.await(deadlineNanos);
+        boolean late =
+            terms.script() && terms.verbose()
+                ? !PackageLocks.await(tree, deadlineNanos)
+                : !tree.await(deadlineNanos);
         int strays = 0;
         if (late && terms.judge().isService(process.pid())) {
           over = true;

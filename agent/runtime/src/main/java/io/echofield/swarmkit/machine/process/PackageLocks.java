@@ -1,0 +1,71 @@
+package io.echofield.swarmkit.machine.process;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Keeps a script from being ended while it installs packages, which would leave them broken. */
+public final class PackageLocks {
+  /**
+   * These files are locked while packages are installed or removed; relative to the root folder.
+   */
+  public static final List<String> FILES =
+      List.of(
+          "var/lib/dpkg/lock-frontend",
+          "var/lib/dpkg/lock",
+          "var/lib/rpm/.rpm.lock",
+          "usr/lib/sysimage/rpm/.rpm.lock");
+
+  private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+  private PackageLocks() {}
+
+  /**
+   * Like {@link ProcessTree#await}, but the deadline and an interrupt apply only once no process
+   * has such a file open, or {@link Program#INSTALLATION_NANOS_MAX} after the deadline. If the
+   * script ends meanwhile, neither applies.
+   */
+  static boolean await(ProcessTree tree, long deadlineNanos) throws InterruptedException {
+    InterruptedException stop = null;
+    long until = deadlineNanos;
+    boolean installed = false;
+    while (true) {
+      try {
+        if (tree.await(until)) {
+          return true;
+        }
+      } catch (InterruptedException e) {
+        stop = e;
+      }
+      until = System.nanoTime() + LOOK_NANOS;
+      boolean installs =
+          until - deadlineNanos < Program.INSTALLATION_NANOS_MAX
+              && tree.alive().stream().anyMatch(PackageLocks::holds);
+      // One more round after the installation: the script may have closed the file by ending.
+      if (!installs && !installed) {
+        break;
+      }
+      installed = installs;
+    }
+    if (stop != null) {
+      throw stop;
+    }
+    return false;
+  }
+
+  private static boolean holds(ProcessHandle process) {
+    File[] open = ProcessTable.PROC.resolve(process.pid() + "/fd").toFile().listFiles();
+    return Stream.ofNullable(open).flatMap(Stream::of).anyMatch(PackageLocks::isLock);
+  }
+
+  private static boolean isLock(File descriptor) {
+    try {
+      return FILES.stream().anyMatch(Files.readSymbolicLink(descriptor.toPath())::endsWith);
+    } catch (IOException e) {
+      return false; // closed a moment ago
+    }
+  }
+}

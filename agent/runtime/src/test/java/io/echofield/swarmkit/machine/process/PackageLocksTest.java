@@ -1,0 +1,61 @@
+package io.echofield.swarmkit.machine.process;
+
+import static io.echofield.swarmkit.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.echofield.swarmkit.machine.Daemons;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PackageLocksTest {
+  @TempDir Path folder;
+
+  /** Interrupts a script during its installation; {@code rest} follows that. */
+  private FutureTask<Program.Ended> interrupted(String rest) throws IOException {
+    Files.createDirectories(folder.resolve("var/lib/dpkg"));
+    String text =
+        """
+        #!/bin/sh
+        cd '%s'
+        exec 9>var/lib/dpkg/lock
+        : >began
+        until [ -e go ]; do sleep 0.05; done
+        sleep 0.3
+        : >installed
+        %s
+        """
+            .formatted(folder, rest);
+    Path script = Files.writeString(folder.resolve("install"), text);
+    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
+    FutureTask<Program.Ended> run =
+        new FutureTask<>(
+            () ->
+                Program.runVerboseScript(
+                    List.of(script.toString()), System.nanoTime() + TimeUnit.HOURS.toNanos(1)));
+    Thread thread = Daemons.start("install", run);
+    await("it installs").until(() -> Files.exists(folder.resolve("began")));
+    thread.interrupt();
+    Files.createFile(folder.resolve("go"));
+    return run;
+  }
+
+  @Test
+  void aScriptIsStoppedOnlyAfterItsInstallation() throws Exception {
+    assertThatThrownBy(interrupted("exec 9>&-; sleep 600")::get)
+        .hasCauseInstanceOf(Program.Stopped.class);
+    assertThat(folder.resolve("installed")).exists();
+  }
+
+  @Test
+  void aScriptThatEndsWithItsInstallationKeepsItsResult() throws Exception {
+    assertThat(interrupted("echo fine").get().output()).isEqualTo("fine\n");
+  }
+}
