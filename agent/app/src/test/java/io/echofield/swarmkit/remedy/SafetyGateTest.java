@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.Roster;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
@@ -352,7 +353,8 @@ class SafetyGateTest {
         approved,
         "",
         List.of(),
-        HybridTime.ofWall(NOW));
+        HybridTime.ofWall(NOW),
+        Phase.OPEN);
   }
 
   /** A roster that is what the test says. */

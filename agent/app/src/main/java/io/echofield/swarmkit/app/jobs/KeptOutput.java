@@ -48,6 +48,8 @@ public final class KeptOutput {
         failed = false;
         return result;
       } finally {
+        // An interrupt has stopped the script, and would close the file.
+        boolean unused = Thread.interrupted();
         // A schedule that works would wear the disk.
         if (!dryRun && (failed || job.term() != Job.RunRemedy.NO_TASK)) {
           store(restarts ? parameters.getOrDefault("service", "") : "");
@@ -63,7 +65,7 @@ public final class KeptOutput {
       outputs.keep(
           job.term() == Job.RunRemedy.NO_TASK
               ? TaskOutputs.ofSchedule(job.action())
-              : job.task().toString(),
+              : TaskOutputs.ofAttempt(job.task(), job.gen(), job.term()),
           service.isEmpty()
               ? new TaskOutputs.Output(machine + own)
               : new TaskOutputs.Output(machine, service, own));

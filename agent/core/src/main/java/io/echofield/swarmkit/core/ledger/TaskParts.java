@@ -99,7 +99,8 @@ final class TaskParts {
         approval.filter(e -> gen(e) >= gen).isPresent(),
         reason(status, decisive),
         oldestFirst(remarks),
-        updated(current, decisive));
+        updated(current, decisive),
+        phase);
   }
 
   /**

@@ -25,6 +25,7 @@ import java.util.Optional;
  * @param reason why it failed or was cancelled, empty if neither
  * @param remarks accepted notes and results, oldest first
  * @param updated the latest timestamp of the entries that determine the state
+ * @param phase of the latest attempt, which a cancel does not change
  */
 public record TaskView(
     Entry create,
@@ -42,7 +43,8 @@ public record TaskView(
     boolean approved,
     String reason,
     List<Entry> remarks,
-    HybridTime updated) {
+    HybridTime updated,
+    Phase phase) {
   public TaskView {
     starters = List.copyOf(starters);
     remarks = List.copyOf(remarks);
@@ -72,5 +74,24 @@ public record TaskView(
       case FAILED -> attempts >= spec.attemptsMax();
       case OPEN, CLAIMED, RUNNING -> false;
     };
+  }
+
+  /** Whether a remark is the result of an attempt before the latest one. */
+  public boolean isOutdated(Entry remark) {
+    // A task is done by any attempt of its generation, also if another node began a later one.
+    boolean decides =
+        status == TaskStatus.DONE
+            && target().isEmpty()
+            && holder.equals(Optional.of(remark.author()));
+    return remark.body() instanceof Body.Result result
+        && (result.gen() != gen || (result.term() != term && !decides));
+  }
+
+  /** Returns the output of the latest attempt; empty if it has none. */
+  public Optional<String> result() {
+    return remarks.stream()
+        .filter(remark -> remark.body() instanceof Body.Result && !isOutdated(remark))
+        .map(remark -> ((Body.Result) remark.body()).text())
+        .reduce((earlier, later) -> later);
   }
 }

@@ -5,9 +5,7 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
-import io.echofield.swarmkit.core.ledger.Body;
-import io.echofield.swarmkit.core.ledger.Entry;
-import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.node.ScheduleNote;
@@ -76,12 +74,14 @@ final class OutputTexts {
       TaskOutputs.Output text =
           new TaskOutputs.Output(
               new String(in.readNBytes(TaskOutputs.TEXT_BYTES_MAX), StandardCharsets.UTF_8));
-      outputs.write(transfer.task().id().toString(), text);
+      outputs.write(TaskOutputs.ofLatestAttempt(transfer.task()), text);
       String of = transfer.text(Transfer.TASK);
-      if (transfer.kind() == TransferKind.OUTPUT
-          && isId(of)
-          && !transfer.source().equals(transfer.reader())) {
-        outputs.write(of, text);
+      if (transfer.kind() == TransferKind.OUTPUT && !transfer.source().equals(transfer.reader())) {
+
+        // If it has changed since the request, the text may be that of either attempt.
+        task(of)
+            .filter(task -> task.updated().compareTo(transfer.task().create().hlc()) < 0)
+            .ifPresent(task -> outputs.keep(TaskOutputs.ofLatestAttempt(task), text));
       }
     }
   }
@@ -114,26 +114,21 @@ final class OutputTexts {
     }
   }
 
+  private Optional<TaskView> task(String id) {
+    return isId(id)
+        ? new NodeClient(node.driver())
+            .ask(core -> core.ledger().task(new TaskId(Bytes.ofHex(id)).key()))
+        : Optional.empty();
+  }
+
   private String output(String id) throws IOException {
-    Optional<TaskView> task =
-        isId(id)
-            ? new NodeClient(node.driver())
-                .ask(core -> core.ledger().task(new TaskId(Bytes.ofHex(id)).key()))
-            : Optional.empty();
-    TaskView known = task.orElseThrow(() -> new IOException("it does not know that task"));
+    TaskView known = task(id).orElseThrow(() -> new IOException("it does not know that task"));
     String gone = result(known).startsWith(OneLine.CUT) ? "(the rest was not kept)\n" : "";
     return stored(known).orElse(gone + result(known));
   }
 
-  /** Returns the newest result in the ledger. */
   static String result(TaskView task) {
-    String text = "";
-    for (Entry remark : task.remarks()) {
-      if (remark.body() instanceof Body.Result result) {
-        text = result.text();
-      }
-    }
-    return text;
+    return task.result().orElse("");
   }
 
   /**
@@ -152,9 +147,12 @@ final class OutputTexts {
   }
 
   private Optional<TaskOutputs.Output> kept(TaskView task) throws IOException {
-    Optional<TaskOutputs.Output> own = outputs.read(task.id().toString());
+    Optional<TaskOutputs.Output> own = outputs.read(TaskOutputs.ofLatestAttempt(task));
     boolean scheduled =
-        task.status() != TaskStatus.DONE
+        task.phase() == Phase.FAILED
+            && task.gen() == 0
+            && task.term() == 1
+            && (task.result().isEmpty() || result(task).startsWith(OneLine.CUT))
             && task.creator().equals(node.signer().author())
             && ScheduleNote.schedule(task).isPresent();
     return own.isEmpty() && scheduled

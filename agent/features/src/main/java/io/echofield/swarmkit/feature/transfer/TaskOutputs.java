@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.security.PrivateText;
@@ -48,12 +50,21 @@ public final class TaskOutputs {
     this.folder = dataDir.resolve("outputs");
   }
 
+  /** Returns the name under which an attempt of a task is stored. */
+  public static String ofAttempt(TaskId task, int gen, int term) {
+    return task + (gen == 0 && term == 1 ? "" : "-" + gen + "-" + term);
+  }
+
+  static String ofLatestAttempt(TaskView task) {
+    return ofAttempt(task.id(), task.gen(), task.term());
+  }
+
   /** Returns the name under which the latest failed run of a schedule is stored. */
   public static String ofSchedule(ActionName action) {
     return "schedule-" + action;
   }
 
-  /** Replaces what is stored under a name, which is a task's ID or {@link #ofSchedule}. */
+  /** Replaces what is stored under a name, which is {@link #ofAttempt} or {@link #ofSchedule}. */
   public void write(String name, Output output) throws IOException {
     synchronized (TaskOutputs.class) {
       PrivateText.folder(folder);

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -134,7 +135,8 @@ class ScriptWaitTest {
             false,
             "",
             List.of(),
-            create.hlc());
+            create.hlc(),
+            Phase.OPEN);
     return wait.scriptAwaited(task, order).isPresent();
   }
 }
