@@ -10,6 +10,7 @@ import io.echofield.swarmkit.app.features.Features;
 import io.echofield.swarmkit.app.folder.FileDates;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.folder.StoreErrors;
+import io.echofield.swarmkit.app.jobs.AgentJobs;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.BrokerSlot;
 import io.echofield.swarmkit.app.membership.calls.SwarmMove;
@@ -68,6 +69,7 @@ public final class Agent implements NodeHost, AutoCloseable {
   // fixed
   private final Optional<BrokerFactory> brokers;
   private final BrokerSlot brokerSlot = new BrokerSlot();
+  private final AgentJobs jobs = new AgentJobs();
   private final boolean live;
   private final List<FeatureModule> features = Features.modules();
   private final ChangeGate gate = new ChangeGate();
@@ -212,7 +214,7 @@ public final class Agent implements NodeHost, AutoCloseable {
     Optional<Path> unusedArchive = SwarmMove.finish(new NodeFolders(settings.dataDir()));
     AgentNode opened =
         live
-            ? AgentNode.start(settings, features, brokers, brokerSlot, this::endSoon)
+            ? AgentNode.start(settings, features, brokers, brokerSlot, jobs, this::endSoon)
             : AgentNode.offline(settings, features, this::endSoon);
     node = opened;
     CompletableFuture<Void> unused =
@@ -251,6 +253,7 @@ public final class Agent implements NodeHost, AutoCloseable {
   private AgentNode openWith(SettingsResult.Loaded next) throws AgentException {
     Settings before = settings;
     settings = next.settings();
+    jobs.hold().end();
     try {
       open();
     } catch (AgentException | RuntimeException e) {
@@ -464,9 +467,14 @@ public final class Agent implements NodeHost, AutoCloseable {
     }
     listeners.close();
     synchronized (this) {
+      // While the node still records results, and answers scripts that clean up.
+      jobs.hold().begin();
+      jobs.scripts().endAll();
       if (node != null) {
         node.close(askedToStop);
       }
+      jobs.scripts().endAll(); // one may have been about to start
+
       brokerSlot.stop();
     }
     hold.ifPresent(beside::add);

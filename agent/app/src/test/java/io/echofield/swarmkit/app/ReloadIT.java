@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs.Nothing
 class ReloadIT {
   @TempDir Path folder;
+  @TempDir Path seen;
   private Agent agent;
 
   private void write(String yaml) throws IOException {
@@ -103,22 +104,58 @@ class ReloadIT {
   }
 
   @Test
-  void aRunningActionEndsFirstAndTheNewestFileWins() throws Exception {
-    Path script = Files.createDirectories(folder.resolve("data/actions.d")).resolve("slow");
-    Files.writeString(
-        script, "#!/bin/sh\ncd '" + folder + "'; : >began; until [ -e go ]; do sleep 0.1; done\n");
-    Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
-    Files.setPosixFilePermissions(script.getParent(), PosixFilePermissions.fromString("rwx------"));
-    await("the node knows the script")
-        .until(() -> !agent.api().call("task.check", Map.of("action", "slow")).isError());
-    String id = ok(agent, "task.add", Map.of("action", "slow")).text("id");
-    await("the script runs").until(() -> Files.exists(folder.resolve("began")));
+  void aRunningRepairEndsFirstAndTheNewestFileWinsBeforeTheNextStart() throws Exception {
+    Path program = Files.writeString(folder.resolve("slow"), slow());
+    Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));
+    String actions =
+        "remediation: {mode: auto, actions: {slow: {handler: command, command: "
+            + program
+            + "}}}\n";
+    assertThat(reload(actions).document()).containsEntry("state", "applied");
+    String id = add("slow");
+    String next = add("slow");
+    await("the program runs").until(() -> Files.exists(seen.resolve("began")));
     assertThat(reload("labels: {site: south}\n").text("state")).isEqualTo("waiting");
     assertThat(reload("labels: {site: north}\n").text("state")).isEqualTo("waiting");
-    Files.createFile(folder.resolve("go"));
+    Files.createFile(seen.resolve("go"));
     await("the file applies")
         .until(() -> "north".equals(agent.node().settings().labels().get("site")));
     assertThat(status(id)).isEqualTo("done");
+    await("the next one is refused").until(() -> status(next).equals("failed"));
+    assertThat(Files.readAllLines(seen.resolve("began"))).hasSize(1);
+  }
+
+  @Test
+  void aScriptRunsOnOverReloadsAndWithdrawnConsentStopsThoseThatWait() throws Exception {
+    assertThat(reload("accept: {scripts: true}\n").text("state")).isEqualTo("applied");
+    // Under root, nobody runs a shared script.
+    Files.setPosixFilePermissions(seen, PosixFilePermissions.fromString("rwxrwxrwx"));
+    ok(agent, "swarm.create", Map.of("title", "North Sea", "no_broker", true));
+    ok(
+        agent,
+        "config.share",
+        Map.of(
+            "file", "fleet.yaml", "text", "scripts: [slow]\n", "scripts", Map.of("slow", slow())));
+    String id = add("slow");
+    String next = add("slow");
+    await("the script runs").until(() -> Files.exists(seen.resolve("began")));
+
+    assertThat(reload("").text("state")).isEqualTo("applied");
+    assertThat(reload("").text("state")).isEqualTo("applied");
+    assertThat(status(id)).isEqualTo("running");
+    Files.createFile(seen.resolve("go"));
+
+    await("both have ended")
+        .until(() -> status(id).equals("done") && status(next).equals("failed"));
+    assertThat(Files.readAllLines(seen.resolve("began"))).hasSize(1);
+  }
+
+  private String slow() {
+    return "#!/bin/sh\ncd '" + seen + "'; echo >>began; until [ -e go ]; do sleep 0.1; done\n";
+  }
+
+  private String add(String action) {
+    return ok(agent, "task.add", Map.of("action", action, "unchecked", true)).text("id");
   }
 
   private String status(String id) {

@@ -365,7 +365,7 @@ final class CommitLoop implements NodeLoop {
             inbox.put(
                 loop -> {
                   // What the checks of earlier settings found is void.
-                  if (runner == jobs) {
+                  if (runner == jobs || job instanceof Job.RunRemedy) {
                     runningJobs.ended(job, event);
                   }
                 }));
@@ -376,9 +376,9 @@ final class CommitLoop implements NodeLoop {
     return jobs;
   }
 
-  /** Whether an action runs, or its end is not durable yet. */
+  /** Whether an action runs that is no script, or its end is not durable yet. */
   boolean acts() {
-    return !runningJobs.running().isEmpty();
+    return !runningJobs.running().stream().allMatch(Job.RunRemedy::isScript);
   }
 
   /** See {@link NodeDriver#reload}. */

@@ -13,6 +13,6 @@ import java.util.function.Function;
 public interface Jobs {
   void start(Job job, Consumer<Function<Now, Event>> ended);
 
-  /** Gives running work up to {@code graceMillis} to end, then abandons it. */
+  /** Gives running work up to {@code graceMillis} to end, then abandons it. Scripts continue. */
   void stop(long graceMillis);
 }

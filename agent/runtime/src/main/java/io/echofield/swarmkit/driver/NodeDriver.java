@@ -97,16 +97,16 @@ public final class NodeDriver {
     loop.watch(gauge);
   }
 
-  /** Completes with whether an action runs. */
+  /** Completes with whether an action runs that is no script. */
   public CompletableFuture<Boolean> acts() {
     return query(node -> loop.acts());
   }
 
   /**
    * Rebuilds the core from the store with other settings, while the links stay up. The limits of
-   * repairs are in the store, so they continue. Completes with false, and changes nothing, while an
-   * action runs, a frame is half taken or the store takes no writes. The caller stops the jobs that
-   * are no longer used.
+   * repairs are in the store, so they continue. Completes with false, and changes nothing, while
+   * the node {@link #acts}, a frame is half taken or the store takes no writes. The caller stops
+   * the jobs that are no longer used.
    */
   public CompletableFuture<Boolean> reload(NodeFactory factory, Jobs jobs) {
     CompletableFuture<Boolean> done = promises.make();

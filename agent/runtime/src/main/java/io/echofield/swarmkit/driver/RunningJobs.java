@@ -14,7 +14,7 @@ import java.util.function.Function;
 final class RunningJobs {
   // until their ends are durable
   private final List<Job.RunRemedy> running = new ArrayList<>();
-  // always few: the core starts one order, one other action and one health cycle at a time
+  // always few: the core starts one job in each lane and one health cycle at a time
   private List<Ended> waiting = new ArrayList<>();
   private final List<Ended> applied = new ArrayList<>();
 

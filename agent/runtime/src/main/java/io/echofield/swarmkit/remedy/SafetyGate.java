@@ -50,6 +50,9 @@ public final class SafetyGate implements ExecutionGate {
   /** End of the reason for refusing a task of a stranger. */
   public static final String NO_MEMBER = " is not a member";
 
+  private static final Verdict RELOADS =
+      new Wait(WaitCode.WAIT_MACHINE.reason().with("text", "it reloads its settings"));
+
   private final ActionCatalog catalog;
   private final Supplier<Orders> orders;
   private final PrecautionPolicy policy;
@@ -131,8 +134,13 @@ public final class SafetyGate implements ExecutionGate {
     Optional<String> held(boolean restarts);
 
     /** Returns what else an order must wait for; empty if nothing. */
-    default Optional<String> ordersHeld() {
+    default Optional<String> ordersHeld(boolean parallel) {
       return Optional.empty();
+    }
+
+    /** Whether other settings are about to apply, so that nothing may be started or refused. */
+    default boolean awaitsSettings() {
+      return false;
     }
 
     /** Returns why an action that must wait would be refused afterwards; empty if it may run. */
@@ -154,6 +162,9 @@ public final class SafetyGate implements ExecutionGate {
   @Override
   public Verdict judge(Asked asked, Author self, Roster roster, long wallMillis) {
     Situation now = situation.get();
+    if (now.machine().awaitsSettings()) {
+      return RELOADS;
+    }
     return judge(
         asked,
         self,
@@ -164,7 +175,14 @@ public final class SafetyGate implements ExecutionGate {
 
   @Override
   public Verdict judgeOwn(
-      ActionName name, SortedMap<String, String> parameters, Author self, Roster roster) {
+      ActionName name,
+      SortedMap<String, String> parameters,
+      boolean parallel,
+      Author self,
+      Roster roster) {
+    if (situation.get().machine().awaitsSettings()) {
+      return RELOADS;
+    }
     Optional<Action> order = orders.get().action(name);
     Optional<Action> found = order.or(() -> catalog.action(name));
     if (found.isEmpty()) {
@@ -177,7 +195,7 @@ public final class SafetyGate implements ExecutionGate {
         .fold(good -> forbidden(self, action.risk(), self, roster, now), Optional::of)
         .<Verdict>map(Refuse::new)
         .or(() -> brakes(action.risk(), isRehearsal(action, checked), roster.paused(), now))
-        .or(() -> machine(action, order.isPresent(), now))
+        .or(() -> machine(action, order.isPresent(), parallel, now))
         .orElseGet(() -> run(checked, action, order.isPresent(), now.mode()));
   }
 
@@ -273,7 +291,7 @@ public final class SafetyGate implements ExecutionGate {
                     situation))
         .or(
             () ->
-                machine(action.get(), order.isPresent(), situation)
+                machine(action.get(), order.isPresent(), false, situation)
                     .map(wait -> refusedLater(asked, action.get(), situation).orElse(wait)))
         .orElseGet(() -> run(checked, action.get(), order.isPresent(), situation.mode()));
   }
@@ -397,13 +415,14 @@ public final class SafetyGate implements ExecutionGate {
         : Optional.empty();
   }
 
-  private Optional<Verdict> machine(Action action, boolean order, Situation situation) {
+  private Optional<Verdict> machine(
+      Action action, boolean order, boolean parallel, Situation situation) {
     boolean disturbs = action.risk().needsOperator() && situation.mode() != RemedyMode.DRY_RUN;
     return disturbs
         ? situation
             .machine()
             .held(policy.precautions(action).restarts())
-            .or(() -> order ? situation.machine().ordersHeld() : Optional.empty())
+            .or(() -> order ? situation.machine().ordersHeld(parallel) : Optional.empty())
             .map(text -> new Wait(WaitCode.WAIT_MACHINE.reason().with("text", text)))
         : Optional.empty();
   }

@@ -27,12 +27,13 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Answers {@code agent.reload}: reads the configuration again, and restarts the node with it inside
- * the running process. A reload never ends an action; it waits for it. Any thread.
+ * the running process. A script continues meanwhile; a reload waits for any other action. Any
+ * thread.
  */
 final class AgentReload {
   private static final Logger LOG = LoggerFactory.getLogger(AgentReload.class);
 
-  /** How long the caller waits for an action, which may be the script that asks for the reload. */
+  /** How long the caller waits for an action, which may be the program that asks for the reload. */
   private static final long ANSWER_MILLIS = 3_000;
 
   private static final long POLL_MILLIS = 250;
@@ -150,10 +151,11 @@ final class AgentReload {
     }
   }
 
-  /** Returns false, and changes nothing, while an action runs. */
+  /** Returns false while an action runs; no other one starts meanwhile. */
   private boolean apply(SettingsResult.Loaded next) throws AgentException {
     AgentNode node = agent.node();
-    if (!node.holdActions()) {
+    node.jobs().hold().begin();
+    if (node.acts()) {
       return false;
     }
     try {

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.jobs;
 
+import io.echofield.swarmkit.app.root.RootActions;
 import io.echofield.swarmkit.app.root.RootResults;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.node.RepairNote;
@@ -7,14 +8,17 @@ import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.driver.Jobs;
+import io.echofield.swarmkit.machine.MachineZone;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.host.ScriptHandler;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -23,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs this machine's health checks, all of a cycle in parallel, and its actions: one order and one
- * other action at a time.
+ * Runs this machine's health checks, all of a cycle in parallel, and its actions: one in each lane
+ * at a time.
  *
  * <p>A call that does not return in time counts as failed, and is not repeated before it has
  * returned: a disk or a network share may block a thread for ever.
@@ -44,6 +48,7 @@ public final class HostJobs implements Jobs {
   private final ActionCatalog configured;
   private final Handlers handlers;
   private final HealthCycles cycles;
+  private final RunningScripts scripts;
   private final TimedCalls remedies = new TimedCalls("remedy");
   private final long remedyNanos;
 
@@ -57,16 +62,26 @@ public final class HostJobs implements Jobs {
     }
   }
 
+  /** How an action ended. */
+  record Result(Job.RunRemedy job, boolean done, String text, boolean untried) {
+    Event event(Now now) {
+      return new Event.RemedyFinished(
+          now, job.task().key(), job.gen(), job.term(), done, text, untried);
+    }
+  }
+
   /** With the limits of a real node. */
   public HostJobs(
       Map<String, HealthCheck> checks,
       ActionCatalog catalog,
       Handlers handlers,
+      RunningScripts scripts,
       long healthIntervalMillis) {
     this(
         checks,
         catalog,
         handlers,
+        scripts,
         TimeUnit.MILLISECONDS.toNanos(Math.min(PATIENCE_MILLIS_MAX, healthIntervalMillis)),
         TimeUnit.SECONDS.toNanos(CHECKS_SECONDS_MAX),
         TimeUnit.SECONDS.toNanos(REMEDY_SECONDS_MAX));
@@ -77,6 +92,7 @@ public final class HostJobs implements Jobs {
       Map<String, HealthCheck> checks,
       ActionCatalog catalog,
       Handlers handlers,
+      RunningScripts scripts,
       long patienceNanos,
       long checksNanos,
       long remedyNanos) {
@@ -84,14 +100,27 @@ public final class HostJobs implements Jobs {
     this.catalog = catalog;
     this.configured = catalog.withoutOrders();
     this.handlers = handlers;
+    this.scripts = scripts;
     this.remedyNanos = remedyNanos;
   }
 
   @Override
   public void start(Job job, Consumer<Function<Now, Event>> ended) {
-    if (job instanceof Job.RunRemedy remedy) {
-      remedies.execute(() -> ended.accept(remedy(remedy)));
+    if (job instanceof Job.Stop stop) {
+      scripts.stop(stop.run());
+    } else if (job instanceof Job.RunRemedy remedy) {
+      Optional<Action> action =
+          remedy.order()
+              ? catalog.orders().action(remedy.action())
+              : configured.action(remedy.action());
+      if (remedy.isScript()) {
+        boolean ofRoot = remedy.resumed() || action.filter(RootActions::isHandedOver).isPresent();
+        scripts.start(remedy, ofRoot, () -> remedy(remedy, action), ended);
+      } else {
+        remedies.execute(() -> ended.accept(remedy(remedy, action)::event));
+      }
     } else {
+      ZoneId unused = MachineZone.current(); // also for quiet hours and the times in messages
       cycles.start(ended);
     }
   }
@@ -102,12 +131,12 @@ public final class HostJobs implements Jobs {
     cycles.stop();
   }
 
-  private Function<Now, Event> remedy(Job.RunRemedy job) {
+  private Result remedy(Job.RunRemedy job, Optional<Action> action) {
     String text;
     boolean done = false;
     boolean untried = false;
     try {
-      String said = job.resumed() ? resume(job) : run(job);
+      String said = job.resumed() ? resume(job) : run(job, action);
       done = said != null;
       text = done ? said : "its handler returned null instead of a result";
     } catch (ExecutionException e) {
@@ -117,41 +146,43 @@ public final class HostJobs implements Jobs {
     }
     LOG.info(
         "{} action={} done={} dry_run={} text=\"{}\"",
-        job.term() == Job.RunRemedy.NO_TASK ? "run=scheduled" : "task=" + job.task(),
+        job.term() == Job.RunRemedy.NO_TASK
+            ? (job.resumed() ? "run=earlier" : "run=scheduled")
+            : "task=" + job.task(),
         job.action(),
         done,
         job.dryRun(),
         text.replace('\n', ' '));
     String result = (job.dryRun() && done ? RepairNote.DRY_RUN : "") + text;
-    boolean ok = done;
-    boolean nothing = untried;
-    return now ->
-        new Event.RemedyFinished(now, job.task().key(), job.gen(), job.term(), ok, result, nothing);
+    return new Result(job, done, result, untried);
   }
 
   /** Needs no action: an upgrade may have removed the script that ran it. */
   private String resume(Job.RunRemedy job) throws ExecutionException {
-    long extraNanos = job.order() ? ScriptHandler.EXTRA_NANOS_MAX : 0;
-    long deadline = System.nanoTime() + remedyNanos + extraNanos;
-    return TimedCalls.await(
-        remedies.start(
-            job.order() ? "resumed order" : "resumed action",
-            () -> handlers.ofResumed(job).run(job.parameters(), false, deadline)),
-        deadline);
+    return call(job, "resumed " + job.task(), handlers.ofResumed(job), 0);
   }
 
-  private String run(Job.RunRemedy job) throws ExecutionException {
-    Optional<Action> action =
-        job.order() ? catalog.orders().action(job.action()) : configured.action(job.action());
+  private String run(Job.RunRemedy job, Optional<Action> action) throws ExecutionException {
     Optional<RemediationHandler> handler = action.flatMap(known -> handlers.of(known, job));
     if (handler.isEmpty()) {
       throw new ExecutionException(new RemedyException(ActionCatalog.UNSUPPORTED));
     }
-    long deadline = System.nanoTime() + remedyNanos + ScriptHandler.extraNanos(action.get());
-    return TimedCalls.await(
-        remedies.start(
-            (job.order() ? "order " : "") + action.get().handler(),
-            () -> handler.get().run(job.parameters(), job.dryRun(), deadline)),
-        deadline);
+    String name = (job.order() ? "order " : "") + action.get().handler();
+    return call(job, name, handler.get(), ScriptHandler.extraNanos(action.get()));
+  }
+
+  private String call(Job.RunRemedy job, String name, RemediationHandler handler, long extraNanos)
+      throws ExecutionException {
+    long deadline = System.nanoTime() + remedyNanos + extraNanos;
+    Callable<String> call = () -> handler.run(job.parameters(), job.dryRun(), deadline);
+    if (!job.isScript()) {
+      return TimedCalls.await(remedies.start(name, call), deadline);
+    }
+    // A script is a process, which its handler ends in time. The job lasts until that is done.
+    try {
+      return call.call();
+    } catch (Exception | Error e) {
+      throw new ExecutionException(e);
+    }
   }
 }

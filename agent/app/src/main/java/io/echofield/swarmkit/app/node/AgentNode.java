@@ -17,6 +17,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SharingSetting;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.folder.StoreErrors;
+import io.echofield.swarmkit.app.jobs.AgentJobs;
 import io.echofield.swarmkit.app.ledger.FoldedTasksFile;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.BrokerSlot;
@@ -75,6 +76,7 @@ public final class AgentNode implements AutoCloseable {
   private final Identity identity;
   private final Admissions admissions;
   private final BrokerSlot brokerSlot;
+  private final AgentJobs jobs;
   private final Timers timers = new Timers();
 
   /** Empty for a node that does not run. */
@@ -99,8 +101,6 @@ public final class AgentNode implements AutoCloseable {
   private Optional<FoldedTasksFile> foldedTasks = Optional.empty();
   private boolean running;
 
-  private volatile boolean holdsActions;
-
   // changed by shared settings
   private volatile List<SharedText> sharedTexts;
   private volatile Settings settings;
@@ -111,12 +111,14 @@ public final class AgentNode implements AutoCloseable {
       List<FeatureModule> modules,
       Optional<BrokerFactory> brokers,
       BrokerSlot brokerSlot,
+      AgentJobs jobs,
       boolean live,
       Runnable stop)
       throws AgentException {
     NodeFolders folder = new NodeFolders(configured.dataDir());
     this.live = live;
     this.brokerSlot = brokerSlot;
+    this.jobs = jobs;
     this.sharedTexts = SharedFile.read(folder.root()).texts();
     this.settings = SharedLayers.over(StoredSettings.read(folder).over(configured), sharedTexts);
     LostKeys.refuse(folder, Optional.of(settings.nodeId()));
@@ -163,10 +165,12 @@ public final class AgentNode implements AutoCloseable {
     NodeComposition composed =
         plugins.with(
             settings.remediation().actions(),
-            more -> NodeComposition.live(Stage.TOOL, settings, identity, brokers, ofFeatures, more),
             more ->
                 NodeComposition.live(
-                    Stage.PRODUCTION, settings, identity, brokers, ofFeatures, more));
+                    Stage.TOOL, settings, identity, brokers, jobs, ofFeatures, more),
+            more ->
+                NodeComposition.live(
+                    Stage.PRODUCTION, settings, identity, brokers, jobs, ofFeatures, more));
     plugins.leftOut().forEach(jar -> LOG.warn("plugins reason=\"{}\"", jar));
     return composed;
   }
@@ -176,6 +180,7 @@ public final class AgentNode implements AutoCloseable {
    * the caller holds the lock of the data folder and has finished any move to another swarm there.
    *
    * @param brokerSlot holds the broker, which outlives the node; the caller stops it
+   * @param jobs has the scripts, which outlive it too
    * @param stop what a call to stop the agent does
    * @throws AgentException if it cannot start; nothing else is left running then
    */
@@ -184,9 +189,10 @@ public final class AgentNode implements AutoCloseable {
       List<FeatureModule> modules,
       Optional<BrokerFactory> brokers,
       BrokerSlot brokerSlot,
+      AgentJobs jobs,
       Runnable stop)
       throws AgentException {
-    return new AgentNode(configured, modules, brokers, brokerSlot, true, stop).open();
+    return new AgentNode(configured, modules, brokers, brokerSlot, jobs, true, stop).open();
   }
 
   /**
@@ -196,7 +202,8 @@ public final class AgentNode implements AutoCloseable {
    */
   public static AgentNode offline(Settings configured, List<FeatureModule> modules, Runnable stop)
       throws AgentException {
-    return new AgentNode(configured, modules, Optional.empty(), new BrokerSlot(), false, stop)
+    return new AgentNode(
+            configured, modules, Optional.empty(), new BrokerSlot(), new AgentJobs(), false, stop)
         .open();
   }
 
@@ -264,28 +271,15 @@ public final class AgentNode implements AutoCloseable {
     return used;
   }
 
+  public AgentJobs jobs() {
+    return jobs;
+  }
+
   /**
-   * Starts no more actions, so that the node can be restarted without ending one.
-   *
-   * @return false, with nothing changed, if an action runs
+   * Whether an action runs that a restart of the node would end. None does while its store is down.
    */
-  public boolean holdActions() {
-    if (acts()) {
-      return false;
-    }
-    holdsActions = true;
-    // One may have started in between.
-    holdsActions = !acts();
-    return holdsActions;
-  }
-
-  /** A node whose store is down runs no action. */
-  private boolean acts() {
+  public boolean acts() {
     return driver.acts().exceptionally(refused -> false).join();
-  }
-
-  boolean holdsActions() {
-    return holdsActions;
   }
 
   /** Returns the shared settings with which the node runs or would start, the last on top. */

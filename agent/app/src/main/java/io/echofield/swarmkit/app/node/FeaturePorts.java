@@ -2,7 +2,6 @@ package io.echofield.swarmkit.app.node;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
-import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HttpLinkSetting;
@@ -19,7 +18,6 @@ import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Signer;
-import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Timers;
 import io.echofield.swarmkit.feature.alerts.AlertOptions;
@@ -65,16 +63,6 @@ final class FeaturePorts extends AbstractModule {
   @Singleton
   FeatureContext context() {
     return new NodeFeatureContext(node, NodeFeatureContext.values(node.settings()), timers);
-  }
-
-  @ProvidesIntoSet
-  ExecutionHook reloadHold() {
-    return new ExecutionHook() {
-      @Override
-      public Optional<String> pause() {
-        return node.holdsActions() ? Optional.of("it reloads its settings") : Optional.empty();
-      }
-    };
   }
 
   @Provides

@@ -8,6 +8,7 @@ import com.google.inject.Stage;
 import com.google.inject.multibindings.MapBinder;
 import io.echofield.swarmkit.app.BrokerFactory;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.jobs.AgentJobs;
 import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.check.HealthCheck;
@@ -34,10 +35,11 @@ record NodeComposition(LinkModule links, RemedyModule.Memory memory, Injector in
       Settings settings,
       Identity identity,
       Optional<BrokerFactory> brokers,
+      AgentJobs jobs,
       Module features,
       List<Module> plugins) {
     LinkModule links = new LinkModule(settings, identity);
-    RemedyModule.Memory memory = new RemedyModule.Memory(settings);
+    RemedyModule.Memory memory = new RemedyModule.Memory(settings, jobs);
     List<Module> modules = new ArrayList<>(plugins);
     modules.add(new StoreModule(true));
     modules.add(links);

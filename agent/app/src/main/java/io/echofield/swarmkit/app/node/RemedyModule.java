@@ -6,6 +6,7 @@ import com.google.inject.Provides;
 import com.google.inject.multibindings.MapBinder;
 import com.google.inject.multibindings.Multibinder;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.jobs.AgentJobs;
 import io.echofield.swarmkit.app.jobs.HostJobs;
 import io.echofield.swarmkit.app.jobs.KeptOutput;
 import io.echofield.swarmkit.app.orders.OrderRegistry;
@@ -60,14 +61,16 @@ final class RemedyModule extends AbstractModule {
   private final Mounts mounts;
   private final RootActions rootActions;
   private final MachineBusy machine;
+  private final AgentJobs agent;
 
   /** What a node has learnt about its machine. It outlasts a change of the settings. */
-  record Memory(Interfaces interfaces, Mounts mounts, MachineBusy busy) {
-    Memory(Settings settings) {
+  record Memory(Interfaces interfaces, Mounts mounts, MachineBusy busy, AgentJobs jobs) {
+    Memory(Settings settings, AgentJobs jobs) {
       this(
           new Interfaces(),
           new Mounts(),
-          new MachineBusy(Path.of("/"), settings.remediation().repairs().hold()));
+          new MachineBusy(Path.of("/"), settings.remediation().repairs().hold()),
+          jobs);
     }
   }
 
@@ -76,6 +79,7 @@ final class RemedyModule extends AbstractModule {
     this.interfaces = memory.interfaces();
     this.mounts = memory.mounts();
     this.machine = memory.busy();
+    this.agent = memory.jobs();
     this.rootActions = new RootActions(mounts);
   }
 
@@ -186,11 +190,11 @@ final class RemedyModule extends AbstractModule {
           public RemediationHandler ofResumed(Job.RunRemedy job) {
             RemediationHandler waiting = HostJobs.Handlers.super.ofResumed(job);
             // The job no longer names the service whose consent its report would need.
-            boolean isScript = job.order() && !Orders.isBuiltIn(job.action().text());
-            return isScript ? output(job).around(waiting, false) : waiting;
+            return job.isScript() ? output(job).around(waiting, false) : waiting;
           }
         };
-    Jobs jobs = new HostJobs(checks, catalog, all, settings.healthIntervalMillis());
+    Jobs jobs =
+        new HostJobs(checks, catalog, all, agent.scripts(), settings.healthIntervalMillis());
     for (ExecutionHook hook : hooks) {
       jobs = hook.jobs(jobs);
     }
@@ -254,7 +258,7 @@ final class RemedyModule extends AbstractModule {
         paused,
         false,
         clockTrusted,
-        machine);
+        agent.on(machine));
   }
 
   private String summary() {

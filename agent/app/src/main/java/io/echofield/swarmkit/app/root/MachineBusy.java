@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.root;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.machine.process.PackageLocks;
 import io.echofield.swarmkit.machine.process.Uptime;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.SafetyGate;
@@ -25,10 +26,6 @@ import java.util.function.Supplier;
 public final class MachineBusy implements SafetyGate.Machine {
   /** Minimum uptime before a restart: with less a machine might restart for ever. */
   static final long UPTIME_MILLIS_MIN = TimeUnit.MINUTES.toMillis(10);
-
-  /** These files are locked while packages are installed or removed. */
-  private static final List<String> UPDATE_LOCKS =
-      List.of("var/lib/dpkg/lock-frontend", "var/lib/dpkg/lock", "var/lib/rpm/.rpm.lock");
 
   private static final List<String> SHUTDOWN =
       List.of("run/systemd/shutdown/scheduled", "run/nologin", "etc/nologin");
@@ -93,12 +90,12 @@ public final class MachineBusy implements SafetyGate.Machine {
   }
 
   @Override
-  public Optional<String> ordersHeld() {
+  public Optional<String> ordersHeld(boolean parallel) {
     if (System.nanoTime() - rebootNanos < REBOOT_NANOS_MAX) {
       return Optional.of("held back while this machine reboots");
     }
     Path lock = root.resolve(SCRIPT_LOCK);
-    return Files.exists(lock) && locked(lock, read("proc/locks").orElse(""))
+    return !parallel && Files.exists(lock) && locked(lock, read("proc/locks").orElse(""))
         ? Optional.of("held back while an earlier script still runs as root")
         : Optional.empty();
   }
@@ -110,7 +107,7 @@ public final class MachineBusy implements SafetyGate.Machine {
 
   private Optional<String> update() {
     String locks = read("proc/locks").orElse("");
-    return UPDATE_LOCKS.stream()
+    return PackageLocks.FILES.stream()
         .map(root::resolve)
         .filter(file -> locked(file, locks))
         .findFirst()

@@ -44,10 +44,15 @@ public final class RootActions {
     return OF_ROOT.contains(action.handler()) || ProgramHandler.isAsRoot(action.fixed());
   }
 
+  /** Whether this process gives an action to root's. */
+  public static boolean isHandedOver(Action action) {
+    return needsRoot(action) && !ThisUser.isRoot();
+  }
+
   /** Returns why this process cannot run an action, with what to do; empty if it can. */
   public static Optional<String> obstacle(Action action) {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LOOK_SECONDS_MAX);
-    if (!needsRoot(action) || ThisUser.isRoot()) {
+    if (!isHandedOver(action)) {
       return Optional.empty();
     } else if (RootCall.find(deadline).isEmpty()) {
       return Optional.of(NO_WAY);
@@ -67,7 +72,7 @@ public final class RootActions {
    * @param local runs it with the rights of this process
    */
   public RemediationHandler handler(Action action, Job.RunRemedy job, RemediationHandler local) {
-    if (!needsRoot(action) || ThisUser.isRoot()) {
+    if (!isHandedOver(action)) {
       return local;
     }
     return (parameters, dryRun, deadlineNanos) -> {
@@ -84,7 +89,7 @@ public final class RootActions {
       }
       Optional<RootCall> call = RootCall.find(deadlineNanos);
       if (call.isPresent()) {
-        String answer = call.get().ask(request(action, job, parameters), deadlineNanos);
+        String answer = call.get().ask(request(action, job, parameters).text(), deadlineNanos);
         boolean endsMachine = POWER.contains(action.handler());
         // A reboot may end the other process before it answers.
         return answer.isEmpty() && endsMachine
@@ -113,6 +118,7 @@ public final class RootActions {
       Action action, Job.RunRemedy job, SortedMap<String, String> parameters) {
     SortedMap<String, String> values = new TreeMap<>(parameters);
     values.keySet().removeAll(action.fixed().keySet());
-    return new RootRequest(action.name(), job.order(), values, Optional.of(Attempt.of(job)));
+    return new RootRequest(
+        action.name(), job.order(), job.parallel(), values, Optional.of(Attempt.of(job)));
   }
 }

@@ -45,9 +45,9 @@ final class RootCall {
    *
    * @return the answer's last line; empty if there is none
    */
-  String ask(RootRequest request, long deadlineNanos) throws RemedyException {
+  String ask(String request, long deadlineNanos) throws RemedyException {
     try {
-      return hasSocket ? bySocket(request.text()) : bySudo(request.text(), deadlineNanos);
+      return hasSocket ? bySocket(request) : bySudo(request, deadlineNanos);
     } catch (ClosedByInterruptException e) {
       throw new RemedyException("stopped waiting for root's process, which continues", e);
     } catch (IOException e) {

@@ -44,9 +44,10 @@ public final class RootLogs implements LogSource {
     Map<String, String> values =
         Map.of(SERVICE, service, SINCE, "" + sinceSeconds, LINES, "" + lines, TITLE, title);
     RootRequest request =
-        new RootRequest(TransferKind.LOGS.action(), false, new TreeMap<>(values), Optional.empty());
+        new RootRequest(
+            TransferKind.LOGS.action(), false, false, new TreeMap<>(values), Optional.empty());
     try {
-      String unused = RootAnswer.read(call.get().ask(request, deadline));
+      String unused = RootAnswer.read(call.get().ask(request.text(), deadline));
     } catch (RemedyException e) {
       throw new IOException(e.getMessage(), e);
     }

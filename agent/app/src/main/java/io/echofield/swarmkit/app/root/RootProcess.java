@@ -12,6 +12,7 @@ import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.feature.schedules.SchedulesModule;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.machine.mount.Mounts;
@@ -88,7 +89,12 @@ public final class RootProcess {
     String text = new String(bytes, StandardCharsets.UTF_8);
     // Before it acts: a reboot may end this process at once.
     log.println("asked: " + text.strip().replaceAll("\\p{Cc}+", " "));
-    Decoded<RootRequest> request = RootRequest.read(text);
+    if (new RootStop(Path.of("/")).take(text)) {
+      out.println(new RootAnswer(RootAnswer.End.DONE, "stopping").line());
+      return;
+    }
+    Decoded<RootRequest> request =
+        RootRequest.read(text).fold(this::checkLane, Decoded.Rejected::new);
     Optional<RootResults.Pending> pending = request.fold(this::begin, reason -> Optional.empty());
     RootAnswer answer = answer(request, lifetime);
     if (request instanceof Decoded.Accepted<RootRequest> good && !output.isEmpty()) {
@@ -98,6 +104,24 @@ public final class RootProcess {
     log.println(answer.line());
     out.writeBytes((answer.line() + "\n").getBytes(StandardCharsets.UTF_8)); // in any locale
     out.flush();
+  }
+
+  /** Each lane has its own files and process, so only root's own schedules can add one. */
+  private Decoded<RootRequest> checkLane(RootRequest request) {
+    try {
+      boolean allowed =
+          !request.parallel()
+              || settings().features().get(SchedulesModule.SCHEDULES).stream()
+                  .anyMatch(
+                      schedule ->
+                          schedule.parallel() && schedule.action().equals(request.action()));
+      return allowed
+          ? new Decoded.Accepted<>(request)
+          : new Decoded.Rejected<>(
+              RootSetup.CONFIG + " has no parallel schedule for " + request.action());
+    } catch (AgentException e) {
+      return new Decoded.Rejected<>(e.getMessage());
+    }
   }
 
   /** An action also runs if its result cannot be stored: it may be the repair of a full disk. */
@@ -122,8 +146,7 @@ public final class RootProcess {
   private void storeOutput(RootRequest request) {
     try {
       String title = request.attempt().map(Attempt::text).orElse("");
-      new RootResults(Path.of("/"))
-          .store(RootResults.kind(request.order()), title, output, caller());
+      new RootResults(Path.of("/")).store(request.lane(), title, output, caller());
     } catch (IOException e) {
       log.println("cannot store the output: " + e);
     }
@@ -178,8 +201,8 @@ public final class RootProcess {
       throw refused(held.get());
     }
     if (action.handler().equals(Orders.SCRIPT)) {
-      lifetime.extend(ScriptHandler.extraNanos(action));
-      return script(action, precautions, deadline + ScriptHandler.extraNanos(action));
+      lifetime.extend(ScriptHandler.extraNanos(action) + Program.INSTALLATION_NANOS_MAX);
+      return script(request, action, precautions, deadline + ScriptHandler.extraNanos(action));
     }
     count(action, precautions);
     return handler(action, settings).run(parameters, false, deadline);
@@ -208,10 +231,12 @@ public final class RootProcess {
         .orElseThrow(() -> refused(orders.faults().getOrDefault(name.text(), missing)));
   }
 
-  /** Runs one script at a time, so that scripts leave connections for repairs. */
-  private String script(Action action, Precautions precautions, long deadlineNanos)
+  /** Runs one script in each lane, so that scripts leave connections for repairs. */
+  private String script(
+      RootRequest request, Action action, Precautions precautions, long deadlineNanos)
       throws IOException, RemedyException {
-    Path file = Path.of("/", MachineBusy.SCRIPT_LOCK);
+    Path file =
+        Path.of("/", MachineBusy.SCRIPT_LOCK + (request.parallel() ? "." + action.name() : ""));
     try (FileChannel lock =
         FileChannel.open(
             file,
@@ -223,7 +248,9 @@ public final class RootProcess {
       try {
         count(action, precautions);
         Program.endLeftovers(); // of a process like this one that was killed
-        return new ScriptHandler(text -> output = text).run(action.fixed(), false, deadlineNanos);
+        return new RootStop(Path.of("/"))
+            .around(request.attempt(), new ScriptHandler(text -> output = text))
+            .run(action.fixed(), false, deadlineNanos);
       } finally {
         Files.deleteIfExists(file);
       }

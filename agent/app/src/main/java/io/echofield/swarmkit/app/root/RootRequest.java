@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.root;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.node.event.Job;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -14,26 +15,36 @@ import java.util.TreeMap;
  * What the agent asks for: an action of the configuration, and a value for each of its parameters
  * that tasks may set.
  *
- * <p>As text, the first line is the name, for an order after the word {@code order}, and each
- * further line is {@code parameter=value}. The attempt is in the last line.
+ * <p>As text, the first line is the name, for an order after the word {@code order} or {@code
+ * parallel}, and each further line is {@code parameter=value}. The attempt is in the last line.
  *
  * @param attempt under which the result is {@linkplain RootResults stored}; earlier releases name
  *     none
  */
 record RootRequest(
-    ActionName action, boolean order, SortedMap<String, String> values, Optional<Attempt> attempt) {
+    ActionName action,
+    boolean order,
+    boolean parallel,
+    SortedMap<String, String> values,
+    Optional<Attempt> attempt) {
   /** Longest text. */
   static final int BYTES_MAX = 16_384;
 
   private static final int VALUES_MAX = 32;
   private static final String ORDER = "order ";
+  private static final String PARALLEL = "parallel ";
 
   RootRequest {
     values = Collections.unmodifiableSortedMap(new TreeMap<>(values));
   }
 
+  String lane() {
+    return Job.RunRemedy.lane(action, order, parallel);
+  }
+
   String text() {
-    StringBuilder text = new StringBuilder(order ? ORDER : "").append(action).append('\n');
+    StringBuilder text =
+        new StringBuilder(parallel ? PARALLEL : order ? ORDER : "").append(action).append('\n');
     values.forEach((name, value) -> text.append(name).append('=').append(value).append('\n'));
     attempt.ifPresent(one -> text.append(one.text()).append('\n'));
     return text.toString();
@@ -41,8 +52,9 @@ record RootRequest(
 
   /** Reads a text that anybody may have written. */
   static Decoded<RootRequest> read(String text) {
-    boolean order = text.startsWith(ORDER);
-    String rest = order ? text.substring(ORDER.length()) : text;
+    boolean parallel = text.startsWith(PARALLEL);
+    boolean order = parallel || text.startsWith(ORDER);
+    String rest = order ? text.substring(text.indexOf(' ') + 1) : text;
     List<String> lines = new ArrayList<>(List.of(rest.split("\n", -1)));
     if (!lines.remove(lines.size() - 1).isEmpty()) {
       return new Decoded.Rejected<>("the request has no end");
@@ -63,6 +75,6 @@ record RootRequest(
       }
     }
     return new Decoded.Accepted<>(
-        new RootRequest(new ActionName(lines.get(0)), order, values, attempt));
+        new RootRequest(new ActionName(lines.get(0)), order, parallel, values, attempt));
   }
 }

@@ -22,17 +22,19 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Stores the results of root's process for the next agent, because an action may restart the agent
  * that asked for it.
  *
- * <p>An agent runs one order and one other action at a time, so there is one file for the latest of
- * each. Its first line names the {@link Attempt} and the action, its second is the {@link
- * RootAnswer}. Root's process locks the file while it works, and never reads it.
+ * <p>An agent runs one job in each lane at a time, so there is one file for the latest of each. Its
+ * first line names the {@link Attempt} and the action, its second is the {@link RootAnswer}. Root's
+ * process locks the file while it works, and never reads it.
  */
 public final class RootResults {
   /** The second one serves while the disk is full. */
@@ -70,7 +72,7 @@ public final class RootResults {
    */
   Pending begin(RootRequest request, UserPrincipal reader) throws IOException {
     String title = request.attempt().orElseThrow().text() + " " + request.action();
-    return begin(files(request.order()), title, reader);
+    return begin(files(request.lane()), title, reader);
   }
 
   private static Pending begin(List<Path> files, String title, UserPrincipal reader)
@@ -137,33 +139,37 @@ public final class RootResults {
 
   /** Returns the whole output of a script, or the report before a restart, if root has one. */
   public Optional<String> output(Job.RunRemedy job) {
-    return text(kind(job.order()), Attempt.of(job).text());
+    return text(job.lane(), Attempt.of(job).text());
   }
 
   /** Returns the latest attempts that root began for this user, whether or not they have ended. */
   public List<Job.RunRemedy> latest() {
     List<Job.RunRemedy> jobs = new ArrayList<>();
-    for (boolean order : List.of(true, false)) {
-      files(order).forEach(file -> job(file, order).ifPresent(jobs::add));
+    for (String folder : FOLDERS) {
+      Stream.ofNullable(root.resolve(folder).toFile().list())
+          .flatMap(Stream::of)
+          .filter(name -> !name.contains("."))
+          .sorted(Comparator.reverseOrder())
+          .forEach(lane -> job(root.resolve(folder).resolve(lane), lane).ifPresent(jobs::add));
     }
     return jobs;
   }
 
-  private static Optional<Job.RunRemedy> job(Path file, boolean order) {
+  private static Optional<Job.RunRemedy> job(Path file, String lane) {
     if (!file.toFile().canRead()) {
       return Optional.empty();
     }
     try (FileChannel channel = FileChannel.open(file)) {
       // Root may run a node of its own beside the service.
       return Files.getOwner(file).equals(ThisUser.principal())
-          ? job(lines(channel), order)
+          ? job(lines(channel), lane)
           : Optional.empty();
     } catch (IOException e) {
       return Optional.empty(); // its task ends with an unknown outcome
     }
   }
 
-  private static Optional<Job.RunRemedy> job(List<String> lines, boolean order) {
+  private static Optional<Job.RunRemedy> job(List<String> lines, String lane) {
     String title = lines.isEmpty() ? "" : lines.get(0);
     int end = title.lastIndexOf(' ');
     String action = title.substring(end + 1);
@@ -178,8 +184,9 @@ public final class RootResults {
                     new ActionName(action),
                     new TreeMap<>(),
                     false,
-                    order,
-                    true));
+                    !lane.equals("action"),
+                    true,
+                    lane.startsWith("parallel-")));
   }
 
   /**
@@ -189,12 +196,12 @@ public final class RootResults {
    * @throws RemedyException if it failed, or has no result
    */
   public String await(Job.RunRemedy job) throws RemedyException {
-    for (Path file : files(job.order())) {
-      if (job(file, job.order()).filter(job::equals).isPresent()) {
+    for (Path file : files(job.lane())) {
+      if (job(file, job.lane()).filter(job::isSameAttempt).isPresent()) {
         try (FileChannel channel = FileChannel.open(file)) {
           FileLock unused = channel.lock(0, Long.MAX_VALUE, true); // until the channel closes
           List<String> lines = lines(channel);
-          if (lines.size() > 1 && job(lines, job.order()).filter(job::equals).isPresent()) {
+          if (lines.size() > 1 && job(lines, job.lane()).filter(job::isSameAttempt).isPresent()) {
             return RootAnswer.read(lines.get(1));
           }
         } catch (IOException e) {
@@ -211,14 +218,6 @@ public final class RootResults {
     String text = new String(Channels.newInputStream(file).readNBytes(BYTES_MAX), UTF_8);
     List<String> lines = List.of(text.split("\n", -1));
     return lines.subList(0, lines.size() - 1);
-  }
-
-  static String kind(boolean order) {
-    return order ? "order" : "action";
-  }
-
-  private List<Path> files(boolean order) {
-    return files(kind(order));
   }
 
   private List<Path> files(String name) {

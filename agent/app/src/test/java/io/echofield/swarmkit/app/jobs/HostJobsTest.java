@@ -107,7 +107,13 @@ class HostJobsTest {
     long limit = Waits.ample().toNanos();
     HostJobs jobs =
         new HostJobs(
-            checks, NO_ACTIONS, (action, order) -> Optional.empty(), patience, limit, limit);
+            checks,
+            NO_ACTIONS,
+            (action, order) -> Optional.empty(),
+            new RunningScripts(),
+            patience,
+            limit,
+            limit);
     for (int cycle = 0; cycle < 3; cycle++) {
       Event.CheckFinished end = cycleWithFlow(jobs);
       assertThat(end.readings()).containsExactly(FLOW);
@@ -251,6 +257,7 @@ class HostJobsTest {
         checks,
         new ActionCatalog(actions),
         (action, order) -> Optional.ofNullable(handlers.get(action.handler())),
+        new RunningScripts(),
         nanos,
         nanos,
         nanos);

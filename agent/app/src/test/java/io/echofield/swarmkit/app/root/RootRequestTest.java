@@ -21,6 +21,7 @@ class RootRequestTest {
         new RootRequest(
             new ActionName("reset-modem"),
             false,
+            false,
             new TreeMap<>(Map.of("port", "a=b ü", "speed", "")),
             Optional.empty());
     assertThat(request.text()).isEqualTo("reset-modem\nport=a=b ü\nspeed=\n");
@@ -30,7 +31,7 @@ class RootRequestTest {
   @Test
   void aRequestForAnOrderIsMarkedAsSuch() {
     RootRequest order =
-        new RootRequest(new ActionName("order"), true, new TreeMap<>(), Optional.empty());
+        new RootRequest(new ActionName("order"), true, false, new TreeMap<>(), Optional.empty());
     assertThat(order.text()).isEqualTo("order order\n");
     assertThat(RootRequest.read(order.text())).isEqualTo(new Decoded.Accepted<>(order));
   }

@@ -70,7 +70,7 @@ class RootResultsTest {
   private RootResults.Pending begin(int term, boolean order) throws IOException {
     Optional<Attempt> attempt = Optional.of(new Attempt(TASK, 0, term));
     RootRequest request =
-        new RootRequest(new ActionName("upgrade"), order, new TreeMap<>(), attempt);
+        new RootRequest(new ActionName("upgrade"), order, false, new TreeMap<>(), attempt);
     return new RootResults(root).begin(request, ThisUser.principal());
   }
 }

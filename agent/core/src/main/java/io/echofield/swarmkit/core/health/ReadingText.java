@@ -35,6 +35,8 @@ public final class ReadingText {
         case LINKS_UP -> milli == 0 ? "has no link up" : says;
         case "undervoltage" -> milli == 0 ? "is normal" : says;
         case "_bad_runs" -> milli == 1_000 ? "failed" : says;
+        case "_left_out" ->
+            milli == 0 ? "waits for another job" : milli == 1_000 ? "dropped a run" : says;
         case "_procs" -> milli == 1_000 ? "has 1 process" : says;
         case "_starts" -> milli == 1_000 ? "started once in the last hour" : says;
         default -> says;
@@ -72,6 +74,7 @@ public final class ReadingText {
           new Form("_slow", "", "answers late"),
           new Form("_check_failed", "", "cannot be checked"),
           new Form("_bad_runs", "", "failed # times in a row"),
+          new Form("_left_out", "", "dropped # runs"),
           new Form("_procs", "", "has # processes"),
           new Form("_starts", "", "started # times in the last hour"),
           new Form("_inodes_free_pct", "", "has # % of its inodes free"),

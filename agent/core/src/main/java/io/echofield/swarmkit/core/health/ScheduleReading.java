@@ -9,7 +9,12 @@ public enum ScheduleReading {
   /** When the next run is due, in seconds since 1970; 0 while the machine's clock is not set. */
   NEXT_RUN("_next_run"),
   /** How many runs in a row have failed; degraded, and missing after a run that succeeded. */
-  FAILURES("_bad_runs");
+  FAILURES("_bad_runs"),
+  /**
+   * How many runs were dropped because another job ran; 0 if one only waits long. Degraded, and
+   * otherwise missing.
+   */
+  LEFT_OUT("_left_out");
 
   /** Leaves room for an ending. */
   public static final int NAME_CHARACTERS_MAX = 23;
@@ -22,7 +27,8 @@ public enum ScheduleReading {
 
   /** Returns the reading of a schedule. */
   public Reading of(String schedule, long value) {
-    HealthState state = this == FAILURES ? HealthState.DEGRADED : HealthState.OK;
+    HealthState state =
+        this == FAILURES || this == LEFT_OUT ? HealthState.DEGRADED : HealthState.OK;
     return new Reading(schedule.replace('-', '_') + ending, value * 1_000, state);
   }
 

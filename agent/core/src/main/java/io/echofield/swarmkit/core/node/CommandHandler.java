@@ -144,7 +144,13 @@ final class CommandHandler implements Command.Visitor {
         cancel.task(),
         "cancel",
         task -> TaskSteps.cancel(task, cancel.reason()),
-        task -> "the task is " + task.status().word() + " already");
+        task ->
+            "the task is "
+                + task.status().word()
+                + " already"
+                + (Cancelling.is(task, node.roster, node.now.wallMillis())
+                    ? ", but may still run; see echofield why task"
+                    : ""));
   }
 
   @Override
@@ -221,6 +227,11 @@ final class CommandHandler implements Command.Visitor {
     return writer.runner().startOwn(start)
         ? new Reply.Accepted(Optional.empty())
         : new Reply.Refused(Reply.Refused.Kind.NOT_LEGAL, start.action() + " cannot start now");
+  }
+
+  @Override
+  public Reply.Result showRun(Command.ShowRun show) {
+    return write(() -> writer.runner().running().show(show, writer));
   }
 
   @Override

@@ -3,9 +3,9 @@ package io.echofield.swarmkit.core.node;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Event;
-import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.Frame;
@@ -128,9 +128,12 @@ final class EventHandler implements Event.Visitor {
 
   @Override
   public void remedied(Event.RemedyFinished remedied) {
-    if (!node.mode.writable()
-        || !core.writer.runner().ended(remedied.task(), remedied.gen(), remedied.term())
-        || remedied.term() == Job.RunRemedy.NO_TASK) {
+    Optional<RunningActions.Run> run =
+        node.mode.writable()
+            ? core.writer.runner().ended(remedied.task(), remedied.gen(), remedied.term())
+            : Optional.empty();
+    Optional<TaskKey> task = run.flatMap(RunningActions.Run::task);
+    if (task.isEmpty()) {
       return;
     }
     if (core.repairs.ended(remedied, core.writer)) {
@@ -138,7 +141,7 @@ final class EventHandler implements Event.Visitor {
       return;
     }
     core.writer.writeEnd(
-        remedied.task(), remedied.gen(), remedied.term(), remedied.done(), remedied.text());
+        task.get(), remedied.gen(), run.orElseThrow().term(), remedied.done(), remedied.text());
   }
 
   @Override

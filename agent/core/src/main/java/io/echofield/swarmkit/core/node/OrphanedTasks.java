@@ -82,6 +82,7 @@ public final class OrphanedTasks {
         && node.ledger.mayWrite(node.self)
         && node.ledger.operator(node.self)
         && task.counts()
+        && !task.settled()
         && !task.collision()
         && !InternalTasks.has(task);
   }

@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
 
 /** Writes and reads the note by which a task names the schedule that it is a run of. Pure. */
 public final class ScheduleNote {
+  /** Follows the times of a schedule that holds up no other job. */
+  public static final String PARALLEL = ", parallel";
+
   private static final Pattern TEXT = Pattern.compile("schedule ([a-z0-9-]{1,32}): .*");
 
   private ScheduleNote() {}
@@ -42,5 +45,16 @@ public final class ScheduleNote {
             .flatMap(one -> one.readings().stream())
             .map(ScheduleReading.FAILURES::schedule)
             .anyMatch(name::equals);
+  }
+
+  /** Whether a task is a run beside the orders. One that needed approval is an order. */
+  static boolean isParallel(TaskView task) {
+    return !task.approved()
+        && task.term() == 1
+        && task.gen() == 0
+        && task.remarks().stream()
+            .anyMatch(
+                remark ->
+                    remark.body() instanceof Body.Note note && note.text().endsWith(PARALLEL));
   }
 }

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.RosterState;
@@ -476,7 +477,7 @@ public final class SwarmNode {
   /** Whether a check or an action is running or about to start. */
   public boolean busy() {
     boolean running =
-        node.mode.writable() ? core.writer.runner().busy() : core.writer.runner().running();
+        node.mode.writable() ? core.writer.runner().busy() : core.writer.runner().running().any();
     return core.reporter.checking() || running;
   }
 
@@ -494,8 +495,14 @@ public final class SwarmNode {
   }
 
   /** Returns whether {@link Command.StartRun} would start an action now, or why not. */
-  public ExecutionGate.Verdict judgeOwn(ActionName action, SortedMap<String, String> parameters) {
-    return core.writer.runner().judgeOwn(action, parameters);
+  public ExecutionGate.Verdict judgeOwn(
+      ActionName action, SortedMap<String, String> parameters, boolean parallel) {
+    return core.writer.runner().judgeOwn(action, parameters, parallel);
+  }
+
+  /** Whether the run that {@link Command.StartRun} started with this ID has not ended. */
+  public boolean runs(TaskId run) {
+    return core.writer.runner().running().of(run.key()).isPresent();
   }
 
   /**

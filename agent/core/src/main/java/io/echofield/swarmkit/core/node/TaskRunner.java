@@ -28,7 +28,6 @@ import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -68,9 +67,6 @@ final class TaskRunner {
           WaitCode.WAIT_FIRST_SYNC,
           WaitCode.WAIT_LINK_BACK);
 
-  /** The attempt whose action runs. */
-  private record Run(TaskKey task, int gen, int term, boolean order) {}
-
   /** A task that stands for its kind, and why it waited. */
   private record Sampled(String kind, Optional<Reason> reason) {}
 
@@ -95,7 +91,7 @@ final class TaskRunner {
   private Reason lastReason = WaitCode.WAIT_BUSY.reason();
   private final Approvals approvals = new Approvals();
   private final OpenTransfers transfers = new OpenTransfers();
-  private final List<Run> running = new ArrayList<>(2);
+  private final RunningActions running;
   private final SortedMap<TaskKey, Sampled> sample = new TreeMap<>();
   private boolean adopted;
   private boolean seeking;
@@ -116,6 +112,7 @@ final class TaskRunner {
     this.repairs = repairs;
     this.steps = steps;
     this.due = new DueTasks(due);
+    this.running = new RunningActions(node, this.due);
   }
 
   /** Call when a task changed. It becomes due if it concerns this node and is not settled. */
@@ -128,6 +125,9 @@ final class TaskRunner {
       toDo(key).ifPresent(this::becomesDue);
     }
     due.lookBehind(key);
+    if (runs(key)) {
+      running.stopCancelled();
+    }
   }
 
   /**
@@ -139,7 +139,7 @@ final class TaskRunner {
   void merged(TaskKey key, Entry entry, Optional<LinkName> from, boolean foreign) {
     if (due.contains(key)) {
       toDo(key)
-          .filter(task -> task.target().isEmpty())
+          .filter(task -> task.target().isEmpty() && !task.settled())
           .ifPresent(task -> claims.merged(task, entry, from, foreign));
     }
   }
@@ -172,9 +172,17 @@ final class TaskRunner {
     return given;
   }
 
-  /** Returns the task if it concerns this node and is not settled. */
+  /**
+   * Returns the task if it concerns this node and is not settled, or this node must report its end.
+   */
   private Optional<TaskView> toDo(TaskKey key) {
-    return node.ledger.task(key).filter(task -> concerns(task) && !task.settled());
+    return node.ledger
+        .task(key)
+        .filter(
+            task ->
+                task.settled()
+                    ? Cancelling.lacksEnd(task) && task.holder().equals(Optional.of(node.self))
+                    : concerns(task));
   }
 
   private void becomesDue(TaskView task) {
@@ -263,6 +271,7 @@ final class TaskRunner {
       return;
     }
     lookAgainMono = now.monoMillis() + LOOK_AGAIN_MILLIS * (1 + due.kinds() / LOOKED_AT_MAX);
+    running.stopCancelled();
     if (hasMany()) {
       lookAtSample();
     } else {
@@ -323,39 +332,35 @@ final class TaskRunner {
 
   /** Takes over from an earlier core of this process, with the jobs that still run. */
   void resume(TaskRunner earlier, List<Job.RunRemedy> jobs) {
-    jobs.forEach(job -> running.add(new Run(job.task().key(), job.gen(), job.term(), job.order())));
-    leases.resume(earlier.leases, running.stream().map(Run::task).toList());
+    adopted = earlier.adopted && earlier.running.any() == !jobs.isEmpty();
+    jobs.forEach(running::keep);
+    leases.resume(earlier.leases, jobs.stream().map(job -> job.task().key()).toList());
     claims.resume(earlier.claims);
     restore.resume(earlier.restore);
   }
 
-  /** Call when a job ended. Returns whether it was running. */
-  boolean ended(TaskKey key, int gen, int term) {
-    boolean mine =
-        running.removeIf(run -> run.task().equals(key) && run.gen() == gen && run.term() == term);
-    if (mine && term != Job.RunRemedy.NO_TASK) {
-      leases.drop(key);
-      due.look(key);
-      if (!due.contains(key)) {
-        claims.drop(key);
-      }
-    }
-    return mine;
+  /** Call when a job ended. Returns its run, if it was running. */
+  Optional<RunningActions.Run> ended(TaskKey job, int gen, int term) {
+    Optional<RunningActions.Run> run = running.end(job, gen, term);
+    run.flatMap(RunningActions.Run::task)
+        .ifPresent(
+            key -> {
+              leases.drop(key);
+              due.look(key);
+              if (!due.contains(key)) {
+                claims.drop(key);
+              }
+            });
+    return run;
   }
 
-  /** Whether an action runs. */
-  boolean running() {
-    return !running.isEmpty();
-  }
-
-  /** Whether an order may start now, or else any other action. */
-  private boolean isFree(boolean order) {
-    return running.stream().noneMatch(run -> run.order() == order);
+  RunningActions running() {
+    return running;
   }
 
   /** Whether an action runs or may start immediately. */
   boolean busy() {
-    return running() || wantsPump() || claims.busy();
+    return running.any() || wantsPump() || claims.busy();
   }
 
   /** Whether {@link #pump} has something to do immediately. */
@@ -363,8 +368,8 @@ final class TaskRunner {
     return seeking
         || mayPlace()
         || due.anyToLook()
-        || (due.anyOrder() && isFree(true))
-        || (due.anyReady(claims.room()) && isFree(false));
+        || (due.anyOrder() && running.isFree(true))
+        || (due.anyReady(claims.room()) && running.isFree(false));
   }
 
   /** Returns when {@link #pump} has something to do next. */
@@ -378,6 +383,7 @@ final class TaskRunner {
     if (!adopted) {
       adopted = true;
       node.parts.gate().resumable().forEach(job -> adopt(job, now));
+      running.stopCancelled();
     }
     due.ring(now.monoMillis());
     if (claims.backlog().update()) {
@@ -408,20 +414,26 @@ final class TaskRunner {
    */
   private void adopt(Job.RunRemedy job, Now now) {
     TaskKey key = job.task().key();
-    Optional<TaskView> task =
-        other(job.task())
-            .filter(one -> one.status() == TaskStatus.RUNNING && repairs.episode(one).isEmpty())
-            .filter(one -> one.gen() == job.gen() && one.term() == job.term())
-            .filter(one -> one.target().or(one::holder).equals(Optional.of(node.self)));
-    if (task.isEmpty() || runs(key) || !isFree(job.order())) {
+    if (running.of(key).isPresent()) {
+      return;
+    } else if (job.term() == Job.RunRemedy.NO_TASK) {
+      running.start(job);
       return;
     }
-    running.add(new Run(key, job.gen(), job.term(), job.order()));
+    Optional<TaskView> task =
+        other(job.task())
+            .filter(one -> one.status() == TaskStatus.RUNNING || Cancelling.lacksEnd(one))
+            .filter(one -> repairs.episode(one).isEmpty())
+            .filter(one -> one.gen() == job.gen() && one.term() == job.term())
+            .filter(one -> one.target().or(one::holder).equals(Optional.of(node.self)));
+    if (task.isEmpty()) {
+      return;
+    }
     if (task.get().target().isEmpty()) {
       leases.claimed(key, job.gen(), job.term(), claims.hasRadio(), false, now);
       leases.started(key);
     }
-    node.out.job(job);
+    running.start(job);
   }
 
   private boolean isHeapFull() {
@@ -453,10 +465,10 @@ final class TaskRunner {
       return due.next();
     } else if (!due.allPlaced() && unplacedRepair().isPresent()) {
       return unplacedRepair();
-    } else if (due.anyOrder() && isFree(true)) {
+    } else if (due.anyOrder() && running.isFree(true)) {
       return due.nextOrder();
     }
-    return isFree(false) ? due.nextReady(claims.room()) : Optional.empty();
+    return running.isFree(false) ? due.nextReady(claims.room()) : Optional.empty();
   }
 
   private void lookAt(TaskKey key, Now now) {
@@ -472,8 +484,8 @@ final class TaskRunner {
   }
 
   private void examine(TaskKey key, Now now) {
-    Optional<TaskView> task = node.ledger.task(key);
-    if (task.isEmpty() || !concerns(task.get()) || task.get().settled()) {
+    Optional<TaskView> task = toDo(key);
+    if (task.isEmpty()) {
       settle(key);
     } else if (due.misplaced(task.get())) {
       if (due.restored(key)) {
@@ -512,6 +524,9 @@ final class TaskRunner {
       transfers.remove(task.id().key());
       return new NextStep.Waits(WaitCode.WAIT_FLOOR.reason());
     }
+    if (task.settled()) {
+      return cancelled(task, now);
+    }
     if (!takesPart(task)) {
       return undone(task)
           .<NextStep>map(first -> new NextStep.Behind(behind(first), first))
@@ -545,8 +560,22 @@ final class TaskRunner {
       return step instanceof NextStep.Starts starts ? new NextStep.Writes(starts.life()) : step;
     }
     return task.target().isPresent()
-        ? bound.look(task, isFree(order), runs(task), now)
-        : claims.look(task, isFree(order), runs(task), now);
+        ? bound.look(task, running.isFree(order), runs(task), now)
+        : claims.look(task, running.isFree(order), runs(task), now);
+  }
+
+  /**
+   * Reports the end of a cancelled attempt that an earlier process started. Only an agent knows
+   * that it has ended.
+   */
+  private NextStep cancelled(TaskView task, Now now) {
+    boolean mayRun =
+        runs(task)
+            || (judge(task, now) instanceof ExecutionGate.Wait wait
+                && wait.reason().is(WaitCode.WAIT_NO_AGENT));
+    return mayRun
+        ? new NextStep.Rests()
+        : new NextStep.Writes(TaskSteps.failed(task.gen(), task.term(), TaskSteps.INTERRUPTED));
   }
 
   /** Whether a floor has closed a task, or may have (O-6). */
@@ -599,7 +628,7 @@ final class TaskRunner {
       due.wake(key, needs.mono());
     } else if (look instanceof NextStep.WaitsForClaimLimit needs) {
       waits(key, needs.reason());
-      due.await(key, order && !isFree(true) ? DueTasks.For.ORDER : DueTasks.For.ROOM);
+      due.await(key, order && !running.isFree(true) ? DueTasks.For.ORDER : DueTasks.For.ROOM);
     } else if (look instanceof NextStep.Writes writes) {
       steps.write(task, writes.life());
     } else if (look instanceof NextStep.Starts starts) {
@@ -633,15 +662,15 @@ final class TaskRunner {
   private void begin(TaskView task, NextStep.Starts starts) {
     Body.Life life = starts.life();
     boolean order = starts.run().order();
-    if (!isFree(order)) {
+    if (!running.isFree(order)) {
       // Its script came or went between two questions to the gate.
       due.await(task.id().key(), order ? DueTasks.For.ORDER : DueTasks.For.HANDS);
       return;
     }
-    running.add(new Run(task.id().key(), life.gen(), life.term(), order));
+
     leases.started(task.id().key());
     steps.write(task, life);
-    node.out.job(
+    running.start(
         new Job.RunRemedy(
             task.id(),
             life.gen(),
@@ -653,7 +682,8 @@ final class TaskRunner {
   }
 
   /** Returns whether an action may start now without a task, as an order of this node would. */
-  ExecutionGate.Verdict judgeOwn(ActionName action, SortedMap<String, String> parameters) {
+  ExecutionGate.Verdict judgeOwn(
+      ActionName action, SortedMap<String, String> parameters, boolean parallel) {
     Optional<ReadOnly> readOnly = node.mode.readOnly();
     if (readOnly.isPresent()) {
       return new ExecutionGate.Wait(
@@ -662,22 +692,37 @@ final class TaskRunner {
       return new ExecutionGate.Wait(WaitCode.WAIT_NO_MEMBER.reason());
     }
     ExecutionGate.Verdict verdict =
-        node.parts.gate().judgeOwn(action, parameters, node.self, node.roster);
-    return verdict instanceof ExecutionGate.Run run && !isFree(run.order())
-        ? new ExecutionGate.Wait(WaitCode.WAIT_OTHER_ACTION.reason())
+        node.parts.gate().judgeOwn(action, parameters, parallel, node.self, node.roster);
+    return verdict instanceof ExecutionGate.Run run
+        ? running
+            .ahead(action, run.order(), parallel)
+            .<ExecutionGate.Verdict>map(
+                other ->
+                    new ExecutionGate.Wait(
+                        WaitCode.WAIT_OTHER_ACTION.reason().with("action", other.text())))
+            .orElse(verdict)
         : verdict;
   }
 
   /** Starts a run without a task if {@link #judgeOwn} allows it; returns whether it did. */
   boolean startOwn(Command.StartRun start) {
-    if (!(judgeOwn(start.action(), start.parameters()) instanceof ExecutionGate.Run run)) {
+    if (!(judgeOwn(start.action(), start.parameters(), start.parallel())
+        instanceof ExecutionGate.Run run)) {
       return false;
     }
     int term = Job.RunRemedy.NO_TASK;
-    running.add(new Run(start.id().key(), 0, term, run.order()));
-    node.out.job(
+
+    running.start(
         new Job.RunRemedy(
-            start.id(), 0, term, start.action(), run.parameters(), run.dryRun(), run.order()));
+            start.id(),
+            0,
+            term,
+            start.action(),
+            run.parameters(),
+            run.dryRun(),
+            run.order(),
+            false,
+            run.order() && start.parallel()));
     return true;
   }
 
@@ -718,7 +763,7 @@ final class TaskRunner {
   }
 
   private boolean runs(TaskKey key) {
-    return running.stream().anyMatch(run -> run.task().equals(key));
+    return running.runs(key);
   }
 
   private boolean concerns(TaskView task) {

@@ -3,11 +3,13 @@ package io.echofield.swarmkit.feature.schedules;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.time.Spans;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongUnaryOperator;
 
 /**
  * Decides when one schedule starts on one machine. One thread.
@@ -26,15 +28,20 @@ final class DueTimes {
   /** Least real time from a start to a run that is made up, however the clock jumps. */
   private static final long REST_MILLIS = 3_600_000;
 
+  /** As in Debian's cron, a larger change of the time zone is taken for a correction. */
+  private static final long ZONE_SHIFT_MILLIS_MAX = 3 * 3_600_000;
+
   private static final long NONE = Long.MIN_VALUE;
 
   // fixed
   private final Timetable when;
-  private final ZoneId zone;
+
   private final long delayMillis;
   private final long catchUpMillis;
 
   // durable
+  private ZoneId zone;
+
   /** The due time up to which nothing is left to do. */
   private long settledMillis = NONE;
 
@@ -57,7 +64,8 @@ final class DueTimes {
   /** Continues from what {@link #row} returned, unless that was for other times. */
   DueTimes(Timetable when, ZoneId zone, NodeId machine, Map<?, ?> stored) {
     this.when = when;
-    this.zone = zone;
+    String last = String.valueOf(stored.get("times")).replaceFirst(".* ", "");
+    this.zone = ZoneId.getAvailableZoneIds().contains(last) ? ZoneId.of(last) : zone;
     this.delayMillis = when.delayMillis(machine);
     this.catchUpMillis =
         Timetable.delayMillis(machine, Math.min(when.spreadMillis(), CATCH_UP_SPREAD_MILLIS));
@@ -77,6 +85,32 @@ final class DueTimes {
         .with("times", times())
         .with("settled", settledMillis)
         .with("handled", List.copyOf(handled));
+  }
+
+  /**
+   * Follows the machine's time zone; returns whether the durable part has changed. The local times
+   * that have run stay the same, so a ship that sails on neither skips nor repeats one.
+   */
+  boolean moveTo(ZoneId other) {
+    if (other.equals(zone) || !when.needsClock()) {
+      return false;
+    }
+    if (settledMillis != NONE && !when.at().isEmpty()) {
+      LongUnaryOperator moved =
+          millis ->
+              Instant.ofEpochMilli(millis)
+                  .atZone(zone)
+                  .withZoneSameLocal(other)
+                  .toInstant()
+                  .toEpochMilli();
+      long settled = moved.applyAsLong(settledMillis);
+      settledMillis = Math.abs(settled - settledMillis) < ZONE_SHIFT_MILLIS_MAX ? settled : NONE;
+      handled.replaceAll(moved::applyAsLong);
+      handled.removeIf(any -> settledMillis == NONE);
+    }
+    zone = other;
+    latestMillis = Long.MAX_VALUE; // so that the next look starts again
+    return true;
   }
 
   /** Follows the clock; returns whether the durable part has changed. */
@@ -126,11 +160,6 @@ final class DueTimes {
   /** Returns the run that is to be made, as of the last {@link #look}. */
   Optional<Due> due() {
     return due;
-  }
-
-  /** Returns when this process last started a run; the least number if it has not. */
-  long startedMono() {
-    return startedMono;
   }
 
   /** Ends the latest due time, whether or not it has a run. */

@@ -3,8 +3,8 @@ package io.echofield.swarmkit.feature.schedules;
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Spec;
-import io.echofield.swarmkit.core.ledger.TaskSteps;
-import io.echofield.swarmkit.core.node.ScheduleNote;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
@@ -16,6 +16,7 @@ import io.echofield.swarmkit.remedy.host.RestartHandler;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 
 /** Runs schedules through the node's core, which applies the rules of orders to them. */
 record NodeScheduleRuns(FeatureContext node, ScheduleSource source) implements ScheduleRuns {
@@ -30,7 +31,11 @@ record NodeScheduleRuns(FeatureContext node, ScheduleSource source) implements S
     }
     ExecutionGate.Verdict verdict =
         NodeAnswers.await(
-            node.driver().query(core -> core.judgeOwn(schedule.action(), schedule.parameters())));
+            node.driver()
+                .query(
+                    core ->
+                        core.judgeOwn(
+                            schedule.action(), schedule.parameters(), schedule.parallel())));
     return verdict.equals(new ExecutionGate.Refuse(ActionCatalog.UNSUPPORTED))
         ? new ExecutionGate.Refuse("this machine has no script or action " + schedule.action())
         : verdict;
@@ -47,17 +52,25 @@ record NodeScheduleRuns(FeatureContext node, ScheduleSource source) implements S
 
   @Override
   public boolean start(TaskId run, ScheduledAction schedule) {
-    return send(new Command.StartRun(run, schedule.action(), schedule.parameters()))
+    return send(
+            new Command.StartRun(
+                run, schedule.action(), schedule.parameters(), schedule.parallel()))
         instanceof Reply.Accepted;
   }
 
   @Override
-  public RunResult resume(TaskId run) throws InterruptedException {
-    Optional<RunResult> result = source.awaitRoot(run);
-    if (Thread.interrupted()) {
-      throw new InterruptedException("the node stops");
-    }
-    return result.orElse(new RunResult(false, TaskSteps.INTERRUPTED));
+  public boolean isRunning(TaskId run) {
+    return NodeAnswers.await(node.driver().query(core -> core.runs(run)));
+  }
+
+  @Override
+  public Optional<TaskId> show(TaskId run, String note) {
+    return added(new Command.ShowRun(run, note));
+  }
+
+  @Override
+  public boolean isCancelled(TaskId task) {
+    return is(task, view -> view.status() == TaskStatus.CANCELLED || view.gen() > 0);
   }
 
   @Override
@@ -66,18 +79,19 @@ record NodeScheduleRuns(FeatureContext node, ScheduleSource source) implements S
     Optional<TaskId> task =
         added(new Command.AddTask(schedule.action(), node.signer().author(), spec, false));
     if (task.isPresent()) {
-      Reply.Result unused = send(new Command.AddNote(task.get().key(), note(schedule)));
+      Reply.Result unused = send(new Command.AddNote(task.get().key(), schedule.note()));
     }
     return task;
   }
 
   @Override
   public boolean isOpen(TaskId task) {
+    return is(task, view -> !view.settled());
+  }
+
+  private boolean is(TaskId task, Predicate<TaskView> test) {
     return NodeAnswers.await(
-        node.driver()
-            .query(
-                core ->
-                    core.ledger().task(task.key()).filter(view -> !view.settled()).isPresent()));
+        node.driver().query(core -> core.ledger().task(task.key()).filter(test).isPresent()));
   }
 
   @Override
@@ -86,13 +100,9 @@ record NodeScheduleRuns(FeatureContext node, ScheduleSource source) implements S
         new Command.RecordRun(
             schedule.action(),
             schedule.parameters(),
-            note(schedule),
+            schedule.note(),
             result.done(),
             result.text()));
-  }
-
-  private static String note(ScheduledAction schedule) {
-    return ScheduleNote.text(schedule.name(), schedule.when().text());
   }
 
   private Optional<TaskId> added(Command command) {

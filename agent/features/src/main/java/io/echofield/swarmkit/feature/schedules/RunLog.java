@@ -20,6 +20,9 @@ final class RunLog {
   /** The run that was started and has not ended. */
   Optional<TaskId> running;
 
+  /** The task that this run got because it lasts long. */
+  Optional<TaskId> shown;
+
   /** The task that stands for a run, on a machine where runs need approval. */
   Optional<TaskId> asked;
 
@@ -37,6 +40,12 @@ final class RunLog {
   /** Runs in a row that have failed. */
   long failures;
 
+  /** Runs that were dropped since the last one that ended in time. */
+  long leftOut;
+
+  /** How long the longer ones of the recent runs took. */
+  long usualMillis;
+
   /** Whether the last run is a task, so that the ledger shows it already. */
   boolean isTask;
 
@@ -46,6 +55,9 @@ final class RunLog {
   /** Continues from what {@link #row} returned. */
   RunLog(Map<?, ?> stored) {
     running = id(stored.get("running"));
+    shown = id(stored.get("shown"));
+    leftOut = ScheduleFile.number(stored.get("left_out"), 0);
+    usualMillis = ScheduleFile.number(stored.get("usual"), 0);
     asked = id(stored.get("asked"));
     failure = id(stored.get("failure"));
     startedMillis = ScheduleFile.number(stored.get("started"), 0);
@@ -65,6 +77,9 @@ final class RunLog {
   Row row() {
     return new Row()
         .with("running", running.map(TaskId::toString))
+        .with("shown", shown.map(TaskId::toString))
+        .with("left_out", leftOut)
+        .with("usual", usualMillis)
         .with("asked", asked.map(TaskId::toString))
         .with("failure", failure.map(TaskId::toString))
         .with("started", startedMillis)

@@ -15,8 +15,16 @@ interface ScheduleRuns {
   /** Starts a run, whose end goes to {@link Scheduler#ended}. False if it may no longer start. */
   boolean start(TaskId run, ScheduledAction schedule);
 
-  /** Waits for a run that an earlier process started. */
-  RunResult resume(TaskId run) throws InterruptedException;
+  /** Whether a run has not ended, though an earlier process may have started it. */
+  boolean isRunning(TaskId run);
+
+  /**
+   * Gives a script that runs a task with this note; empty if it has ended, or the ledger takes
+   * none.
+   */
+  Optional<TaskId> show(TaskId run, String note);
+
+  boolean isCancelled(TaskId task);
 
   /** Adds a task that waits for approval; empty if the ledger takes none. */
   Optional<TaskId> ask(ScheduledAction schedule);

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.feature.schedules;
 
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.remedy.Action;
 import java.util.List;
 import java.util.Optional;
@@ -13,10 +12,4 @@ public interface ScheduleSource {
 
   /** Returns an action or an order. */
   Optional<Action> action(ActionName name);
-
-  /**
-   * Waits for a run that an earlier agent gave to root's process; empty if there was none with this
-   * ID.
-   */
-  Optional<RunResult> awaitRoot(TaskId run);
 }

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.text.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,6 +17,7 @@ import java.util.TreeMap;
  * @param lastMillis when the last run that has ended began; -1 before the first
  * @param nextMillis 0 while the clock is not set
  * @param failures runs in a row that have failed
+ * @param leftOut see {@link ScheduleReading#LEFT_OUT}
  * @param waits why a run that is due has not started
  */
 record ScheduleStatus(
@@ -24,6 +26,7 @@ record ScheduleStatus(
     long nextMillis,
     long failures,
     String result,
+    OptionalLong leftOut,
     boolean running,
     Optional<Reason> waits) {
 
@@ -41,6 +44,7 @@ record ScheduleStatus(
       readings.add(failed);
       reasons.put(failed.name(), result.lines().findFirst().orElse(""));
     }
+    leftOut.ifPresent(count -> readings.add(ScheduleReading.LEFT_OUT.of(name, count)));
     return new Findings(readings, List.of(), reasons);
   }
 }

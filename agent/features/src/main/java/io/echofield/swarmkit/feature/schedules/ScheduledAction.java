@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.schedules;
 
 import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.node.ScheduleNote;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import java.util.Collections;
@@ -16,13 +17,15 @@ import java.util.TreeMap;
  *
  * @param name unique on its machine; see {@link #among}
  * @param shared whether it comes from shared settings
+ * @param parallel whether its script runs beside orders and other schedules
  */
 public record ScheduledAction(
     String name,
     ActionName action,
     SortedMap<String, String> parameters,
     Timetable when,
-    boolean shared) {
+    boolean shared,
+    boolean parallel) {
   /** Most schedules of one machine. */
   public static final int COUNT_MAX = 16;
 
@@ -39,7 +42,8 @@ public record ScheduledAction(
       ActionName action,
       SortedMap<String, String> parameters,
       Timetable when,
-      boolean shared) {
+      boolean shared,
+      boolean parallel) {
     String words = action + " " + parameters.getOrDefault("service", "");
     String base =
         words
@@ -52,7 +56,7 @@ public record ScheduledAction(
       int length = Math.min(base.length(), ScheduleReading.NAME_CHARACTERS_MAX - end.length());
       String name = base.substring(0, length).replaceFirst("-$", "") + end;
       if (!taken.contains(name)) {
-        return new ScheduledAction(name, action, parameters, when, shared);
+        return new ScheduledAction(name, action, parameters, when, shared, parallel);
       }
     }
   }
@@ -76,6 +80,11 @@ public record ScheduledAction(
   public String text() {
     StringBuilder text = new StringBuilder(action.text());
     parameters.forEach((key, value) -> text.append(' ').append(key).append('=').append(value));
-    return text + " " + when.text();
+    return text + " " + when.text() + (parallel ? ScheduleNote.PARALLEL : "");
+  }
+
+  /** Returns the note of its tasks. */
+  String note() {
+    return ScheduleNote.text(name, when.text() + (parallel ? ScheduleNote.PARALLEL : ""));
   }
 }

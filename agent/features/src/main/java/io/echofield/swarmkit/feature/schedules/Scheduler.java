@@ -1,10 +1,14 @@
 package io.echofield.swarmkit.feature.schedules;
 
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.TaskSteps;
+import io.echofield.swarmkit.core.node.BlockingJobs;
+import io.echofield.swarmkit.core.node.ScheduleNote;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.text.Reason;
@@ -19,10 +23,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,8 +42,11 @@ import org.slf4j.LoggerFactory;
 final class Scheduler {
   private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
 
-  /** A restart that cannot begin within this time is left out: its moment was chosen. */
-  private static final long RESTART_LATE_MILLIS = 15 * 60_000;
+  /**
+   * A run that cannot begin within this time is made up. A restart is left out: its moment was
+   * chosen.
+   */
+  private static final long LATE_MILLIS = 15 * 60_000;
 
   /** While the clock is not set, its substitute is stored this often. */
   private static final long CLOCK_STORED_MILLIS = 10 * 60_000;
@@ -50,38 +59,22 @@ final class Scheduler {
     void write(Map<String, Object> state) throws IOException;
   }
 
-  /** A run or a task has ended on this machine. */
-  record Ended(TaskId id, ActionName action, Map<String, String> parameters, RunResult result) {}
-
-  /** A schedule with its state. */
-  private static final class Kept {
-    final ScheduledAction schedule;
-    final DueTimes times;
-    final RunLog log;
-    Optional<Reason> waits = Optional.empty();
-
-    /** Whether a due time has passed during the current run. */
-    boolean overlapped;
-
-    Kept(ScheduledAction schedule, DueTimes times, RunLog log) {
-      this.schedule = schedule;
-      this.times = times;
-      this.log = log;
-    }
-
-    Row row() {
-      return times.row().with("runs", log.row());
-    }
-  }
+  /** A run or a task has ended on this machine; a {@code resumed} one perhaps long ago. */
+  record Ended(
+      TaskId id,
+      ActionName action,
+      Map<String, String> parameters,
+      RunResult result,
+      boolean resumed) {}
 
   // fixed
   private final NodeId machine;
-  private final ZoneId zone;
+  private final Supplier<ZoneId> zone;
   private final Store store;
   private final ScheduleRuns runs;
 
   // durable
-  private final List<Kept> kept = new ArrayList<>();
+  private final List<KeptSchedule> kept = new ArrayList<>();
 
   /** By name: the stored state of schedules that are no longer configured. */
   private final Map<String, Map<?, ?>> removed = new TreeMap<>();
@@ -96,13 +89,14 @@ final class Scheduler {
   private long storedClockMillis;
   private boolean changed;
   private boolean resumed;
+  private boolean closed;
   private volatile List<ScheduleStatus> statuses = List.of();
   private volatile Optional<String> storeFault = Optional.empty();
 
   /** Reads the store, and does nothing else. */
   Scheduler(
       NodeId machine,
-      ZoneId zone,
+      Supplier<ZoneId> zone,
       Store store,
       ScheduleRuns runs,
       List<ScheduledAction> schedules,
@@ -143,31 +137,23 @@ final class Scheduler {
   }
 
   /** Does what is due. Call about once a second. */
-  void work(List<ScheduledAction> schedules, Now time) throws InterruptedException {
+  void work(List<ScheduledAction> schedules, Now time) {
     follow(schedules, time);
     if (!resumed) {
       resume();
       resumed = true;
-      return; // it may have waited for long
     }
     // Before the ends, so that a task which is settled without one was cancelled.
-    List<Kept> settled =
+    List<KeptSchedule> settled =
         kept.stream()
             .filter(one -> one.log.asked.filter(task -> !runs.isOpen(task)).isPresent())
             .toList();
     takeEnds();
     settled.forEach(one -> one.log.asked = Optional.empty());
     changed |= !settled.isEmpty();
-    // The one that ran longest ago first, so that frequent schedules cannot keep the others
-    // waiting.
-    List<Kept> due =
-        kept.stream()
-            .filter(one -> one.times.due().isPresent() && hasClock(one))
-            .sorted(Comparator.comparingLong(one -> one.times.startedMono()))
-            .toList();
-    due.forEach(this::attend);
+    attendDue();
     kept.forEach(this::report);
-    changed |= removed.values().removeIf(this::forget);
+    changed |= removed.entrySet().removeIf(one -> forget(one.getKey(), one.getValue()));
     if (changed) {
       boolean unused = save();
     }
@@ -176,6 +162,7 @@ final class Scheduler {
 
   /** Stores the runs that have ended since the last {@link #work}. */
   void close() {
+    closed = true;
     takeEnds();
     if (changed) {
       boolean unused = save();
@@ -194,18 +181,20 @@ final class Scheduler {
     if (!schedules.equals(configured)) {
       configure(schedules);
     }
-    for (Kept one : kept) {
+    ZoneId current = zone.get();
+    for (KeptSchedule one : kept) {
+      changed |= one.times.moveTo(current);
       changed |= hasClock(one) && one.times.look(clockMillis, now.monoMillis());
     }
   }
 
-  private boolean hasClock(Kept one) {
+  private boolean hasClock(KeptSchedule one) {
     return !one.schedule.when().needsClock() || WallTime.isPossible(now.wallMillis());
   }
 
   private void configure(List<ScheduledAction> schedules) {
-    Map<ScheduledAction, Kept> before = new HashMap<>();
-    for (Kept one : kept) {
+    Map<ScheduledAction, KeptSchedule> before = new HashMap<>();
+    for (KeptSchedule one : kept) {
       before.put(one.schedule, one);
       removed.put(one.schedule.name(), one.row());
     }
@@ -215,38 +204,47 @@ final class Scheduler {
       kept.add(
           before.containsKey(schedule)
               ? before.get(schedule)
-              : new Kept(
+              : new KeptSchedule(
                   schedule,
-                  new DueTimes(schedule.when(), zone, machine, stored),
-                  new RunLog(ScheduleFile.object(stored.get("runs")))));
+                  new DueTimes(schedule.when(), zone.get(), machine, stored),
+                  new RunLog(ScheduleFile.object(stored.get("runs"))),
+                  now.monoMillis()));
     }
     configured = schedules;
+    resumed = false;
   }
 
   /** Ends the failure of a schedule that was removed; returns false if that must be repeated. */
-  private boolean forget(Map<?, ?> stored) {
+  private boolean forget(String name, Map<?, ?> stored) {
     RunLog log = new RunLog(ScheduleFile.object(stored.get("runs")));
+    // Its script runs on, so operators must be able to cancel it.
+    log.running.ifPresent(run -> runs.show(run, ScheduleNote.text(name, "removed")));
     return Stream.concat(log.failure.stream(), log.asked.stream())
         .allMatch(task -> runs.cancel(task, "its schedule was removed"));
   }
 
-  private void resume() throws InterruptedException {
-    for (Kept one : kept) {
-      if (one.log.running.isPresent()) {
-        finish(one, runs.resume(one.log.running.get()));
-      }
-    }
+  /** Fails the runs that have ended with an earlier process. */
+  private void resume() {
+    List<KeptSchedule> over =
+        kept.stream()
+            .filter(one -> one.log.running.filter(run -> !runs.isRunning(run)).isPresent())
+            .toList();
+    takeEnds();
+    over.stream()
+        .filter(one -> one.log.running.isPresent())
+        .forEach(one -> finish(one, new RunResult(false, TaskSteps.INTERRUPTED)));
   }
 
   private void takeEnds() {
-    for (Ended end = ends.poll(); end != null; end = ends.poll()) {
-      for (Kept one : kept) {
+    for (Ended end = ends.peek(); end != null; end = ends.peek()) {
+      for (KeptSchedule one : kept) {
         take(one, end);
       }
+      ends.remove(); // only now, as the node may not have answered
     }
   }
 
-  private void take(Kept one, Ended end) {
+  private void take(KeptSchedule one, Ended end) {
     RunLog log = one.log;
     Optional<TaskId> id = Optional.of(end.id());
     if (log.running.equals(id)) {
@@ -263,53 +261,108 @@ final class Scheduler {
     }
   }
 
-  private static boolean isSame(Kept one, Ended end) {
-    return one.schedule.action().equals(end.action())
+  private static boolean isSame(KeptSchedule one, Ended end) {
+    return !end.resumed()
+        && one.schedule.action().equals(end.action())
         && end.parameters().entrySet().containsAll(one.schedule.parameters().entrySet());
   }
 
-  private void finish(Kept one, RunResult result) {
-    one.overlapped = false;
-    one.log.running = Optional.empty();
-    one.log.ended(one.log.startedMillis, result, false);
+  private void finish(KeptSchedule one, RunResult result) {
+    Optional<TaskId> failed = one.log.shown.filter(any -> !result.done());
+    if (closed && failed.isPresent()) {
+      return; // only the next node can look at its task
+    }
+    boolean cancelled = failed.filter(runs::isCancelled).isPresent();
+    one.ended(result, cancelled, now.monoMillis());
+    if (failed.isPresent() && !cancelled && one.log.failure.isEmpty()) {
+      one.log.failedAs(failed.get(), clockMillis);
+    } else if (failed.isPresent() && !cancelled) {
+      boolean unused = runs.cancel(failed.get(), "it failed, like an earlier run of its schedule");
+    }
     changed = true;
   }
 
-  /** Starts a schedule that is due, lets it wait, or leaves its run out. */
-  private void attend(Kept one) {
-    DueTimes.Due due = one.times.due().orElseThrow();
-    boolean late = due.missed() || clockMillis - due.millis() > RESTART_LATE_MILLIS;
-    one.waits = Optional.empty();
-    if (one.log.running.isPresent() || one.log.asked.isPresent()) {
-      overlaps(one);
-    } else if (late && runs.restarts(one.schedule)) {
-      LOG.info(
-          "schedule={} run=left-out reason=\"a restart is never made up\"", one.schedule.name());
-      one.times.settle();
-      changed = true;
-    } else if (now.monoMillis() >= due.fromMono()) {
-      obey(one, runs.judge(one.schedule));
+  /**
+   * Starts the due runs in the order of their times, so that those which are made up leave the
+   * machine as they would have on time: the lights go on before they go off.
+   */
+  private void attendDue() {
+    long mono = now.monoMillis();
+    kept.stream().filter(this::isDue).forEach(this::dropIfLate);
+    List<KeptSchedule> due =
+        kept.stream()
+            .filter(this::isDue)
+            .sorted(Comparator.comparingLong(one -> one.placeMillis(clockMillis, mono)))
+            .toList();
+    // The spread of runs that are made up must not delay one that is on time.
+    boolean hurries =
+        due.stream().anyMatch(one -> one.hasTimeOfDay() && !one.times.due().orElseThrow().missed());
+    List<KeptSchedule> waiting = new ArrayList<>();
+    for (KeptSchedule one : due) {
+      if (mono >= one.times.due().orElseThrow().fromMono() || (hurries && one.hasTimeOfDay())) {
+        ExecutionGate.Verdict verdict = runs.judge(one.schedule);
+        boolean yields =
+            verdict instanceof ExecutionGate.Run && one.hasTimeOfDay() && mustYield(one, waiting);
+        obey(one, yields ? new ExecutionGate.Wait(WaitCode.WAIT_OTHER_ACTION.reason()) : verdict);
+      }
+      if (one.hasTimeOfDay() && isDue(one)) {
+        waiting.add(one);
+      }
     }
   }
 
-  /** Leaves a run out. That is stored with the end of the run before it. */
-  private static void overlaps(Kept one) {
-    if (!one.overlapped) {
-      LOG.info(
-          "schedule={} run=left-out reason=\"the run before it has not ended\"",
-          one.schedule.name());
+  /** Whether a run that could start must leave the turn to one of an earlier time of day. */
+  private boolean mustYield(KeptSchedule one, List<KeptSchedule> earlier) {
+    if (isLate(one)) {
+      // Runs in one lane wait for each other anyway.
+      return earlier.stream().anyMatch(other -> !runs.restarts(other.schedule))
+          || kept.stream()
+              .anyMatch(
+                  other ->
+                      other.makesUp
+                          && other.log.running.isPresent()
+                          && (one.schedule.parallel() || other.schedule.parallel()));
     }
-    one.overlapped = true;
-    one.times.settle();
+    // What held it up may have ended a moment ago.
+    return earlier.stream()
+        .anyMatch(other -> runs.judge(other.schedule) instanceof ExecutionGate.Run);
   }
 
-  private void obey(Kept one, ExecutionGate.Verdict verdict) {
+  private boolean isDue(KeptSchedule one) {
+    return one.times.due().isPresent() && hasClock(one);
+  }
+
+  private boolean isLate(KeptSchedule one) {
+    return one.times
+        .due()
+        .filter(due -> due.missed() || clockMillis - due.millis() > LATE_MILLIS)
+        .isPresent();
+  }
+
+  /** Leaves a run out if the one before it has not ended, or if it is a late restart. */
+  private void dropIfLate(KeptSchedule one) {
+    boolean overlaps = one.log.running.isPresent() || one.log.asked.isPresent();
+    if (overlaps || (isLate(one) && runs.restarts(one.schedule))) {
+      if (!overlaps || !one.overlapped) {
+        LOG.info(
+            "schedule={} run=left-out reason=\"{}\"",
+            one.schedule.name(),
+            overlaps ? "the run before it has not ended" : "a restart is never made up");
+      }
+      one.overlapped = overlaps;
+      one.drop(now.monoMillis());
+      changed |= !overlaps; // else it is stored with the end of that run
+    }
+  }
+
+  private void obey(KeptSchedule one, ExecutionGate.Verdict verdict) {
     if (verdict instanceof ExecutionGate.Refuse refusal) {
       one.times.settle();
       one.log.startedMillis = now.wallMillis();
+      one.started(now.monoMillis());
       finish(one, new RunResult(false, refusal.reason()));
     } else if (verdict instanceof ExecutionGate.Wait wait) {
-      one.waits = Optional.of(wait.reason());
+      one.waitsFor(wait.reason(), now.monoMillis());
       if (wait.reason().is(WaitCode.WAIT_APPROVAL)) {
         ask(one);
       }
@@ -318,7 +371,7 @@ final class Scheduler {
     }
   }
 
-  private void ask(Kept one) {
+  private void ask(KeptSchedule one) {
     one.log.asked = runs.ask(one.schedule);
     if (one.log.asked.isPresent()) {
       one.times.settle();
@@ -326,9 +379,11 @@ final class Scheduler {
     }
   }
 
-  private void start(Kept one) {
+  private void start(KeptSchedule one) {
     UUID random = UUID.randomUUID();
     TaskId run = new TaskId(Bytes.ofHex(random.toString().replace("-", "")));
+    one.makesUp = one.hasTimeOfDay() && isLate(one);
+    one.waits = Optional.empty();
     Runnable undo = one.times.start(now.monoMillis());
     one.log.running = Optional.of(run);
     one.log.startedMillis = now.wallMillis();
@@ -336,12 +391,24 @@ final class Scheduler {
       undo.run();
       one.log.running = Optional.empty();
       changed = true;
+    } else {
+      one.started(now.monoMillis());
     }
   }
 
   /** Brings the ledger up to date. A crash before the next save repeats a task, and loses none. */
-  private void report(Kept one) {
+  private void report(KeptSchedule one) {
     RunLog log = one.log;
+    if (log.running.isPresent()
+        && log.shown.isEmpty()
+        && (one.lastsLong(now.monoMillis())
+            || kept.stream()
+                .anyMatch(
+                    other ->
+                        leftOut(other).isPresent() && other.queuedFor(now.monoMillis()) > 0))) {
+      log.shown = runs.show(log.running.get(), one.schedule.note());
+      changed |= log.shown.isPresent();
+    }
     if (log.owesFailure(clockMillis)) {
       runs.record(one.schedule, new RunResult(false, log.result))
           .ifPresent(task -> log.failedAs(task, clockMillis));
@@ -379,7 +446,7 @@ final class Scheduler {
     statuses = kept.stream().map(this::status).toList();
   }
 
-  private ScheduleStatus status(Kept one) {
+  private ScheduleStatus status(KeptSchedule one) {
     RunLog log = one.log;
     Optional<Reason> waits =
         one.waits
@@ -396,7 +463,27 @@ final class Scheduler {
         WallTime.isPossible(now.wallMillis()) ? one.times.nextRunMillis() : 0,
         log.failures,
         log.result,
+        leftOut(one),
         log.running.isPresent(),
         hasClock(one) ? waits : Optional.of(WaitCode.WAIT_CLOCK.reason()));
+  }
+
+  /**
+   * See {@link ScheduleReading#LEFT_OUT}. It is usual to wait for the usual runs of other
+   * schedules.
+   */
+  private OptionalLong leftOut(KeptSchedule one) {
+    long queued = one.queuedFor(now.monoMillis());
+    boolean waitsLong =
+        queued > 0
+            && queued
+                >= BlockingJobs.WAIT_MILLIS
+                    + kept.stream()
+                        .filter(other -> other != one)
+                        .mapToLong(other -> other.log.usualMillis)
+                        .sum();
+    return waitsLong || one.log.leftOut > 0
+        ? OptionalLong.of(one.log.leftOut)
+        : OptionalLong.empty();
   }
 }

@@ -16,8 +16,8 @@ import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.machine.MachineZone;
 import java.time.Duration;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +49,7 @@ final class SchedulesFeature implements Feature, ExecutionHook {
     this.scheduler =
         new Scheduler(
             node.name(),
-            ZoneId.systemDefault(),
+            MachineZone::current,
             new ScheduleFile(node.dataDir()),
             new NodeScheduleRuns(node, source),
             source.schedules(),
@@ -83,7 +83,7 @@ final class SchedulesFeature implements Feature, ExecutionHook {
     }
   }
 
-  private synchronized void work() throws InterruptedException {
+  private synchronized void work() {
     if (stopping) {
       return;
     }
@@ -138,7 +138,8 @@ final class SchedulesFeature implements Feature, ExecutionHook {
               ? new RunResult(
                   false, "it was only a dry run; see echofield config check\n" + end.text())
               : new RunResult(end.done(), end.text());
-      scheduler.ended(new Scheduler.Ended(job.task(), job.action(), job.parameters(), result));
+      scheduler.ended(
+          new Scheduler.Ended(job.task(), job.action(), job.parameters(), result, job.resumed()));
     }
   }
 

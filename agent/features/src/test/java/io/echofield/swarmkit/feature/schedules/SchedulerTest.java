@@ -240,11 +240,11 @@ class SchedulerTest {
     machine.verdict = new ExecutionGate.Refuse("no such script");
     machine.runFor(DAY);
     machine.scheduler.ended(
-        new Scheduler.Ended(TaskId.ROSTER, new ActionName("other"), Map.of(), FINE));
+        new Scheduler.Ended(TaskId.ROSTER, new ActionName("other"), Map.of(), FINE, false));
     machine.runFor(MINUTE);
     assertThat(machine.status().failures()).isOne();
     machine.scheduler.ended(
-        new Scheduler.Ended(TaskId.ROSTER, new ActionName("maps"), Map.of(), FINE));
+        new Scheduler.Ended(TaskId.ROSTER, new ActionName("maps"), Map.of(), FINE, false));
     machine.runFor(MINUTE);
 
     assertThat(machine.status().failures()).isZero();
@@ -275,7 +275,7 @@ class SchedulerTest {
     machine.open.forEach(
         task ->
             machine.scheduler.ended(
-                new Scheduler.Ended(task, new ActionName("maps"), Map.of(), FULL)));
+                new Scheduler.Ended(task, new ActionName("maps"), Map.of(), FULL, false)));
     machine.open.clear();
     machine.runFor(DAY);
 

@@ -7,9 +7,9 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskId;
-import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.text.WaitCode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -45,7 +45,10 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
 
   // what a test sets
   List<ScheduledAction> schedules;
+  ZoneId zone;
   long clockOffMillis;
+  boolean oneAtATime;
+  boolean cancelled;
   long runMillis = MINUTE;
   RunResult result = new RunResult(true, "fine");
   ExecutionGate.Verdict verdict = RUN;
@@ -57,12 +60,12 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
   final List<Start> starts = new ArrayList<>();
   final List<String> ledger = new ArrayList<>();
   final Set<TaskId> open = new TreeSet<>();
+  final List<String> shown = new ArrayList<>();
   long trueMillis;
   int interrupted;
   int writes;
   Scheduler scheduler;
 
-  private final ZoneId zone;
   private final List<Running> running = new ArrayList<>();
   private Map<String, Object> stored = Map.of();
   private long bootMillis;
@@ -74,7 +77,8 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
   }
 
   static ScheduledAction schedule(String action, Timetable when) {
-    return ScheduledAction.among(List.of(), new ActionName(action), new TreeMap<>(), when, false);
+    return ScheduledAction.among(
+        List.of(), new ActionName(action), new TreeMap<>(), when, false, false);
   }
 
   static Timetable every(long millis) {
@@ -96,7 +100,7 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
     interrupted += running.size();
     running.clear();
     bootMillis = trueMillis;
-    scheduler = new Scheduler(NAME, zone, this, this, schedules, now());
+    scheduler = new Scheduler(NAME, () -> zone, this, this, schedules, now());
   }
 
   void bootAfter(long offMillis) {
@@ -114,7 +118,8 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
       for (Running run : List.copyOf(running)) {
         if (run.untilMillis() <= trueMillis) {
           running.remove(run);
-          scheduler.ended(new Scheduler.Ended(run.id(), run.schedule().action(), Map.of(), result));
+          scheduler.ended(
+              new Scheduler.Ended(run.id(), run.schedule().action(), Map.of(), result, false));
         }
       }
       scheduler.work(schedules, now());
@@ -162,7 +167,11 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
 
   @Override
   public ExecutionGate.Verdict judge(ScheduledAction schedule) {
-    return verdict;
+    return oneAtATime
+            && !schedule.parallel()
+            && running.stream().anyMatch(run -> !run.schedule().parallel())
+        ? new ExecutionGate.Wait(WaitCode.WAIT_OTHER_ACTION.reason())
+        : verdict;
   }
 
   @Override
@@ -185,8 +194,23 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
   }
 
   @Override
-  public RunResult resume(TaskId run) {
-    return ofRoot.orElse(new RunResult(false, TaskSteps.INTERRUPTED));
+  public boolean isRunning(TaskId run) {
+    ofRoot.ifPresent(
+        end ->
+            scheduler.ended(
+                new Scheduler.Ended(run, new ActionName("of-root"), Map.of(), end, true)));
+    return running.stream().anyMatch(one -> one.id().equals(run));
+  }
+
+  @Override
+  public Optional<TaskId> show(TaskId run, String note) {
+    shown.add(note);
+    return Optional.of(TaskId.ROSTER);
+  }
+
+  @Override
+  public boolean isCancelled(TaskId task) {
+    return cancelled;
   }
 
   @Override

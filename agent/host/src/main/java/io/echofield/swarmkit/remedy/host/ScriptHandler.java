@@ -23,10 +23,6 @@ import java.util.function.Consumer;
  * <p>The result is the end of its output. After a failure, that follows the reason's line.
  */
 public final class ScriptHandler implements RemediationHandler {
-  /** The most that {@link #extraNanos} returns. */
-  public static final long EXTRA_NANOS_MAX =
-      TimeUnit.MILLISECONDS.toNanos(ScriptHeader.TIMEOUT_MILLIS_MAX);
-
   static final String FILE = "file";
   static final String TIMEOUT = "timeout_ms";
 
@@ -76,13 +72,17 @@ public final class ScriptHandler implements RemediationHandler {
     }
     long millis = Long.parseLong(Parameters.required(parameters, TIMEOUT));
     long timeout = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
-    Program.Ended ended =
-        MachineCall.within(
-            deadlineNanos, end -> run(file, parameters, end - timeout < 0 ? end : timeout));
-    String output = ScriptOutput.end(ended.output());
-    if (output.startsWith(OneLine.CUT)) {
-      whole.accept(ended.output());
+    Program.Ended ended;
+    try {
+      ended =
+          MachineCall.within(
+              deadlineNanos, end -> run(file, parameters, end - timeout < 0 ? end : timeout));
+    } catch (RemedyException e) {
+      throw e.getCause() instanceof Program.Stopped stopped
+          ? new RemedyException("the script was stopped\n" + keep(stopped.output()), e)
+          : e;
     }
+    String output = keep(ended.output());
     if (ended.late()) {
       throw new RemedyException(
           "the script was killed after its timeout of " + Spans.text(millis) + "\n" + output);
@@ -92,6 +92,15 @@ public final class ScriptHandler implements RemediationHandler {
     return ended.strays() == 0
         ? output
         : ScriptOutput.end(output + "\n(ended the processes that the script left running)");
+  }
+
+  /** Returns the end of the output, and passes all of it on if there is more. */
+  private String keep(String output) {
+    String end = ScriptOutput.end(output);
+    if (end.startsWith(OneLine.CUT)) {
+      whole.accept(output);
+    }
+    return end;
   }
 
   private static Program.Ended run(String file, Map<String, String> parameters, long deadlineNanos)

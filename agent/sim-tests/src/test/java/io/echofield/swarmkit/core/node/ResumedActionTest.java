@@ -35,20 +35,7 @@ class ResumedActionTest {
 
     @Override
     public List<Job.RunRemedy> resumable() {
-      return node.executed.stream()
-          .limit(1)
-          .map(
-              job ->
-                  new Job.RunRemedy(
-                      job.task(),
-                      job.gen(),
-                      job.term(),
-                      job.action(),
-                      job.parameters(),
-                      false,
-                      job.order(),
-                      true))
-          .toList();
+      return node.executed.stream().limit(1).map(Job.RunRemedy::asResumed).toList();
     }
   }
 

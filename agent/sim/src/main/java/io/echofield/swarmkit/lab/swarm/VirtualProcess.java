@@ -285,7 +285,7 @@ final class VirtualProcess {
                   remedy.dryRun() ? RepairNote.DRY_RUN + "runs" : "ran",
                   remedy.action().text().equals("absent"));
       later(node.remedyMillis, () -> endRemedy(end));
-    } else {
+    } else if (job instanceof Job.RunChecks) {
       Findings found = node.machine.look();
       later(1, () -> apply(now -> new Event.CheckFinished(now, found, List.of())));
     }

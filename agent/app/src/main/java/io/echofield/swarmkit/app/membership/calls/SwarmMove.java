@@ -92,6 +92,8 @@ public final class SwarmMove {
             before,
             () -> {
               before.stopBroker();
+              before.jobs().scripts().endAll(); // nobody could see or cancel them in the next swarm
+
               return make(folders, entry);
             });
     archive.filter(past -> hadTasks).ifPresent(past -> answer.put("archive", past.toString()));

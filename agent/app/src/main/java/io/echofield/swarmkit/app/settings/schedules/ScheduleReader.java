@@ -29,6 +29,9 @@ import java.util.stream.Stream;
 
 /** Reads {@code schedules} of a machine's own file, or of a shared one. */
 public final class ScheduleReader {
+  /** The key that lets a script run beside others. */
+  public static final String PARALLEL = "parallel";
+
   private static final String KEY = SettingKey.SCHEDULES.name();
   private static final int TIMES_MAX = 24;
   private static final int PARAMETERS_MAX = 8;
@@ -81,9 +84,17 @@ public final class ScheduleReader {
               + " bytes in all; shorten them");
     }
     Optional<Timetable> when = timetable();
+    boolean parallel = entry.flag(PARALLEL).map(SourcedValue::value).orElse(false);
+    if (parallel && action.filter(name -> Orders.isBuiltIn(name.text())).isPresent()) {
+      entry.fault(
+          entry.at(),
+          entry.name(PARALLEL) + ": a restart or reboot always waits for its turn; remove it");
+    }
     entry.finishWithValues();
     return action.flatMap(
-        name -> when.map(times -> ScheduledAction.among(others, name, parameters, times, false)));
+        name ->
+            when.map(
+                times -> ScheduledAction.among(others, name, parameters, times, false, parallel)));
   }
 
   private Optional<ActionName> action() {

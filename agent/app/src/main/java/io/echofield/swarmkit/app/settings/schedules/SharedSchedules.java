@@ -50,7 +50,8 @@ public final class SharedSchedules {
     for (SourcedValue<ScheduledAction> each : written) {
       ScheduledAction given = each.value();
       ScheduledAction schedule =
-          ScheduledAction.among(all, given.action(), given.parameters(), given.when(), true);
+          ScheduledAction.among(
+              all, given.action(), given.parameters(), given.when(), true, given.parallel());
       Optional<String> why = refusal(schedule, check);
       if (why.isPresent()) {
         remarks.add("the schedule in line " + each.origin().line() + " is left out: " + why.get());

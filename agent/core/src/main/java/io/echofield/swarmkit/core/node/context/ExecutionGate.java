@@ -25,7 +25,11 @@ public interface ExecutionGate {
    * task.
    */
   default Verdict judgeOwn(
-      ActionName action, SortedMap<String, String> parameters, Author self, Roster roster) {
+      ActionName action,
+      SortedMap<String, String> parameters,
+      boolean parallel,
+      Author self,
+      Roster roster) {
     return new Refuse("this node runs only tasks");
   }
 

@@ -43,6 +43,8 @@ public sealed interface Command {
 
     Reply.Result startRun(StartRun startRun);
 
+    Reply.Result showRun(ShowRun show);
+
     Reply.Result recordRun(RecordRun recordRun);
 
     Reply.Result addNote(AddNote addNote);
@@ -187,7 +189,8 @@ public sealed interface Command {
    *
    * @param id stands for the task in the job
    */
-  record StartRun(TaskId id, ActionName action, SortedMap<String, String> parameters)
+  record StartRun(
+      TaskId id, ActionName action, SortedMap<String, String> parameters, boolean parallel)
       implements Command {
     public StartRun {
       parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
@@ -196,6 +199,17 @@ public sealed interface Command {
     @Override
     public Reply.Result accept(Visitor visitor) {
       return visitor.startRun(this);
+    }
+  }
+
+  /**
+   * Give a script that {@link StartRun} started a running task with this note, by which all nodes
+   * see it and operators can cancel it.
+   */
+  record ShowRun(TaskId id, String note) implements Command {
+    @Override
+    public Reply.Result accept(Visitor visitor) {
+      return visitor.showRun(this);
     }
   }
 

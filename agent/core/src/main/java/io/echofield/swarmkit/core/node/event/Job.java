@@ -14,11 +14,15 @@ public sealed interface Job {
   /** Run all health checks. */
   record RunChecks() implements Job {}
 
+  /** End the script of a job, which then reports its own end. May be repeated. */
+  record Stop(RunRemedy run) implements Job {}
+
   /**
-   * Run an action, whose start is already durable. At most one order and one other action run.
+   * Run an action, whose start is already durable. One runs in each {@link #lane}.
    *
    * @param resumed whether an earlier session started the action, so that only its result is
    *     awaited
+   * @param parallel whether it is a script that runs beside the other orders
    */
   record RunRemedy(
       TaskId task,
@@ -28,7 +32,8 @@ public sealed interface Job {
       SortedMap<String, String> parameters,
       boolean dryRun,
       boolean order,
-      boolean resumed)
+      boolean resumed,
+      boolean parallel)
       implements Job {
     /** The term of a run without a task; those of tasks begin with 1. */
     public static final int NO_TASK = 0;
@@ -46,7 +51,32 @@ public sealed interface Job {
         SortedMap<String, String> parameters,
         boolean dryRun,
         boolean order) {
-      this(task, gen, term, action, parameters, dryRun, order, false);
+      this(task, gen, term, action, parameters, dryRun, order, false, false);
+    }
+
+    /** Returns the name that all jobs share which run one after the other. */
+    public String lane() {
+      return lane(action, order, parallel);
+    }
+
+    /** Returns the lane of a job with these properties. */
+    public static String lane(ActionName action, boolean order, boolean parallel) {
+      return !order ? "action" : parallel ? "parallel-" + action : "order";
+    }
+
+    /** Whether it runs a script, which can be stopped and outlives a change of the settings. */
+    public boolean isScript() {
+      return order && !action.text().equals("restart") && !action.text().equals("reboot");
+    }
+
+    /** Returns the job that awaits this one's result. */
+    public RunRemedy asResumed() {
+      return new RunRemedy(task, gen, term, action, parameters, dryRun, order, true, parallel);
+    }
+
+    /** Whether both are the same attempt, though one may only await it. */
+    public boolean isSameAttempt(RunRemedy other) {
+      return task.equals(other.task) && gen == other.gen && term == other.term;
     }
   }
 }

@@ -1,0 +1,46 @@
+package io.echofield.swarmkit.app.jobs;
+
+import io.echofield.swarmkit.core.heal.Precautions;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.SafetyGate;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What an agent knows of its jobs, and keeps when it restarts its node. */
+public record AgentJobs(RunningScripts scripts, StartHold hold) {
+  public AgentJobs() {
+    this(new RunningScripts(), new StartHold());
+  }
+
+  /** Returns the state of a machine together with that of these jobs. */
+  public SafetyGate.Machine on(SafetyGate.Machine machine) {
+    return new SafetyGate.Machine() {
+      @Override
+      public Optional<String> held(boolean restarts) {
+        return machine.held(restarts);
+      }
+
+      @Override
+      public Optional<String> ordersHeld(boolean parallel) {
+        return machine.ordersHeld(parallel);
+      }
+
+      @Override
+      public Optional<String> refusal(Action action, Precautions precautions) {
+        return machine.refusal(action, precautions);
+      }
+
+      @Override
+      public boolean awaitsSettings() {
+        return hold.isOn();
+      }
+
+      @Override
+      public List<Job.RunRemedy> resumable() {
+        return Stream.concat(scripts.resumable().stream(), machine.resumable().stream()).toList();
+      }
+    };
+  }
+}

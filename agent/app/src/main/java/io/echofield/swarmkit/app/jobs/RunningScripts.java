@@ -1,0 +1,128 @@
+package io.echofield.swarmkit.app.jobs;
+
+import io.echofield.swarmkit.app.root.RootStop;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.machine.process.Program;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Runs the scripts of an agent. They outlive its node, so that new settings need not wait for them:
+ * the next node resumes their jobs. Any thread.
+ */
+public final class RunningScripts {
+  /** A script that is about to end needs no signal. */
+  private static final long LAST_MILLIS = 1_000;
+
+  /** The latest script of each lane, also after its end, which the node may have missed. */
+  private final List<Script> scripts = new ArrayList<>();
+
+  /** One attempt. Its thread is interrupted only if the agent ends it. */
+  private static final class Script {
+    private final Job.RunRemedy job;
+    private final boolean ofRoot;
+    private final CompletableFuture<Function<Now, Event>> end = new CompletableFuture<>();
+    private Thread thread;
+    private boolean stopped;
+    private volatile boolean abandoned;
+
+    private Script(Job.RunRemedy job, boolean ofRoot) {
+      this.job = job;
+      this.ofRoot = ofRoot;
+    }
+  }
+
+  /**
+   * Starts a script, or awaits it if the job resumes one of this agent.
+   *
+   * @param ofRoot whether {@code run} only waits for root's process
+   * @param run returns within the script's timeout, or once an interrupt has ended the script
+   */
+  synchronized void start(
+      Job.RunRemedy job,
+      boolean ofRoot,
+      Supplier<HostJobs.Result> run,
+      Consumer<Function<Now, Event>> ended) {
+    Script script =
+        find(job).filter(any -> job.resumed()).orElseGet(() -> launch(job, ofRoot, run));
+    CompletableFuture<Void> unused = script.end.thenAccept(ended);
+  }
+
+  private Script launch(Job.RunRemedy job, boolean ofRoot, Supplier<HostJobs.Result> run) {
+    scripts.removeIf(
+        old -> !job.resumed() && old.end.isDone() && old.job.lane().equals(job.lane()));
+    Script script = new Script(job, ofRoot);
+    scripts.add(script);
+    script.thread =
+        Daemons.start(
+            "script",
+            () -> {
+              HostJobs.Result result = run.get();
+              // The next agent reports it: as interrupted, or with the result of root's process.
+              if (result.done() || !script.abandoned) {
+                script.end.complete(result::event);
+              }
+            });
+
+    return script;
+  }
+
+  private Optional<Script> find(Job.RunRemedy job) {
+    return scripts.stream().filter(script -> script.job.isSameAttempt(job)).findFirst();
+  }
+
+  /** Ends a cancelled script; returns immediately. */
+  synchronized void stop(Job.RunRemedy job) {
+    find(job)
+        .filter(script -> !script.stopped)
+        .ifPresent(
+            script -> {
+              script.stopped = true;
+              if (script.ofRoot) {
+                Daemons.start("stop-script", () -> RootStop.ask(job, script.thread));
+              } else {
+                script.thread.interrupt();
+              }
+            });
+  }
+
+  /** Returns the jobs by which a new node awaits the scripts of earlier ones. */
+  public synchronized List<Job.RunRemedy> resumable() {
+    return scripts.stream().map(script -> script.job.asResumed()).toList();
+  }
+
+  /** Ends all scripts but root's, with time to clean up. Their node must start no more. */
+  public void endAll() {
+    List<Script> all;
+    synchronized (this) {
+      all = List.copyOf(scripts);
+      scripts.clear();
+    }
+    await(all, LAST_MILLIS);
+    for (Script script : all) {
+      script.abandoned = true;
+      script.thread.interrupt();
+    }
+    await(all, Program.OVERTIME_MILLIS_MAX);
+  }
+
+  private static void await(List<Script> all, long millis) {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
+    try {
+      for (Script script : all) {
+        TimeUnit.NANOSECONDS.timedJoin(script.thread, end - System.nanoTime());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -1,0 +1,27 @@
+package io.echofield.swarmkit.app.jobs;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Keeps an agent from starting or refusing any task while other settings are about to apply, since
+ * these may give or withdraw consent. Any thread.
+ */
+public final class StartHold {
+  /** The command that was to bring the settings may have been killed. A join takes 90 s at most. */
+  private static final long NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
+
+  private volatile long endNanos = System.nanoTime();
+
+  /** Begins or renews the hold. */
+  public void begin() {
+    endNanos = System.nanoTime() + NANOS_MAX;
+  }
+
+  public void end() {
+    endNanos = System.nanoTime();
+  }
+
+  public boolean isOn() {
+    return endNanos - System.nanoTime() > 0;
+  }
+}

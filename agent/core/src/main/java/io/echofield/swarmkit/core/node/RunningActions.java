@@ -1,0 +1,167 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Phase;
+import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Job;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Keeps the actions that run on this node, each with its task, and stops cancelled ones. One
+ * thread.
+ */
+final class RunningActions {
+  /** A job that has not ended. */
+  static final class Run {
+    private final Job.RunRemedy job;
+
+    /** A scheduled run gets a task only if it lasts long. */
+    private Optional<TaskKey> task;
+
+    private boolean stopped;
+
+    private Run(Job.RunRemedy job, Optional<TaskKey> task) {
+      this.job = job;
+      this.task = task;
+    }
+
+    Optional<TaskKey> task() {
+      return task;
+    }
+
+    /** Returns its term in that task. */
+    int term() {
+      return Math.max(1, job.term());
+    }
+  }
+
+  private final NodeContext node;
+  private final DueTasks due;
+  private final List<Run> runs = new ArrayList<>(2);
+
+  RunningActions(NodeContext node, DueTasks due) {
+    this.node = node;
+    this.due = due;
+  }
+
+  void start(Job.RunRemedy job) {
+    runs.add(new Run(job, job.resumed() ? findTask(job) : ownTask(job)));
+    node.out.job(job);
+  }
+
+  /** Takes over a job of an earlier core of this process. */
+  void keep(Job.RunRemedy job) {
+    runs.add(new Run(job, findTask(job)));
+  }
+
+  private static Optional<TaskKey> ownTask(Job.RunRemedy job) {
+    return Optional.of(job.task().key()).filter(any -> job.term() != Job.RunRemedy.NO_TASK);
+  }
+
+  /**
+   * A script never has two scheduled runs at a time, so its name finds what {@link #show} wrote.
+   */
+  private Optional<TaskKey> findTask(Job.RunRemedy job) {
+    return ownTask(job)
+        .or(
+            () ->
+                due.keys(job.action(), true).stream()
+                    .filter(key -> job.isScript() && !runs(key))
+                    .flatMap(key -> node.ledger.task(key).stream())
+                    .filter(
+                        task ->
+                            task.creator().equals(node.self)
+                                && task.body().action().equals(job.action()))
+                    .filter(
+                        task ->
+                            task.phase() == Phase.RUNNING && task.gen() == 0 && task.term() == 1)
+                    .filter(task -> ScheduleNote.schedule(task).isPresent())
+                    .map(task -> task.id().key())
+                    .findFirst());
+  }
+
+  /**
+   * Returns the task of a scheduled run, which it writes first if need be; empty if the run has
+   * ended.
+   */
+  Optional<TaskId> show(Command.ShowRun show, LedgerWriter writer) {
+    Optional<Run> run = of(show.id().key()).filter(one -> one.job.isScript());
+    if (run.isPresent() && run.get().task.isEmpty()) {
+      TaskKey task =
+          writer
+              .addTask(
+                  new Command.AddTask(
+                      run.get().job.action(), node.self, Spec.of(new TreeMap<>()), false))
+              .key();
+      writer.writeOwn(task.bytes(), new Body.Note(show.note()));
+      writer.writeOwn(task.bytes(), new Body.Life(0, 1, Phase.RUNNING, ""));
+      run.get().task = Optional.of(task);
+    }
+    return run.flatMap(Run::task).flatMap(node.ledger::task).map(TaskView::id);
+  }
+
+  /** Returns the run whose job has this key. */
+  Optional<Run> of(TaskKey job) {
+    return runs.stream().filter(run -> run.job.task().key().equals(job)).findFirst();
+  }
+
+  /** Removes the run of a job that has ended; empty if there is none. */
+  Optional<Run> end(TaskKey job, int gen, int term) {
+    Optional<Run> run = of(job).filter(one -> one.job.gen() == gen && one.job.term() == term);
+    run.ifPresent(runs::remove);
+    return run;
+  }
+
+  /**
+   * Stops the scripts whose tasks are cancelled. A node that was away may find them reopened or
+   * forgotten since. Other actions end within a minute.
+   */
+  void stopCancelled() {
+    for (Run run : runs) {
+      if (run.job.isScript() && !run.stopped && run.task.isPresent()) {
+        run.stopped =
+            node.ledger
+                .task(run.task.get())
+                .filter(
+                    task -> task.status() != TaskStatus.CANCELLED && task.gen() == run.job.gen())
+                .isEmpty();
+        if (run.stopped) {
+          node.out.job(new Job.Stop(run.job));
+        }
+      }
+    }
+  }
+
+  boolean any() {
+    return !runs.isEmpty();
+  }
+
+  boolean runs(TaskKey task) {
+    return runs.stream().anyMatch(run -> run.task.equals(Optional.of(task)));
+  }
+
+  /** Whether an order may start now, or else any other action. */
+  boolean isFree(boolean order) {
+    return runs.stream().noneMatch(run -> run.job.order() == order && !run.job.parallel());
+  }
+
+  /** Returns the action for whose end a scheduled run must wait. */
+  Optional<ActionName> ahead(ActionName action, boolean order, boolean parallel) {
+    String lane = Job.RunRemedy.lane(action, order, parallel);
+    return runs.stream()
+        .map(run -> run.job)
+        .filter(job -> job.lane().equals(lane) || job.action().equals(action))
+        .map(Job.RunRemedy::action)
+        .findFirst();
+  }
+}
