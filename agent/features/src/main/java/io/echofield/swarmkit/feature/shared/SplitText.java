@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.shared;
 import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.IntPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -14,6 +15,9 @@ import java.util.stream.IntStream;
  * @param newer the lines of {@code scripts} and {@code schedules}; empty if there are none
  */
 public record SplitText(String known, String newer) {
+  /** Begins a comment that has its line as it was written. */
+  private static final String WRITTEN = " #written:";
+
   /** {@code isNewer} takes the number of a line, from 1. */
   public static SplitText of(String yaml, IntPredicate isNewer) {
     StringJoiner known = new StringJoiner("\n");
@@ -27,10 +31,26 @@ public record SplitText(String known, String newer) {
     return new SplitText(known.toString(), newer.toString().isBlank() ? "" : newer.toString());
   }
 
+  /** Hides a key of the newer lines from the releases that read these lines but not that key. */
+  public SplitText hiding(Pattern key) {
+    return new SplitText(
+        known,
+        lines(newer).stream()
+            .map(
+                line ->
+                    key.matcher(line).find() || line.contains(WRITTEN)
+                        ? key.matcher(line).replaceAll("").replace(WRITTEN, " #").stripTrailing()
+                            + WRITTEN
+                            + line
+                        : line)
+            .collect(Collectors.joining("\n")));
+  }
+
   /** Returns the file as it was. */
   public String whole() {
     List<String> first = lines(known);
-    List<String> second = lines(newer);
+    List<String> second =
+        lines(newer).stream().map(line -> line.replaceFirst("^.*?" + WRITTEN, "")).toList();
     return IntStream.range(0, first.size())
         .mapToObj(i -> first.get(i) + (i < second.size() ? second.get(i) : ""))
         .collect(Collectors.joining("\n"));

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.settings.shared;
 
 import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.settings.schedules.ScheduleReader;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
@@ -9,11 +10,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Separates the keys that release 05d015c2 does not know from the rest of a shared text. */
 public final class NewerKeys {
   private static final List<String> KEYS = List.of(ScriptList.KEY, "schedules");
+
+  /**
+   * Release 3775dedd would refuse the whole text for it. Without it, the schedule waits for its
+   * turn there.
+   */
+  private static final Pattern PARALLEL =
+      Pattern.compile(
+          "(?<=[\\s{,])[\"']?"
+              + ScheduleReader.PARALLEL
+              + "[\"']?\\s*:\\s*[\"']?(?i:true|false|yes|no|on|off)\\b[\"']? *,?");
 
   private NewerKeys() {}
 
@@ -22,7 +34,7 @@ public final class NewerKeys {
     NavigableMap<Integer, Boolean> beginnings = new TreeMap<>(Map.of(0, false));
     entries(yaml, new Faults())
         .forEach(entry -> beginnings.put(entry.at().line(), KEYS.contains(entry.key())));
-    return SplitText.of(yaml, line -> beginnings.floorEntry(line).getValue());
+    return SplitText.of(yaml, line -> beginnings.floorEntry(line).getValue()).hiding(PARALLEL);
   }
 
   /** Adds a fault if the rest of a valid text is not the same without these lines. */
