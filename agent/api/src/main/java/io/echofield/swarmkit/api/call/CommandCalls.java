@@ -70,6 +70,7 @@ final class CommandCalls {
                   file("membership"),
                   list("links"),
                   flag("leave"),
+                  flag("reload_follows"),
                   flag("rename").onlyWith("membership"))
               .changing("join the swarm of the invitation"),
           CallSignature.of("join.progress"),

@@ -99,7 +99,11 @@ public final class AnswerPrinter {
   public static int failed(Globals globals, String[] arguments, Exception thrown)
       throws IOException, InterruptedException {
     if (thrown instanceof OwnerProcess.Needed owner) {
-      return owner.run(arguments);
+      try {
+        return owner.run(arguments);
+      } catch (Failure afterwards) {
+        return print(globals, afterwards);
+      }
     }
     if (thrown instanceof Failure failure) {
       return print(globals, failure);

@@ -30,11 +30,17 @@ public final class OwnerProcess {
   /** Otherwise any process of the same user could load code into this one and use root's rights. */
   private static final String NO_ATTACHING = "-XX:+DisableAttachMechanism";
 
+  private static final String MARK = "ECHOFIELD_FOR_ROOT";
   private static final String SETPRIV = "setpriv";
   private static final String JAVA_OPTIONS = "ECHOFIELD_JAVA_OPTS";
   private static final long TRIAL_SECONDS_MAX = 10;
 
   private OwnerProcess() {}
+
+  /** Whether this process runs a command of root again. */
+  static boolean isThisOne() {
+    return System.getenv(MARK) != null;
+  }
 
   /** Thrown when the command cannot continue as root; the caller must call {@link #run}. */
   static final class Needed extends RuntimeException {
@@ -42,6 +48,7 @@ public final class OwnerProcess {
 
     private final transient List<String> prefix;
     private final boolean ofService;
+    private transient Runnable finish = () -> {};
     private transient Runnable undo = () -> {};
 
     private Needed(List<String> prefix, boolean ofService) {
@@ -50,9 +57,10 @@ public final class OwnerProcess {
       this.ofService = ofService;
     }
 
-    /** Adds what root does if the other process fails, and returns this. */
-    Needed ifItFails(Runnable steps) {
-      undo = steps;
+    /** Adds what root does after the other process, and returns this. */
+    Needed then(Runnable ifItSucceeds, Runnable ifItFails) {
+      finish = ifItSucceeds;
+      undo = ifItFails;
       return this;
     }
 
@@ -68,6 +76,7 @@ public final class OwnerProcess {
       command.add(launcher().orElseThrow().toString());
       command.addAll(List.of(arguments));
       ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+      builder.environment().put(MARK, "1");
       builder.environment().merge(JAVA_OPTIONS, NO_ATTACHING, (given, more) -> given + " " + more);
       // With root's rights, it would create a class archive for root that the other user could
       // change.
@@ -83,9 +92,7 @@ public final class OwnerProcess {
       Runtime.getRuntime()
           .addShutdownHook(new Thread(() -> Runtime.getRuntime().halt(end(process)), "stop"));
       int exit = process.waitFor();
-      if (exit != Exit.OK) {
-        undo.run();
-      }
+      (exit == Exit.OK ? finish : undo).run();
       return exit;
     }
 

@@ -18,7 +18,8 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.IntSupplier;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.ToIntFunction;
 
 /** Changes the {@link ConsentFile} of the chosen node, and makes its running agent apply it. */
 public final class StoredConsent {
@@ -64,16 +65,20 @@ public final class StoredConsent {
       content.consent().items(Consent.Listed.FILES).forEach(folder -> provide(Path.of(folder)));
     }
     // Also if the file is unchanged: an earlier command may have ended between the two steps.
-    AgentChoice.running(globals).ifPresent(this::reload);
+    AgentChoice.running(globals).ifPresent(running -> reload(running, false));
   }
 
-  private void write(ConsentFile.Content content) {
+  private void requireRight() {
     if (file.ofRoot() && !ThisUser.isRoot()) {
       throw new Failure(
           Exit.DENIED,
           "only root may change the consent and labels of the service",
           "type the same with sudo in front");
     }
+  }
+
+  private void write(ConsentFile.Content content) {
+    requireRight();
     try {
       file.write(content);
     } catch (IOException e) {
@@ -101,10 +106,10 @@ public final class StoredConsent {
     }
   }
 
-  private void reload(RunningAgent running) {
+  private void reload(RunningAgent running, boolean onlyChecks) {
     try (AgentCalls agent =
         AgentChoice.calls(running, globals.timeoutMillis(AgentRequirement.RESTART))) {
-      ApiAnswer answer = agent.call("agent.reload", Map.of());
+      ApiAnswer answer = agent.call("agent.reload", Map.of("check", onlyChecks));
       if (answer.isError()) {
         AnswerFields refusal = new AnswerFields(answer.document());
         throw new Failure(
@@ -113,29 +118,46 @@ public final class StoredConsent {
             refusal.text("next"));
       } else if (answer.text("state").equals("waiting")) {
         HintPrinter.print(
-            globals, List.of("The node applies this when its running action has ended."));
+            globals,
+            List.of(
+                "The node applies this when its running action has ended, before the next one."));
       }
     }
   }
 
   /**
-   * Runs a command with this content in the file, and restores the file if the command fails.
+   * Runs a command that joins a swarm. Consent that is withdrawn ends before it, and returns if the
+   * command fails. The rest applies only after the join, so that it never serves the earlier swarm.
    *
-   * @return its exit code
+   * @param command gets what it must run once it has joined, and returns its exit code
    */
-  public int during(ConsentFile.Content content, IntSupplier command) {
+  public int during(ConsentFile.Content content, ToIntFunction<Runnable> command) {
+    if (OwnerProcess.isThisOne()) {
+      return command.applyAsInt(() -> {}); // root does the rest
+    }
+    AtomicBoolean joined = new AtomicBoolean();
     try {
-      if (!file.ofRoot() && Files.notExists(file.path().getParent())) {
-        globals
-            .agent(new AgentRequirement(AgentRequirement.RESTART.timeout(), true))
-            .close(); // creates the node
+      if (!content.equals(before)) {
+        requireRight();
       }
-      store(content);
-      return command.getAsInt();
+      Consent kept =
+          before.consent().minus(before.consent().minus(content.consent().words()).words());
+      if (kept.equals(before.consent())) {
+        AgentChoice.running(globals).ifPresent(running -> reload(running, true));
+      } else {
+        store(new ConsentFile.Content(kept, before.labels()));
+      }
+      return command.applyAsInt(
+          () -> {
+            joined.set(true);
+            store(content);
+          });
     } catch (OwnerProcess.Needed e) {
-      throw e.ifItFails(this::restore);
+      throw e.then(() -> store(content), this::restore);
     } catch (RuntimeException e) {
-      restore();
+      if (!joined.get()) {
+        restore();
+      }
       throw e;
     }
   }

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.jobs.StartHold;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.InviteCode;
@@ -69,9 +70,18 @@ public final class SwarmJoin {
 
   /** Joins. The answer names what the machine accepts, since that now applies to this swarm. */
   public Map<String, Object> join(Arguments arguments) throws AgentException, KeyException {
-    Map<String, Object> document = enter(arguments);
-    document.put("accepts", Consent.of(agent.configured()).words());
-    return document;
+    StartHold hold = agent.node().jobs().hold();
+    if (arguments.flag("reload_follows")) {
+      hold.begin(); // orders may be waiting in the swarm, and need the consent that it brings
+    }
+    try {
+      Map<String, Object> document = enter(arguments);
+      document.put("accepts", Consent.of(agent.configured()).words());
+      return document;
+    } catch (AgentException | KeyException | RuntimeException e) {
+      hold.end();
+      throw e;
+    }
   }
 
   private Map<String, Object> enter(Arguments arguments) throws AgentException, KeyException {

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.membership.keys.MembershipText;
+import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.ConsentOptions;
@@ -109,14 +110,14 @@ public final class JoinCommand extends Subcommand {
       new JoinOptions(globals, recordFolder).record(consent, links());
     }
     if (consent.isEmpty()) {
-      return join();
+      return join(() -> {});
     }
-    // First, because orders may be waiting for this machine in the swarm.
+
     StoredConsent stored = new StoredConsent(globals);
     return stored.during(consent.over(stored.before()), this::join);
   }
 
-  private int join() {
+  private int join(Runnable storeConsent) {
     try (AgentCalls agent = globals.agent(EFFORT);
         SecretText.Secret secret =
             SecretText.code(globals, Optional.ofNullable(code), !consent.isEmpty())) {
@@ -126,6 +127,9 @@ public final class JoinCommand extends Subcommand {
       if (!links().isEmpty()) {
         arguments.put("links", links());
       }
+      if (!consent.isEmpty()) {
+        arguments.put("reload_follows", true);
+      }
       if (leave) {
         arguments.put("leave", true);
       }
@@ -134,6 +138,11 @@ public final class JoinCommand extends Subcommand {
       }
       ApiAnswer answer =
           ProgressDisplay.call(globals, agent, "join", arguments, new Tried(agent)::text);
+      if (!answer.isError() && !consent.isEmpty()) {
+        storeConsent.run();
+        Consent before = Consent.parse(new AnswerFields(answer.document()).texts("accepts"));
+        answer.document().put("accepts", before.plus(consent.alone().consent()).words());
+      }
       try (ProgressLine progress = ProgressDisplay.line(globals)) {
         answer = RosterPages.read(agent, answer, secret.rest(), progress);
       }
