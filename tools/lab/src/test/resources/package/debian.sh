@@ -460,6 +460,23 @@ base file put /tmp/tiles --on station --to /srv/tiles --wait
 base file get station /srv/tiles/tiles --to /tmp/tiles.back
 cmp /tmp/tiles /tmp/tiles.back
 
+step 'cancel a script of root that has outlived an agent, beside a parallel one'
+script hang '# as: root' '# timeout: 8h' "trap 'echo cleaned; exit 1' TERM" ': >/srv/hangs' 'sleep 28000 & wait'
+script sample '# as: root' ': >/srv/sample'
+hang=$(base task add hang --on station --unchecked -o json | grep -oP '"id":"\K\w+')
+await test -e /srv/hangs
+answers 'parallel sample' 'untried refused: * has no parallel schedule for sample'
+cp /etc/echofield/service.yaml /tmp/before.yaml
+echo "schedules: [{do: sample, every: 5s, parallel: true}]" >>/etc/echofield/service.yaml
+echo 'remediation: {limits: {sample: 1000 per hour}}' >>/etc/echofield/service.yaml
+systemctl restart echofield
+await test -e /srv/sample
+cp /tmp/before.yaml /etc/echofield/service.yaml
+systemctl reload echofield
+[[ $(base task cancel "$hang" --wait) == "cancelled $hang" ]] || fail "$(base why task "$hang")"
+if pgrep -f 'sleep 28000'; then fail 'the script runs on'; fi
+[[ $(base task output "$hang") == cleaned ]] || fail 'the script could not clean up'
+
 step 'give root only what the file allows'
 answers restart 'untried refused: remediation.mode is dry-run *'
 answers $'order restart\nservice=logger' 'untried refused: parameter service must be one of web'

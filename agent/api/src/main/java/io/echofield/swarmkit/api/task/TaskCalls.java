@@ -35,6 +35,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Answers calls about tasks. Any thread but the node's own. */
 public final class TaskCalls {
@@ -285,7 +286,15 @@ public final class TaskCalls {
 
   private ApiAnswer taskCancel(Arguments arguments) {
     String reason = arguments.optionalText("reason").orElse("");
-    return ofTask(arguments, "task.cancel", task -> new Command.CancelTask(task, reason));
+    ApiAnswer answer =
+        ofTask(arguments, "task.cancel", task -> new Command.CancelTask(task, reason));
+    if (!answer.isError()) {
+      Map<String, Object> task = task(arguments, TaskDocuments::brief).document();
+      Stream.of("cancelling", "code", "fields", "why")
+          .filter(task::containsKey)
+          .forEach(field -> answer.document().put(field, task.get(field)));
+    }
+    return answer;
   }
 
   /** Runs a command for one task. */

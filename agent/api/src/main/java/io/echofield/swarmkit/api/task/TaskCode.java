@@ -9,6 +9,8 @@ public enum TaskCode implements Reason.Code {
   TASK_OF_STRANGER,
   TASK_EXPIRED,
   TASK_CANCELLED,
+  TASK_CANCELLING,
+  TASK_RUNS_ON,
   TASK_GIVEN_UP,
   TASK_DONE,
   TASK_REHEARSED,

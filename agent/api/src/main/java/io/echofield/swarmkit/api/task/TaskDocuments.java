@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.Cancelling;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.claim.LeaseView;
 import io.echofield.swarmkit.core.text.Reason;
@@ -112,7 +113,12 @@ public final class TaskDocuments {
     detailed.put("starters", task.starters().stream().map(names::field).toList());
     node.lease(task.id().key())
         .ifPresent(lease -> detailed.put("lease_until", Documents.time(lease.untilWallMillis())));
-    detailed.put("remarks", task.remarks().stream().map(entries::remark).toList());
+    detailed.put(
+        "remarks",
+        task.remarks().stream()
+            .filter(remark -> !task.isOutdated(remark))
+            .map(entries::remark)
+            .toList());
     return Documents.of("task.show").with("task", detailed);
   }
 
@@ -132,6 +138,7 @@ public final class TaskDocuments {
     document.put("id", task.id().toString());
     document.put("status", task.status().word());
     document.put("expired", order.expired(task));
+    document.with("cancelling", cancelling(task));
     document.put(
         "why",
         MessageCatalog.of(reason)
@@ -152,6 +159,10 @@ public final class TaskDocuments {
     document.put("nothing_to_do", next.isEmpty());
     RepairTimeline.of(node, task).ifPresent(story -> story.put(document, reason, nowMillis));
     return document;
+  }
+
+  private Optional<Boolean> cancelling(TaskView task) {
+    return Optional.of(true).filter(any -> Cancelling.is(task, node.roster(), nowMillis));
   }
 
   private Optional<Reason> doubleRun(TaskView task) {
@@ -190,6 +201,7 @@ public final class TaskDocuments {
     document.put("proven", task.counts());
     document.put("double_run", task.doubleRun());
     document.put("expired", order.expired(task));
+    document.with("cancelling", cancelling(task));
     ReasonParts.put(document, "remark", reason);
     order
         .blocker(task)

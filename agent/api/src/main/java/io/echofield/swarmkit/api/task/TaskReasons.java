@@ -5,12 +5,15 @@ import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.problem.PeerPauses;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.BlockingJobs;
+import io.echofield.swarmkit.core.node.Cancelling;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.claim.LeaseView;
@@ -35,6 +38,7 @@ final class TaskReasons {
   private final NodeNames names;
   private final long nowMillis;
   private final TaskOrder order;
+  private final BlockingJobs jobs;
   private final List<PeerView> peers;
   private final PeerPauses pauses;
   private final boolean isLinked;
@@ -43,6 +47,7 @@ final class TaskReasons {
     this.pauses = new PeerPauses(alarmIndex);
     this.node = node;
     this.names = names;
+    this.jobs = new BlockingJobs(node, nowMillis);
     this.nowMillis = nowMillis;
     this.order = new TaskOrder(node, nowMillis);
     this.peers = node.board().views(nowMillis);
@@ -55,7 +60,7 @@ final class TaskReasons {
     } else if (!task.counts()) {
       return TaskCode.TASK_OF_STRANGER.reason().with("creator", names.of(task.creator()));
     } else if (task.status() == TaskStatus.CANCELLED) {
-      return TaskCode.TASK_CANCELLED.reason().with("text", task.reason());
+      return cancelled(task).with("text", task.reason());
     } else if (task.status() == TaskStatus.DONE) {
       return done(task).with("node", task.holder().map(names::of).orElse("A node"));
     } else if (task.settled()) {
@@ -87,6 +92,46 @@ final class TaskReasons {
   /** Returns the task's creator if this node may not change it; otherwise nothing. */
   private String typeOn(TaskView task) {
     return node.ledger().governs(node.self(), task) ? "" : names.of(task.creator());
+  }
+
+  private Reason cancelled(TaskView task) {
+    Optional<PeerView> peer =
+        task.target().or(task::holder).flatMap(machine -> node.board().view(machine, nowMillis));
+    if (Cancelling.is(task, node.roster(), nowMillis)) {
+      return about(
+              task,
+              Cancelling.runsOn(node, task) ? TaskCode.TASK_RUNS_ON : TaskCode.TASK_CANCELLING)
+          .with(
+              "absent",
+              peer.filter(view -> !view.state().isThere()).map(PeerView::label).orElse(""));
+    }
+    // It may have got the task and started it, and has not been heard since the cancel.
+    Optional<PeerView> unaware =
+        peer.filter(
+                view ->
+                    !task.phase().started()
+                        && task.updated().wallMillis()
+                            > view.peer().map(Peer::heardWallMillis).orElse(Long.MAX_VALUE))
+            .filter(
+                view ->
+                    view.state().isThere()
+                        || view.sinceWallMillis() >= task.create().hlc().wallMillis());
+    return TaskCode.TASK_CANCELLED
+        .reason()
+        .with("unaware", unaware.map(PeerView::label).orElse(""));
+  }
+
+  /** Adds the script that runs on a task's node, if there is one. */
+  private Reason withJobAhead(TaskView task, Reason reason) {
+    return task.target()
+        .filter(any -> BlockingJobs.isJob(task))
+        .flatMap(jobs::ahead)
+        .map(
+            job ->
+                reason
+                    .with("job", job.body().action().text())
+                    .with("job_task", job.id().key().brief()))
+        .orElse(reason);
   }
 
   private Reason done(TaskView task) {
@@ -180,7 +225,9 @@ final class TaskReasons {
     } else if (!task.target().get().equals(node.self())) {
       return about(task, forPeer(task, task.target().get()));
     } else if (here.isEmpty()) {
-      return about(task, node.busy() ? TaskCode.TASK_QUEUED : TaskCode.TASK_NEXT);
+      return node.busy()
+          ? withJobAhead(task, about(task, TaskCode.TASK_QUEUED))
+          : about(task, TaskCode.TASK_NEXT);
     }
     return here.get().is(WaitCode.WAIT_APPROVAL)
         ? about(task, TaskCode.TASK_NEEDS_APPROVAL)
@@ -200,7 +247,7 @@ final class TaskReasons {
     Optional<PeerView> view = node.board().view(target, nowMillis);
     return absent(view, TaskCode.TARGET_UNSEEN, TaskCode.TARGET_ABSENT)
         .or(() -> view.flatMap(peer -> heldBack(task, peer)))
-        .orElseGet(TaskCode.TARGET_NOT_STARTED::reason);
+        .orElseGet(() -> withJobAhead(task, TaskCode.TARGET_NOT_STARTED.reason()));
   }
 
   /** Returns why a reachable peer does not start a task, in the order in which it decides. */

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.BlockingJobs;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -56,9 +57,10 @@ record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
     List<Peer> peers =
         core.board().peers().stream().filter(peer -> wanted.test(peer.author())).toList();
     List<Row> rows = new ArrayList<>();
+    BlockingJobs jobs = new BlockingJobs(core, System.currentTimeMillis());
     List<String> incomplete = new ArrayList<>();
     if (wanted.test(core.self())) {
-      own.forEach(status -> rows.add(row(status)));
+      own.forEach(status -> rows.add(withRun(row(status), core.self(), jobs)));
     } else if (peers.isEmpty()) {
       throw new CallRefusal(
           Exit.FAILED,
@@ -68,8 +70,9 @@ record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
     List<Author> present = core.board().present(System.currentTimeMillis());
     for (Peer peer : peers) {
       String name = names.field(peer.author());
-      peer.report()
-          .ifPresent(report -> rows.addAll(rows(name, report, present.contains(peer.author()))));
+      peer.report().stream()
+          .flatMap(report -> rows(name, report, present.contains(peer.author())).stream())
+          .forEach(row -> rows.add(withRun(row, peer.author(), jobs)));
       if (peer.report().filter(ScheduleList::isComplete).isEmpty()) {
         incomplete.add(name);
       }
@@ -78,6 +81,17 @@ record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
     return Documents.of(CALL)
         .with("schedules", rows)
         .with("incomplete", incomplete.stream().sorted().toList());
+  }
+
+  /** Adds the task of a run that lasts long. */
+  private static Row withRun(Row row, Author machine, BlockingJobs jobs) {
+    return jobs.runOf(machine, row.get("schedule").toString())
+        .map(
+            task ->
+                row.with("state", "running")
+                    .with("task", task.id().toString())
+                    .with("cancelling", task.settled()))
+        .orElse(row);
   }
 
   private static boolean isComplete(HealthReport report) {
@@ -102,6 +116,8 @@ record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
         .with("action", schedule.action().text())
         .with("when", schedule.when().text())
         .with("shared", schedule.shared())
+        .with("parallel", schedule.parallel())
+        .with("dropped", status.leftOut().orElse(0))
         .withSaid("result", status.result())
         .with("reason", status.waits().map(MessageCatalog::of));
   }
@@ -126,6 +142,7 @@ record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
           rows.add(
               row(machine, name, ended(last >= 0, failures), last, next, failures)
                   .with("present", present)
+                  .with("dropped", values.getOrDefault(ScheduleReading.LEFT_OUT, 0L) / 1_000)
                   .with("reported", time(reportedMillis)));
         });
     return rows;

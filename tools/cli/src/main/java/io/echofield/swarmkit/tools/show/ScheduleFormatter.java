@@ -18,7 +18,7 @@ public final class ScheduleFormatter {
       table.row(
           row.text("node"),
           row.text("schedule"),
-          row.text("state"),
+          row.flag("cancelling") ? "cancelling" : row.text("state"),
           time(row.text("last_run"), now),
           time(row.text("next_run"), now),
           note(row, now));
@@ -35,6 +35,10 @@ public final class ScheduleFormatter {
         rows.stream().anyMatch(row -> row.number("failures") > 0),
         "",
         "See the causes and their tasks: echofield status");
+    lines.addIf(
+        rows.stream().anyMatch(row -> row.has("task")),
+        "",
+        "To stop a run: echofield task cancel ID");
     if (!incomplete.isEmpty()) {
       lines.add(
           "",
@@ -57,11 +61,15 @@ public final class ScheduleFormatter {
       return row.has("when")
           ? "no agent runs"
           : "away" + (reported == null ? "" : "; as of " + time(row.text("reported"), now));
+    } else if (row.has("task")) {
+      return "task " + Lists.shortId(row.text("task"));
     } else if (row.has("reason")) {
       return row.text("reason");
     } else if (row.number("failures") > 0) {
       String cause = row.text("result").lines().findFirst().map(": "::concat).orElse("");
       return row.counted("failures", "failure") + cause;
+    } else if (row.number("dropped") > 0) {
+      return row.counted("dropped", "run") + " dropped";
     } else if (next == null) {
       return "its clock is not set";
     } else if (reported != null && next.isBefore(now)) {

@@ -195,7 +195,7 @@ public final class TaskFormatter {
   /** Returns the status, or why no node will start an open task. */
   static String status(AnswerFields task) {
     String blocked = task.has("blocked") ? "blocked" : task.text("status");
-    return task.flag("expired") ? "expired" : blocked;
+    return task.flag("cancelling") ? "cancelling" : task.flag("expired") ? "expired" : blocked;
   }
 
   private static String proven(AnswerFields task) {
@@ -227,6 +227,7 @@ public final class TaskFormatter {
         switch (task.text("status")) {
           case "done" -> "done by   ";
           case "failed" -> "tried by  ";
+          case "cancelled" -> task.number("attempts") > 0 ? "run by    " : "held by   ";
           default -> "held by   ";
         };
     return "  " + how + task.text("holder") + until;

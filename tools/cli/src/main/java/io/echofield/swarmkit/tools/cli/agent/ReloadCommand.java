@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
     customSynopsis = "echofield agent reload [-n NODE] [-o json]",
     description = {
       "Makes a running node apply its changed configuration file.",
-      "It refuses a file with errors, and keeps running. An action that runs is finished first;",
+      "It refuses a file with errors, and keeps running. Scripts run on, a repair is finished first;",
       "links reconnect. For the service, \"systemctl reload echofield\" does the same."
     },
     footerHeading = "%nExit code 78 when the file is refused.%n%nExamples%n",

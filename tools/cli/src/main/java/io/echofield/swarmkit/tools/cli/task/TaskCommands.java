@@ -9,13 +9,16 @@ import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Format;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.PagedCommand;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.ActionFormatter;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Colours;
+import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.TaskFormatter;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -245,16 +248,53 @@ public final class TaskCommands {
   }
 
   @Command(
-      customSynopsis = "echofield task cancel ID [--reason TEXT]",
-      description = "Cancels a task, or all of a group. What has been done stays done.",
+      customSynopsis = "echofield task cancel ID [--reason TEXT] [--wait]",
+      description = {
+        "Cancels a task, or all of a group. What has been done stays done.",
+        "A script that runs gets TERM, and KILL after 5 s; a package installation is finished",
+        "first. The task shows as \"cancelling\" until its machine confirms the end."
+      },
       footer = "  echofield task cancel 3f2a --reason \"typed twice\"")
   public static final class Cancel extends OneTask {
     @Option(names = "--reason", paramLabel = "TEXT", description = "stored in the task's history")
     private String reason;
 
+    @Option(names = "--wait", description = "wait until it has stopped")
+    private boolean waits;
+
     @Override
     public Integer call() {
-      return change(ofTask("task.cancel").with("reason", reason), "cancel", "cancelled");
+      AgentRequest request = ofTask("task.cancel").with("reason", reason);
+      if (!waits || globals.isDryRun()) {
+        return request.intent("cancel task " + super.id).print((doc, colours, now) -> lines(doc));
+      }
+      try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
+        String task = AnswerPrinter.check(request.send(agent)).text("id");
+        return print(
+            new TaskWait(globals, agent, task).untilStopped(),
+            (doc, colours, now) -> List.of(doc.doc("task").text("status") + " " + task));
+      }
+    }
+
+    private List<String> lines(AnswerFields answer) {
+      boolean runs = answer.flag("cancelling");
+      List<String> lines =
+          new ArrayList<>(
+              TaskFormatter.changed(runs ? "cancelling" : "cancelled", answer, super.id));
+      if (runs) {
+        lines.addAll(Paragraph.lines(answer.text("why")));
+        lines.add(
+            "Wait for its end: echofield task show "
+                + answer.text("id").substring(0, 8)
+                + " --wait");
+      } else if (answer.doc("fields").has("unaware")) {
+        HintPrinter.print(
+            globals,
+            Paragraph.lines(
+                answer.doc("fields").text("unaware")
+                    + " has reported no start, and has yet to learn of this."));
+      }
+      return lines;
     }
   }
 

@@ -48,11 +48,26 @@ public final class TaskWait {
         : untilTaskEnds(first);
   }
 
+  /** Waits until no machine runs a cancelled task or group any more, and returns its last state. */
+  ApiAnswer untilStopped() {
+    String told = "";
+    for (long pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
+      ApiAnswer answer = ask("task.show");
+      if (!new AnswerFields(answer.document()).doc("task").flag("cancelling")) {
+        return answer;
+      } else if (pause == PAUSE_MILLIS_MAX && !answer.text("task", "why").equals(told)) {
+        told = answer.text("task", "why");
+        HintPrinter.print(globals, Paragraph.lines(told));
+      }
+      sleep(pause);
+    }
+  }
+
   private int untilGroupEnds(ApiAnswer first) {
     GroupProgress progress = new GroupProgress(globals);
     ApiAnswer answer = first;
     for (long pause = PAUSE_MILLIS_MIN;
-        answer.text("task", "status").equals("running");
+        answer.text("task", "status").equals("running") || awaitsStop(answer);
         pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
       AnswerFields fields = new AnswerFields(answer.document());
       progress.show(fields, pause == PAUSE_MILLIS_MAX);
@@ -61,6 +76,12 @@ public final class TaskWait {
       answer = ask("task.show");
     }
     return progress.end(answer);
+  }
+
+  private static boolean awaitsStop(ApiAnswer group) {
+    return new AnswerFields(group.document())
+        .docs("machines").stream()
+            .anyMatch(machine -> machine.flag("cancelling") && machine.flag("reachable"));
   }
 
   private int untilTaskEnds(ApiAnswer first) {
@@ -83,7 +104,7 @@ public final class TaskWait {
 
   private static boolean isOver(AnswerFields task) {
     return switch (task.text("status")) {
-      case "done", "cancelled" -> true;
+      case "done", "cancelled" -> !task.flag("cancelling");
       case "failed" -> !task.text("code").equals("task-retries");
       default -> task.flag("expired") || task.has("blocked");
     };
