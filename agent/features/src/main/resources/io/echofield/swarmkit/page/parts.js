@@ -36,9 +36,12 @@ export const signed = (state, text = state) => html`<span class="s ${sign(state)
 /**
  * Where a task stands: one that expired is open only by its status.
  *
- * @param {{status: string, expired?: boolean, blocked?: string}} task
+ * @param {{status: string, expired?: boolean, blocked?: string, cancelling?: boolean}} task
  */
-export function standing({ status, expired, blocked }) {
+export function standing({ status, expired, blocked, cancelling }) {
+  if (cancelling) {
+    return signed('running', 'cancelling');
+  }
   return expired ? signed('cancelled', 'expired') : signed(status, blocked ? 'blocked' : status);
 }
 

@@ -55,7 +55,7 @@ export async function pastOf(readings, node, days, chosen) {
     return kept.get(id).points;
   };
   const asked = readings
-    .filter(({ name }) => !NOT_KEPT.has(name) && !name.endsWith('_bad_runs'))
+    .filter(({ name }) => !NOT_KEPT.has(name) && !/_(bad_runs|left_out)$/.test(name))
     .slice(0, READINGS_MAX);
   const wanted = asked.map(async ({ name }) => {
     const points = await pointsOf(name, lastDay);

@@ -39,8 +39,8 @@ async function ofTask(verb, label, id) {
   if (!isPlain && !(await confirmed({ title: `${label} ${task.action}?`, yes: label, body }))) {
     return null;
   }
-  await send('task.' + verb, { id: task.id });
-  return verb === 'cancel' ? { text: `Cancelled ${task.action}.` } : { task: task.id };
+  const { cancelling } = await send('task.' + verb, { id: task.id });
+  return verb === 'cancel' && !cancelling ? { text: `Cancelled ${task.action}.` } : { task: task.id };
 }
 
 const hasFailed = ({ status }) => status === 'failed';

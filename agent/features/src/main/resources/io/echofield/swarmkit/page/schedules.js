@@ -70,12 +70,14 @@ export function scheduleTable(rows, overview, ofAll) {
             <td>${signed(SIGNS[row.state] || row.state, row.state)}</td>
             <td data-lead="Last run">${row.state === 'new' ? 'none' : time(row.last_run)}</td>
             <td data-lead="Next run">${time(row.next_run)}</td>
-            <td class="wide why">${unbroken(note(row, overview.time))}</td>
+            <td class="wide why">${unbroken(note(row, overview.time))}${row.task && runLink(row.task)}</td>
           </tr>`,
       )}
     </tbody>
   </table>`;
 }
+
+const runLink = (task) => html` <a href="#tasks/${task}">See or cancel this run</a>`;
 
 function note(row, today) {
   const cause = row.failures > 0 && row.result ? `: ${row.result.split('\n')[0]}` : '';
@@ -84,6 +86,7 @@ function note(row, today) {
     row.when,
     row.reason,
     row.failures > 0 && counted(row.failures, 'failure') + cause,
+    row.dropped > 0 && `${counted(row.dropped, 'run')} dropped`,
     isOld && row.reported && `as reported at ${moment(row.reported, today)}`,
   ]
     .filter(Boolean)

@@ -43,7 +43,7 @@ export async function send(call, given) {
 
 const ENDS = { done: 'done', failed: 'failed', cancelled: 'done' };
 
-const endOf = (task) => task.code !== 'task-retries' && ENDS[task.status];
+const endOf = (task) => task.code !== 'task-retries' && !task.cancelling && ENDS[task.status];
 
 /**
  * Tells how a task stands until it ends, or the message is closed or replaced.
@@ -57,7 +57,7 @@ export async function follow(id, changed) {
   let last = '';
   for (let looks = 1; isShown(); looks++) {
     const { task } = await ask('task.show', { id }).catch(() => ({}));
-    const text = task && `${task.action}, ${task.status}: ${task.why}`;
+    const text = task && `${task.action}, ${task.cancelling ? 'cancelling' : task.status}: ${task.why}`;
     if (text && text !== last && isShown()) {
       last = text;
       isShown = tell(endOf(task) || 'running', html`${text.replace(/\.?$/, '.')} ${details}`);

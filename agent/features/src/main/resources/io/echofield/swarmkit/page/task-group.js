@@ -44,10 +44,10 @@ export function cancelling(task, next = '') {
   return cancel && html`<p>${cancel}</p>`;
 }
 
-function line({ node, id, status, seconds, text }) {
+function line({ node, id, status, seconds, text, cancelling: stops }) {
   return html`<li data-key="${node}">
     ${id ? html`<a href="#tasks/${id}">${whole(node)}</a>` : html`<span>${whole(node)}</span>`}
-    ${signed(SIGNS[status] || status, status)}
+    ${stops ? signed('running', 'cancelling') : signed(SIGNS[status] || status, status)}
     <small>${seconds !== undefined && short(seconds)}</small>
     ${text && html`<p>${unbroken(text)}</p>`}
   </li>`;
