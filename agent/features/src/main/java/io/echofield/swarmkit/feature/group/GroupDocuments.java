@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.Cancelling;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
@@ -57,11 +58,25 @@ final class GroupDocuments {
   private final boolean isHalted;
   private final boolean isLed;
 
+  /** The machines that may still run their cancelled task. */
+  private final List<GroupMember> cancelling = new ArrayList<>();
+
   GroupDocuments(NodeClient client, TaskCalls tasks, GroupReader group) {
     this.client = client;
     this.tasks = tasks;
     this.group = group;
     this.roll = group.read();
+    client.inSlices(
+        roll.in(State.CANCELLED),
+        (node, slice) ->
+            slice.stream()
+                .filter(
+                    one ->
+                        group
+                            .task(node, one.index())
+                            .filter(task -> Cancelling.is(task, node.roster(), nowMillis))
+                            .isPresent())
+                .forEach(cancelling::add));
     this.isHalted =
         group.notes().cancel().isPresent()
             || roll.failure().isPresent()
@@ -115,18 +130,19 @@ final class GroupDocuments {
     return all ? states.allMatch(test) : states.anyMatch(test);
   }
 
-  private Map<String, Object> counts() {
+  /** {@code forPeople}: with a word that is no status. */
+  private Map<String, Object> counts(boolean forPeople) {
     Map<String, Object> counts = new LinkedHashMap<>();
     roll.members().stream()
-        .map(GroupMember::state)
-        .sorted()
-        .forEach(state -> counts.merge(state.word(), 1, (sum, one) -> (Integer) sum + 1));
+        .sorted(Comparator.comparing(GroupMember::state))
+        .map(one -> forPeople && cancelling.contains(one) ? "cancelling" : one.state().word())
+        .forEach(word -> counts.merge(word, 1, (sum, one) -> (Integer) sum + 1));
     return counts;
   }
 
   private String sentence() {
     String counts =
-        counts().entrySet().stream()
+        counts(true).entrySet().stream()
             .map(count -> count.getValue() + " " + count.getKey())
             .collect(Collectors.joining(", "));
     List<GroupMember> silent =
@@ -170,10 +186,16 @@ final class GroupDocuments {
         .with("reason", group.notes().stop().or(group.notes()::cancel).orElse(""))
         .with("why", sentence())
         .with("code", "task-group")
-        .with("counts", counts())
+        .with("counts", counts(false))
+        .with("cancelling", Optional.of(true).filter(any -> !cancelling.isEmpty()))
         .with("batch", Optional.of(plan.batch()).filter(any -> plan.isRoll()))
         .with("stopped", group.notes().stop().isPresent())
         .with("parameters", parameters);
+  }
+
+  /** Adds to the answer of a cancel whether machines still run their tasks. */
+  Row cancelled(Row answer) {
+    return cancelling.isEmpty() ? answer : answer.with("cancelling", true).with("why", sentence());
   }
 
   /** Answers {@code task.show}. */
@@ -195,7 +217,9 @@ final class GroupDocuments {
   Row why() {
     Row why = Documents.of("why.task");
     Map<?, ?> task = (Map<?, ?>) show().get("task");
-    Stream.of("id", "status", "why", "code").forEach(field -> why.put(field, task.get(field)));
+    Stream.of("id", "status", "why", "code", "cancelling")
+        .filter(task::containsKey)
+        .forEach(field -> why.put(field, task.get(field)));
     Object next = task.get("next");
     boolean isDone = task.get("status").equals("done");
     return why.with(
@@ -230,7 +254,9 @@ final class GroupDocuments {
 
   private Row machine(SwarmNode node, TaskDocuments documents, GroupMember one) {
     Optional<TaskView> task = group.task(node, one.index());
-    Optional<Row> brief = task.filter(any -> one.state() == State.WAITING).map(documents::brief);
+    Optional<Row> brief =
+        task.filter(any -> one.state() == State.WAITING || cancelling.contains(one))
+            .map(documents::brief);
     Optional<String> result =
         task.filter(any -> !one.state().isOpen()).flatMap(GroupDocuments::result);
     String last =
@@ -243,7 +269,11 @@ final class GroupDocuments {
         switch (one.state()) {
           case DONE -> group.plan().awaitsBoot() ? "back after the reboot" : last;
           case FAILED -> failure(task.orElseThrow().reason(), last);
-          case CANCELLED -> task.map(TaskView::reason).orElse("not started");
+          case CANCELLED ->
+              brief
+                  .map(row -> row.get("why").toString())
+                  .or(() -> task.map(TaskView::reason))
+                  .orElse("not started");
           case EXPIRED -> "";
           case BLOCKED ->
               "task " + group.plan().after().orElseThrow().key().brief() + " must be done first";
@@ -257,6 +287,7 @@ final class GroupDocuments {
         .with("node", node.nameOf(one.machine()))
         .with("status", one.state().word())
         .with("reachable", one.isReachable())
+        .with("cancelling", brief.map(row -> row.get("cancelling")))
         .with("id", task.map(found -> found.id().toString()))
         .with("code", brief.map(row -> row.get("code")))
         .with("seconds", task.flatMap(found -> seconds(node, found, one)))
@@ -300,7 +331,12 @@ final class GroupDocuments {
     }
     List<String> usual = List.of(TaskCode.TARGET_NOT_STARTED.word(), TaskCode.TASK_NEXT.word());
     return brief
-        .filter(row -> !usual.contains(String.valueOf(row.get("code"))))
+        .filter(
+            row ->
+                !usual.contains(String.valueOf(row.get("code")))
+                    || (!isHalted
+                        && row.get("fields") instanceof Map<?, ?> fields
+                        && fields.containsKey("job")))
         .map(row -> row.get("why").toString())
         .orElseGet(() -> notStarted(node, one));
   }

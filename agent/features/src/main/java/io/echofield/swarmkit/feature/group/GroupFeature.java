@@ -78,11 +78,14 @@ final class GroupFeature implements Feature {
     return switch (call) {
       case "task.show" -> new GroupDocuments(client, node.api().tasks(), group).show();
       case "why.task" -> new GroupDocuments(client, node.api().tasks(), group).why();
-      case "task.cancel" ->
-          runner.between(
-              () ->
-                  new GroupChanges(client, group)
-                      .cancel(arguments.optionalText("reason").orElse("")));
+      case "task.cancel" -> {
+        Row answer =
+            runner.between(
+                () ->
+                    new GroupChanges(client, group)
+                        .cancel(arguments.optionalText("reason").orElse("")));
+        yield new GroupDocuments(client, node.api().tasks(), group).cancelled(answer);
+      }
       case "task.retry" -> runner.between(() -> new GroupChanges(client, group).retry(texts));
       case "task.approve" -> runner.between(() -> new GroupChanges(client, group).approve());
       default ->

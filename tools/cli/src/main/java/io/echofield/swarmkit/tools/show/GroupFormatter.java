@@ -58,7 +58,7 @@ public final class GroupFormatter {
             .orElse(0);
     List<String> lines = new ArrayList<>();
     for (AnswerFields one : some) {
-      String status = one.shown("status", "");
+      String status = one.flag("cancelling") ? "cancelling" : one.shown("status", "");
       String time = one.has("seconds") ? TimeText.seconds(one.number("seconds")) : "";
       String name = one.shown("node", "");
       String start =

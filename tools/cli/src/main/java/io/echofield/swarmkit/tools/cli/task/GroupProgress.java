@@ -97,7 +97,7 @@ final class GroupProgress {
   }
 
   private static boolean isOpen(AnswerFields machine) {
-    return OPEN.contains(machine.text("status"));
+    return OPEN.contains(machine.text("status")) || machine.flag("cancelling");
   }
 
   private void print(
