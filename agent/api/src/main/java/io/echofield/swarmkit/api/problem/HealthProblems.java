@@ -14,6 +14,8 @@ import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.health.Usage;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.BlockingJobs;
 import io.echofield.swarmkit.core.node.DueRepairs;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.RepairUnderWay;
@@ -33,6 +35,7 @@ import java.util.Optional;
 final class HealthProblems {
   private final NodeSnapshot snapshot;
   private final SwarmNode node;
+  private final BlockingJobs jobs;
   private final Map<Author, List<RepairUnderWay>> repairs;
   private final List<StalledTask> stalledTasks = new ArrayList<>();
   private final List<Problem> found = new ArrayList<>();
@@ -43,7 +46,9 @@ final class HealthProblems {
     this.node = snapshot.node();
     boolean listed = node.ledger().recentNext();
     this.repairs = listed ? RepairUnderWay.all(node) : Map.of();
+    this.jobs = new BlockingJobs(node, snapshot.nowMillis());
     if (listed) {
+      stalledTasks.addAll(jobs.stalled(snapshot.info().alarms().silentAfterMillis()));
       stalledTasks.addAll(
           StalledTask.all(node, snapshot.nowMillis() - StalledTask.FAILED_SHOWN_MILLIS));
     }
@@ -80,8 +85,25 @@ final class HealthProblems {
             .forEach(reading -> pause(machine, view, reading).ifPresent(found::add));
       }
     }
+    for (TaskView job : jobs.notStopped()) {
+      stalledTasks.removeIf(stalled -> stalled.task().equals(job.id().key()));
+      found.add(notStopped(job));
+    }
     stalledTasks.forEach(stalled -> found.add(waiting(stalled)));
     return found;
+  }
+
+  private Problem notStopped(TaskView job) {
+    Problem.Machine machine = snapshot.machine(job.holder().orElseThrow());
+    Reason reason =
+        ProblemCode.JOB_NOT_STOPPED
+            .reason()
+            .with("action", job.body().action().text())
+            .with("task", job.id().key().brief())
+            .with("node", machine.name());
+    return new Problem(reason, List.of(machine))
+        .since(job.updated().wallMillis())
+        .about(Acknowledgement.task(job.id().key()), HealthState.DEGRADED);
   }
 
   private Problem atWork(Reason rule) {
@@ -110,6 +132,15 @@ final class HealthProblems {
                     // A node that cannot write does no work at all.
                     .thenComparing(each -> !each.name().startsWith("store_")))
             .toList();
+    if (!bad.isEmpty()
+        && bad.stream().allMatch(each -> ScheduleReading.LEFT_OUT.schedule(each).isPresent())
+        && stalledTasks.stream()
+            .anyMatch(
+                each ->
+                    each.kind() == StalledTask.For.BLOCKING
+                        && each.machine().equals(machine.id()))) {
+      return Optional.empty(); // the problem of that job names the schedules
+    }
     // Another repair does not end the worst trouble.
     Optional<RepairUnderWay> repair =
         repairs.getOrDefault(machine.id(), List.of()).stream()
@@ -143,6 +174,8 @@ final class HealthProblems {
         .map(each -> each.isFresh(snapshot.nowMillis()))
         .orElse(isDue || reason.is(ProblemCode.REPAIRING))) {
       problem.by(Responsible.NOBODY).state("running");
+    } else if (reason.is(ProblemCode.SCHEDULE_LATE)) {
+      problem.by(Responsible.YOU);
     } else if (reason.is(ProblemCode.DISK_LOW)) {
       cleaning(machine).ifPresent(clean -> problem.advise(Responsible.YOU, clean));
     }
@@ -274,7 +307,7 @@ final class HealthProblems {
     Phrase phrase =
         switch (stalled.kind()) {
           case APPROVAL -> Phrase.REPAIR_ASKS;
-          case REPAIR -> Phrase.REPAIR_IN_VAIN;
+          case REPAIR, BLOCKING -> Phrase.REPAIR_IN_VAIN;
           case FAILED -> Phrase.REPAIR_FAILED;
         };
     mark(problem.and(reason(phrase, stalled)).stuck(stalled.kind().word()), stalled, machine);
@@ -286,6 +319,7 @@ final class HealthProblems {
     ProblemCode code =
         switch (stalled.kind()) {
           case APPROVAL -> ProblemCode.NEEDS_APPROVAL;
+          case BLOCKING -> ProblemCode.JOB_BLOCKED;
           case REPAIR -> ProblemCode.TRIED_IN_VAIN;
           case FAILED -> ProblemCode.TASK_FAILED;
         };
@@ -293,7 +327,13 @@ final class HealthProblems {
         reason(code, stalled)
             .with("node", machine.name())
             .with("cause", stalled.reason())
-            .with("group", stalled.group().map(TaskKey::brief).orElse(""))
+            .with(
+                "group",
+                stalled
+                    .group()
+                    .filter(any -> code == ProblemCode.TASK_FAILED)
+                    .map(TaskKey::brief)
+                    .orElse(""))
             .with("cancel_on", code == ProblemCode.TASK_FAILED ? cancelOn(stalled) : "");
     Problem problem = new Problem(reason, List.of(machine)).since(stalled.sinceMillis());
     mark(problem, stalled, machine);

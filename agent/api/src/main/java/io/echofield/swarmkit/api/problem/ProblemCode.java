@@ -31,6 +31,7 @@ public enum ProblemCode implements ProblemKind {
   LEDGER_DISK_FULL(ON_SITE),
   REPAIRED_OFTEN(ON_SITE),
   SCHEDULE_FAILED(ON_SITE),
+  SCHEDULE_LATE(YOU),
   SERVICE_DOWN(ON_SITE),
   SERVICE_STOPPED(ON_SITE),
   CHECK_WARNS(ON_SITE),
@@ -44,6 +45,8 @@ public enum ProblemCode implements ProblemKind {
   NEEDS_APPROVAL(YOU),
   TRIED_IN_VAIN(YOU),
   TASK_FAILED(YOU),
+  JOB_BLOCKED(YOU),
+  JOB_NOT_STOPPED(YOU),
   PAUSED(ON_SITE, "running"),
   PAUSED_UNTIL(NOBODY),
   SWARM_PAUSED(OPERATOR, "running"),
@@ -120,7 +123,7 @@ public enum ProblemCode implements ProblemKind {
     return switch (this) {
       case NEEDS_APPROVAL -> "approval";
       case TRIED_IN_VAIN -> "repair";
-      case TASK_FAILED -> "task";
+      case TASK_FAILED, JOB_BLOCKED, JOB_NOT_STOPPED -> "task";
       case PAUSED, PAUSED_UNTIL -> "pause";
       default -> "";
     };

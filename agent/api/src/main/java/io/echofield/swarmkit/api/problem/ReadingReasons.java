@@ -58,6 +58,12 @@ public final class ReadingReasons {
           .reason()
           .with("action", ScheduleReading.FAILURES.schedule(reading).get())
           .with("count", reading.milli() / 1_000);
+    } else if (ScheduleReading.LEFT_OUT.schedule(reading).isPresent()) {
+      Reason late =
+          ProblemCode.SCHEDULE_LATE
+              .reason()
+              .with("action", ScheduleReading.LEFT_OUT.schedule(reading).get());
+      return reading.milli() == 0 ? late : late.with("count", reading.milli() / 1_000);
     } else if (name.endsWith("_up")) {
       return ofCheck(
           reading.milli() == 0 ? ProblemCode.SERVICE_DOWN : ProblemCode.CHECK_WARNS, name, "_up");

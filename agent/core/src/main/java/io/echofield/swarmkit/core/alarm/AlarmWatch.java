@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.node.BlockingJobs;
 import io.echofield.swarmkit.core.node.RepairUnderWay;
 import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -25,6 +26,7 @@ import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides which alerts this node sends about the machines of its swarm.
@@ -38,6 +40,7 @@ public final class AlarmWatch {
   private static final long FAILED_MILLIS = 86_400_000;
 
   // fixed
+  private final long silentAfterMillis;
   private final LastLinks links = new LastLinks();
   private final AlarmIndex alarmIndex = new AlarmIndex();
   private final WatchedTime watched;
@@ -54,6 +57,7 @@ public final class AlarmWatch {
 
   /** Continues with the incidents that an earlier process could not report. */
   public AlarmWatch(AlarmSettings settings, Collection<PendingIncident> waiting) {
+    this.silentAfterMillis = settings.silentAfterMillis();
     SenderOrder order = new SenderOrder(alarmIndex, links);
     this.watched = new WatchedTime(settings.settleMillis());
     this.readings = new CriticalReadings(settings.silentAfterMillis());
@@ -156,7 +160,12 @@ public final class AlarmWatch {
                             .filter(GroupTasks::isStoppedByFailure)
                             .isPresent())
             .toList();
-    return all.stream().filter(task -> task.group().filter(told::contains).isEmpty()).toList();
+    List<StalledTask> blocking =
+        any ? new BlockingJobs(node, now.wallMillis()).stalled(silentAfterMillis) : List.of();
+    return Stream.concat(
+            all.stream().filter(task -> task.group().filter(told::contains).isEmpty()),
+            blocking.stream())
+        .toList();
   }
 
   /**

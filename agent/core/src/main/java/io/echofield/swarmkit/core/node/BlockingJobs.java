@@ -1,10 +1,19 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.time.HybridTime;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +35,9 @@ public final class BlockingJobs {
 
   /** Tasks of each status that are searched, the newest. */
   private static final int TASKS_MAX = 100;
+
+  /** Waiting actions that a problem names. */
+  private static final int NAMES_MAX = 3;
 
   private final SwarmNode node;
   private final long nowMillis;
@@ -81,5 +93,108 @@ public final class BlockingJobs {
 
   private Stream<TaskView> on(Author machine) {
     return running().stream().filter(job -> job.holder().equals(Optional.of(machine)));
+  }
+
+  /** Returns the cancelled jobs that should have ended by now. */
+  public List<TaskView> notStopped() {
+    return running().stream()
+        .filter(job -> job.settled() && nowMillis - job.updated().wallMillis() >= CANCEL_MILLIS)
+        .filter(job -> report(job.holder().orElseThrow()).isPresent())
+        .toList();
+  }
+
+  /**
+   * Returns the jobs on reachable machines for which other work waits too long; the reason of each
+   * names that work.
+   *
+   * @param silentAfterMillis applies in place of {@link #WAIT_MILLIS} if it is shorter
+   */
+  public List<StalledTask> stalled(long silentAfterMillis) {
+    long waitMillis = Math.min(WAIT_MILLIS, silentAfterMillis);
+    List<TaskView> open =
+        running().isEmpty()
+            ? List.of()
+            : Stream.concat(jobs(TaskStatus.OPEN), jobs(TaskStatus.FAILED))
+                .filter(
+                    task -> nowMillis - task.updated().wallMillis() >= waitMillis && isReady(task))
+                .toList();
+    List<StalledTask> stalled = new ArrayList<>();
+    for (TaskView job : running()) {
+      Author machine = job.holder().orElseThrow();
+      Optional<HealthReport> report = report(machine);
+      boolean blocksOrders =
+          report.isPresent()
+              && ahead(machine).equals(Optional.of(job))
+              && nowMillis - job.updated().wallMillis() >= waitMillis;
+      Stream<String> orders =
+          open.stream()
+              .filter(task -> blocksOrders && isFor(task, machine))
+              .map(task -> task.body().action().text());
+      Stream<String> schedules =
+          report.stream()
+              .flatMap(BlockingJobs::lateSchedules)
+              .filter(
+                  name -> runOf(machine, name).or(() -> ahead(machine)).equals(Optional.of(job)))
+              .map("the schedule "::concat);
+      List<String> waiting = Stream.concat(orders, schedules).distinct().limit(NAMES_MAX).toList();
+      if (!waiting.isEmpty()) {
+        stalled.add(
+            new StalledTask(
+                StalledTask.For.BLOCKING,
+                machine,
+                job.id().key(),
+                job.body().action().text(),
+                Optional.empty(),
+                String.join(", ", waiting),
+                job.updated().wallMillis(),
+                node.ledger().governs(node.self(), job),
+                GroupTasks.headOf(job)));
+      }
+    }
+    return stalled;
+  }
+
+  private static Stream<String> lateSchedules(HealthReport report) {
+    return report.readings().stream()
+        .flatMap(reading -> ScheduleReading.LEFT_OUT.schedule(reading).stream());
+  }
+
+  /** Whether a task waits for nothing but a free machine. */
+  private boolean isReady(TaskView task) {
+    long notAfter = task.spec().notAfterSeconds();
+    Bytes after = task.body().after();
+    return !task.settled()
+        && !RepairNote.isWaiting(task)
+        && (notAfter == 0 || nowMillis <= HybridTime.BASE_MILLIS + notAfter * 1_000)
+        && (after.isEmpty()
+            || node.ledger()
+                .task(new TaskId(after).key())
+                .filter(first -> first.status() == TaskStatus.DONE)
+                .isPresent());
+  }
+
+  private boolean isFor(TaskView task, Author machine) {
+    return task.target()
+        .map(machine::equals)
+        .orElseGet(
+            () ->
+                node.board()
+                        .peer(machine)
+                        .map(peer -> node.hasLabelsOf(peer, task))
+                        .orElse(node.waitingFor(task.id().key()).isEmpty())
+                    && node.card(machine).stream()
+                        .flatMap(card -> card.actions().stream())
+                        .anyMatch(action -> action.name().equals(task.body().action())));
+  }
+
+  /** Returns the report of a machine that is reachable. */
+  private Optional<HealthReport> report(Author machine) {
+    return machine.equals(node.self())
+        ? node.report()
+        : node.board()
+            .view(machine, nowMillis)
+            .filter(view -> view.state().isThere())
+            .flatMap(PeerView::peer)
+            .flatMap(Peer::report);
   }
 }

@@ -20,10 +20,10 @@ import java.util.TreeSet;
  * @param machine that runs the task
  * @param action its next one, if that needs an approval; else the task's own
  * @param repair why a rule added it; empty if a person did
- * @param reason why the last attempt failed; may be empty
+ * @param reason why the last attempt failed, or what waits for it; may be empty
  * @param sinceMillis since when it waits
  * @param mine whether this node may approve it
- * @param group the head of a failed task's group
+ * @param group the head of a failed or blocking task's group
  */
 public record StalledTask(
     For kind,
@@ -54,21 +54,23 @@ public record StalledTask(
     /** All actions of the rule were tried several times and did not help. */
     REPAIR,
     /** It failed, and is not tried again. */
-    FAILED;
+    FAILED,
+    /** It runs, and other work waits too long for its end. */
+    BLOCKING;
 
     /** The word for JSON. */
     public String word() {
       return switch (this) {
         case APPROVAL -> "approval";
         case REPAIR -> "repair";
-        case FAILED -> "task";
+        case FAILED, BLOCKING -> "task";
       };
     }
   }
 
   /** Returns what distinguishes this task from others of the same machine. A group has one. */
   public String subject() {
-    return group.orElse(task) + " " + action;
+    return group.orElse(task) + " " + action + (kind == For.BLOCKING ? " (running)" : "");
   }
 
   /**

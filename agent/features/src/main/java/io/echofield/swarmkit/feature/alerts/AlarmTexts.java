@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.ReadingText;
 import io.echofield.swarmkit.core.health.Resource;
 import io.echofield.swarmkit.core.id.OwnLinks;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.text.Texts;
@@ -138,6 +139,12 @@ final class AlarmTexts {
     return switch (stalled.kind()) {
       case APPROVAL ->
           stalled.action() + " waits for your approval: echofield task approve " + task;
+      case BLOCKING ->
+          stalled.action()
+              + " is still running and holds up "
+              + stalled.reason()
+              + ": echofield task cancel "
+              + stalled.group().map(TaskKey::brief).orElse(task);
       case REPAIR ->
           "the repair of "
               + stalled
