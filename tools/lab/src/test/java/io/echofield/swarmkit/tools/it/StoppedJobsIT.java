@@ -5,6 +5,7 @@ import static io.echofield.swarmkit.tools.it.OrderedFleet.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,6 +72,7 @@ class StoppedJobsIT {
   }
 
   @Test
+  @Shows("C-21")
   void aStoppingAgentLetsTheScriptCleanUpAndConfirmsALaterCancelWhenItIsBack() throws Exception {
     start("", "");
     Files.createFile(fleet.file(VAN, "go"));
