@@ -4,7 +4,6 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.FloorNotes;
@@ -15,8 +14,8 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
+import io.echofield.swarmkit.core.node.Cancelling;
 import io.echofield.swarmkit.core.node.ScheduleNote;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.time.HybridTime;
@@ -143,10 +142,7 @@ final class FloorDraft {
     List<StoredEntry> history = node.ledger().reader().history(key, 0, Integer.MAX_VALUE);
     boolean isFree =
         old.contains(key) && !needed.contains(key) && history.stream().allMatch(this::isCovered);
-    return node.ledger()
-        .taskOf(history)
-        .filter(task -> !isFree || !isOver(node, task, history))
-        .isPresent();
+    return node.ledger().taskOf(history).filter(task -> !isFree || !isOver(node, task)).isPresent();
   }
 
   /** Lets further tasks stay; before the first step. */
@@ -178,8 +174,7 @@ final class FloorDraft {
     List<StoredEntry> history = node.ledger().reader().history(key, 0, Integer.MAX_VALUE);
     Optional<TaskView> task = node.ledger().taskOf(history);
     // An end that arrived before its create stays, or the task would run again.
-    boolean over =
-        task.map(one -> isOver(node, one, history)).orElseGet(() -> forgotten.contains(key));
+    boolean over = task.map(one -> isOver(node, one)).orElseGet(() -> forgotten.contains(key));
     if (over && history.stream().allMatch(this::isCovered)) {
       going.add(key);
       goingTasks += task.isPresent() ? 1 : 0;
@@ -187,26 +182,11 @@ final class FloorDraft {
     }
   }
 
-  private static boolean isOver(SwarmNode node, TaskView task, List<StoredEntry> history) {
+  private static boolean isOver(SwarmNode node, TaskView task) {
     return !task.counts()
         || (task.settled()
-            && !mayStillRun(node, task, history)
+            && !Cancelling.is(task, node.roster(), node.now().wallMillis())
             && !(task.status() == TaskStatus.FAILED && ScheduleNote.isFailing(node, task)));
-  }
-
-  /** A member that has not reported the end of a cancelled run needs the cancel to stop it. */
-  private static boolean mayStillRun(SwarmNode node, TaskView task, List<StoredEntry> history) {
-    return task.status() == TaskStatus.CANCELLED
-        && TransferKind.of(task).isEmpty()
-        && node.ledger()
-            .taskOf(
-                history.stream()
-                    .filter(one -> !(one.entry().body() instanceof Body.Cancel))
-                    .toList())
-            .filter(uncancelled -> uncancelled.status() == TaskStatus.RUNNING)
-            .flatMap(TaskView::holder)
-            .flatMap(node.roster()::member)
-            .isPresent();
   }
 
   private boolean isCovered(StoredEntry stored) {
