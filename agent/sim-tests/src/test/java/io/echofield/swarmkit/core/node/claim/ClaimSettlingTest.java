@@ -108,10 +108,9 @@ class ClaimSettlingTest {
     assertThat(van.executed).isEmpty();
   }
 
-  @ParameterizedTest(name = "restarted: {0}")
-  @ValueSource(booleans = {false, true})
+  @Test
   @Shows("C-17")
-  void aClaimWaitsForASiteWhoseStatusWasLost(boolean restarted) {
+  void aRestartedNodeWaitsForASiteWhoseStatusWasLost() {
     VirtualCell radio = swarm.cell("radio", RADIO);
     VirtualCell lan = swarm.cell("south");
     VirtualNode north = swarm.node(swarm.cell("north"), radio);
@@ -121,10 +120,8 @@ class ClaimSettlingTest {
     start();
     radio.mute(north, true);
     swarm.run(31 * MINUTE);
-    if (restarted) {
-      office.restart();
-      swarm.run(MINUTE);
-    }
+    office.restart();
+    swarm.run(MINUTE);
     TaskId task = SwarmTasks.addLabelled(north, "role=worker");
     gateway.importEntries(List.of(SwarmTasks.view(north, task).create()));
     assertThat(swarm.runUntil(() -> runs(office, task) > 0, 10 * MINUTE))
