@@ -68,7 +68,9 @@ public final class LinkReceiver {
       link.beacon.heard(equal, nowMono);
     }
     if (news && equal) {
-      link.listening.agreed(nowMono);
+      link.listening.agreed(sender, beacon.manner().feeding().reads(), nowMono);
+    } else if (news && beacon.digests().live().count() >= context.ledger().live().count()) {
+      link.listening.mayHaveMore(sender);
     }
     if (headsEqual && news) {
       context.confirmed().agrees(sender, context.ledger().arrivals());

@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.core.sync.engine;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.sync.Listening;
+import java.util.Optional;
 
 /**
  * Decides what a metered link receives.
@@ -30,6 +32,7 @@ final class ListeningSender implements MessageSender {
   private Listening listening = Listening.FEED;
   private long sinceMono;
   private boolean agreed;
+  private Optional<Author> ahead = Optional.empty();
   private boolean fed;
   private long dueMono = NEVER;
   private long leftFeedMono;
@@ -83,8 +86,17 @@ final class ListeningSender implements MessageSender {
     return turns;
   }
 
-  /** Notes that a member holds the same. */
-  void agreed(long nowMono) {
+  /** Notes that a member may hold entries that are missing here. */
+  void mayHaveMore(Author member) {
+    ahead = Optional.of(member);
+  }
+
+  /** Notes that a member holds the same. A metered one may lack the same entries as this node. */
+  void agreed(Author member, boolean metered, long nowMono) {
+    ahead = ahead.filter(other -> metered && !other.equals(member));
+    if (ahead.isPresent()) {
+      return;
+    }
     agreed = true;
     if (listening == Listening.ALL) {
       dueMono = Math.min(dueMono, Math.max(nowMono, link.lastEntryMono + CAUGHT_UP_MILLIS));
@@ -140,6 +152,7 @@ final class ListeningSender implements MessageSender {
     if (listening != Listening.ALL) {
       turn(Listening.ALL, nowMono);
       agreed = false;
+      ahead = Optional.empty();
       dueMono = nowMono + ALL_MILLIS_MAX;
     } else if (receives || patient) {
       dueMono = nowMono + CAUGHT_UP_MILLIS;
