@@ -5,8 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.tools.sim.check.Checkers;
 import org.junit.jupiter.api.Test;
 
-/** Metered nodes without a feed lack the same entries, so their beacons are equal. */
+/** Metered nodes to which nobody sends a feed. */
 class UnfedNodesTest {
+  @Test
+  void theirHeadsPromptNoRequestsForEntriesThatARestoreLost() {
+    Scenario restore = Schedule.of(910598, Schedule.Nodes.USUAL, Schedule.OPERATIONS);
+    assertThat(SimRun.earnest(Checkers::all).run(restore).violations()).isEmpty();
+  }
+
   @Test
   void theyDoNotTakeEachOtherForUpToDate() {
     String text =

@@ -67,7 +67,8 @@ public final class WantPlan implements MessageSender {
    *     request waits until nothing more arrives
    */
   public void heard(Message.Heads.Item item, boolean live, long nowMono) {
-    if (logs.lacks(item)) {
+    // What a peer showed earlier may be lost for good, for example by a restore.
+    if (logs.lacks(item) && (!resting || logs.showsMore(item))) {
       boolean news = logs.add(item);
       long againMono = Math.max(askedMono + pauseMillis(), logs.nextMono(item.log()));
       wish(news, nowMono + (live ? 0 : quietMillis()), againMono);

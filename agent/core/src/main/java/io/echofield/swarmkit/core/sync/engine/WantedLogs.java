@@ -98,6 +98,11 @@ final class WantedLogs {
     return !target(item.log()).or(item).reached(state(item.log()));
   }
 
+  /** Returns whether this item alone shows something that is missing here. */
+  boolean showsMore(Message.Heads.Item item) {
+    return !Target.NOTHING.or(item).reached(state(item.log()));
+  }
+
   /** Adds what a peer holds of a log; returns whether more is missing than was known. */
   boolean add(Message.Heads.Item item) {
     if (targets.size() >= TARGETS_MAX && !targets.containsKey(item.log())) {
