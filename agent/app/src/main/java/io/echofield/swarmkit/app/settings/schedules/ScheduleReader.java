@@ -128,7 +128,9 @@ public final class ScheduleReader {
             "the name of a script or an action, not " + Wording.shown(text),
             text.startsWith(Orders.RESTART + " ")
                 ? "write {restart: SERVICE}"
-                : "write it like update-maps, without a folder or a suffix");
+                : ActionName.isLegal(text.replace('_', '-'))
+                    ? "write " + text.replace('_', '-')
+                    : "write it like update-maps, without a folder or a suffix");
   }
 
   private void parameters(Section section) {

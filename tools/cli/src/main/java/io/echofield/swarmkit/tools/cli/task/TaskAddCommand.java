@@ -207,7 +207,7 @@ public final class TaskAddCommand extends Subcommand {
 
   private AgentRequest task(String call) {
     return request(call)
-        .with("action", action)
+        .with("action", action.replace('_', '-')) // people type the name of the script's file
         .with("on", machines.hasNames() ? machines.names() : null)
         .withIf(any, "any", true)
         .withIf(!machines.labels().isEmpty(), "labels", machines.labels())
