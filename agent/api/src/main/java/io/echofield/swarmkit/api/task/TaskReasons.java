@@ -118,7 +118,10 @@ final class TaskReasons {
                         || view.sinceWallMillis() >= task.create().hlc().wallMillis());
     return TaskCode.TASK_CANCELLED
         .reason()
-        .with("unaware", unaware.map(PeerView::label).orElse(""));
+        .with("unaware", unaware.map(PeerView::label).orElse(""))
+        .with(
+            "absent",
+            unaware.filter(view -> !view.state().isThere()).map(PeerView::label).orElse(""));
   }
 
   /** Adds the script that runs on a task's node, if there is one. */
