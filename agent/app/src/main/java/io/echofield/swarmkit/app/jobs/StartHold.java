@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
  * these may give or withdraw consent. Any thread.
  */
 public final class StartHold {
-  /** The command that was to bring the settings may have been killed. A join takes 90 s at most. */
-  private static final long NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
+  /** The command that was to bring the settings may have been killed. A join may take 2 minutes. */
+  private static final long NANOS_MAX = TimeUnit.MINUTES.toNanos(3);
 
   private volatile long endNanos = System.nanoTime();
 

@@ -332,6 +332,7 @@ final class TaskRunner {
 
   /** Takes over from an earlier core of this process, with the jobs that still run. */
   void resume(TaskRunner earlier, List<Job.RunRemedy> jobs) {
+    // A failed commit may have taken the resumed jobs back.
     adopted = earlier.adopted && earlier.running.any() == !jobs.isEmpty();
     jobs.forEach(running::keep);
     leases.resume(earlier.leases, jobs.stream().map(job -> job.task().key()).toList());
