@@ -26,7 +26,7 @@ public final class Cancelling {
   /** Whether its action may still run on a member. */
   public static boolean is(TaskView task, RosterState roster, long nowMillis) {
     return lacksEnd(task)
-        && task.holder().filter(roster.revoked()::containsKey).isEmpty()
+        && task.holder().filter(key -> roster.revoked().containsKey(key)).isEmpty()
         && nowMillis - task.updated().wallMillis() < MILLIS_MAX;
   }
 

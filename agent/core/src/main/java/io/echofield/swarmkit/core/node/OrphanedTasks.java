@@ -129,7 +129,7 @@ public final class OrphanedTasks {
   }
 
   private boolean isRemoved(Optional<Author> author) {
-    return author.filter(node.roster.revoked()::containsKey).isPresent();
+    return author.filter(key -> node.roster.revoked().containsKey(key)).isPresent();
   }
 
   private long turnMillis() {

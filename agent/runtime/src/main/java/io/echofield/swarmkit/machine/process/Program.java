@@ -278,7 +278,7 @@ public final class Program {
         OutputReader errors = terms.apart() ? OutputReader.of(process.getErrorStream()) : null;
         give(process, input);
         boolean late =
-            terms.script() && terms.verbose()
+            (terms.script() && terms.verbose())
                 ? !PackageLocks.await(tree, deadlineNanos)
                 : !tree.await(deadlineNanos);
         int strays = 0;

@@ -110,7 +110,7 @@ final class WorkIsDone extends Checker {
                                 givenUp(task)
                                     || (task.body().exclusive()
                                         && task.status() != TaskStatus.FAILED)))
-            .filter(operator.core().roster().revoked()::containsKey)
+            .filter(key -> operator.core().roster().revoked().containsKey(key))
             .isPresent();
   }
 
