@@ -73,19 +73,23 @@ final class ScriptWait implements ExecutionHook {
     if (!used) {
       return Optional.empty();
     } else if (order.isPresent() && !SharedScript.is(order.get())) {
-      return waiting.values().stream().anyMatch(other -> isBefore(other.create(), task.create()))
-          ? Optional.of("an earlier order waits for shared settings")
-          : Optional.empty();
+      return behindEarlier(task);
     }
     Order asked = new Order(task.id().key(), task.gen(), task.spec().version(), task.approved());
     if (!applying && released.contains(asked)) {
-      return Optional.empty();
+      return behindEarlier(task);
     } else if (waiting.size() < TASKS_MAX) {
       long millisMax = order.isPresent() ? KNOWN_MILLIS_MAX : UNKNOWN_MILLIS_MAX;
       waiting.putIfAbsent(asked, new Waiting(task.create(), monoMillis.getAsLong(), millisMax));
     }
     look.run();
     return Optional.of(REASON);
+  }
+
+  private Optional<String> behindEarlier(TaskView task) {
+    return waiting.values().stream().anyMatch(other -> isBefore(other.create(), task.create()))
+        ? Optional.of("an earlier order waits for shared settings")
+        : Optional.empty();
   }
 
   private static boolean isBefore(Entry one, Entry other) {

@@ -99,6 +99,17 @@ class ScriptWaitTest {
     assertThat(waits(SHARED, List.of(entry(5), entry(12)))).isFalse();
   }
 
+  @Test
+  void aReleasedOrderDoesNotOvertakeAnEarlierOneThatWaits() {
+    assertThat(waits(6, UNKNOWN)).isTrue();
+    look(true);
+    assertThat(waits(5, SHARED)).isTrue();
+    assertThat(waits(6, SHARED)).isTrue();
+    look(true);
+    assertThat(waits(5, SHARED)).isFalse();
+    assertThat(waits(6, SHARED)).isFalse();
+  }
+
   private void look(boolean current) {
     wait.end(wait.begin(false), current, log -> held, requests::get);
   }
