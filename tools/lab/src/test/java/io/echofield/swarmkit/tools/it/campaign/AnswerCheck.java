@@ -1,0 +1,52 @@
+package io.echofield.swarmkit.tools.it.campaign;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** Only the operator changes an outcome: forgetting, restarts and new keys do not. */
+final class AnswerCheck implements Check {
+  private record Seen(Answer answer, int retries, boolean isCancelled) {}
+
+  private final Map<String, Seen> seen = new HashMap<>();
+
+  @Override
+  public void always(Trial trial) {
+    for (Work work : trial.work()) {
+      Answer now = trial.operator.show(work.id);
+      Seen before = seen.put(work.id, new Seen(now, work.retries, work.isCancelled));
+      if (before != null && !follows(work, before, now)) {
+        trial.findings.add(Fault.ANSWER_CHANGED, before.answer() + ", and now " + now);
+      }
+      if (now.is("done") && !now.parts().stream().allMatch(part -> part.is("done"))) {
+        trial.findings.add(Fault.DONE_WITHOUT_RUN, now.toString());
+      }
+    }
+  }
+
+  private static boolean follows(Work work, Seen before, Answer now) {
+    if (!now.task().text("action").equals(work.action)
+        || now.parts().size() != before.answer().parts().size()) {
+      return false;
+    }
+    boolean mayRunElsewhere = work instanceof Order order && order.kind == Order.Kind.ANY;
+    boolean failureStays =
+        before.retries() == work.retries
+            && before.isCancelled() == work.isCancelled
+            && !mayRunElsewhere;
+    for (Answer.Part part : before.answer().parts()) {
+      String allowed =
+          switch (part.status()) {
+            case "done" -> "done";
+            case "failed" -> failureStays ? "failed" : ".*";
+            case "cancelled" -> "cancelled|done"; // it may have finished before it knew
+            default -> ".*";
+          };
+      if (!part.id().isEmpty()
+          && now.parts().stream()
+              .noneMatch(same -> same.id().equals(part.id()) && same.is(allowed))) {
+        return false;
+      }
+    }
+    return true;
+  }
+}
