@@ -186,6 +186,10 @@ final class TaskRunner {
   }
 
   private void becomesDue(TaskView task) {
+    if (!hasMany() && node.parts.gate().isOrder(task)) {
+      // An earlier order may have got its script since it was last examined.
+      waiting(WaitCode.WAIT_MACHINE).forEach(due::look);
+    }
     due.put(task);
     node.out.due(task.id().key(), true);
   }
