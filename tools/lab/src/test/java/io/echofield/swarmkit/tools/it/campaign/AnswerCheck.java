@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.it.campaign;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Only the operator changes an outcome: forgetting, restarts and new keys do not. */
 final class AnswerCheck implements Check {
@@ -14,8 +15,14 @@ final class AnswerCheck implements Check {
     for (Work work : trial.work()) {
       Answer now = trial.operator.show(work.id);
       Seen before = seen.put(work.id, new Seen(now, work.retries, work.isCancelled));
-      if (before != null && !follows(work, before, now)) {
-        trial.findings.add(Fault.ANSWER_CHANGED, before.answer() + ", and now " + now);
+      Predicate<Answer.Part> ofMember =
+          part -> trial.fleet.all().stream().anyMatch(one -> one.name.equals(part.machine()));
+      if (before != null && !follows(work, before, now, part -> true)) {
+        Fault fault =
+            follows(work, before, now, ofMember)
+                ? Fault.RESULT_LOST_BY_REMOVAL
+                : Fault.ANSWER_CHANGED;
+        trial.findings.add(fault, before.answer() + ", and now " + now);
       }
       if (now.is("done") && !now.parts().stream().allMatch(part -> part.is("done"))) {
         trial.findings.add(Fault.DONE_WITHOUT_RUN, now.toString());
@@ -23,7 +30,8 @@ final class AnswerCheck implements Check {
     }
   }
 
-  private static boolean follows(Work work, Seen before, Answer now) {
+  private static boolean follows(
+      Work work, Seen before, Answer now, Predicate<Answer.Part> compared) {
     if (!now.task().text("action").equals(work.action)
         || now.parts().size() != before.answer().parts().size()) {
       return false;
@@ -41,7 +49,8 @@ final class AnswerCheck implements Check {
             case "cancelled" -> "cancelled|done"; // it may have finished before it knew
             default -> ".*";
           };
-      if (!part.id().isEmpty()
+      if (compared.test(part)
+          && !part.id().isEmpty()
           && now.parts().stream()
               .noneMatch(same -> same.id().equals(part.id()) && same.is(allowed))) {
         return false;

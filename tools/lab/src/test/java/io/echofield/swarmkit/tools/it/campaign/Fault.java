@@ -31,16 +31,18 @@ enum Fault {
   FETCHED_FILE_FORGOTTEN,
   MOVED_TRANSFER_STUCK,
   AFTER_GROUP_REFUSED,
-  PARTIAL_FILE_LEFT;
+  PARTIAL_FILE_LEFT,
+  RESULT_LOST_BY_REMOVAL;
 
-  /** Returns false for the known limits of transfers, unless the campaign is strict. */
+  /** Returns false for the known limits, unless the campaign is strict. */
   boolean isChecked() {
     return switch (this) {
       case OLDER_PUT_WINS,
           PRIVATE_FILE_EXPOSED,
           FETCHED_FILE_FORGOTTEN,
           MOVED_TRANSFER_STUCK,
-          AFTER_GROUP_REFUSED ->
+          AFTER_GROUP_REFUSED,
+          RESULT_LOST_BY_REMOVAL ->
           Boolean.getBoolean("echofield.operator.strict");
       default -> true;
     };
