@@ -11,21 +11,21 @@ final class AnswerCheck implements Check {
   private final Map<String, Seen> seen = new HashMap<>();
 
   @Override
-  public void always(Trial trial) {
+  public void always(SeedTrial trial) {
     for (Work work : trial.work()) {
       Answer now = trial.operator.show(work.id);
       Seen before = seen.put(work.id, new Seen(now, work.retries, work.isCancelled));
       Predicate<Answer.Part> ofMember =
           part -> trial.fleet.all().stream().anyMatch(one -> one.name.equals(part.machine()));
       if (before != null && !follows(work, before, now, part -> true)) {
-        Fault fault =
+        FaultKind fault =
             follows(work, before, now, ofMember)
-                ? Fault.RESULT_LOST_BY_REMOVAL
-                : Fault.ANSWER_CHANGED;
+                ? FaultKind.RESULT_LOST_BY_REMOVAL
+                : FaultKind.ANSWER_CHANGED;
         trial.findings.add(fault, before.answer() + ", and now " + now);
       }
       if (now.is("done") && !now.parts().stream().allMatch(part -> part.is("done"))) {
-        trial.findings.add(Fault.DONE_WITHOUT_RUN, now.toString());
+        trial.findings.add(FaultKind.DONE_WITHOUT_RUN, now.toString());
       }
     }
   }

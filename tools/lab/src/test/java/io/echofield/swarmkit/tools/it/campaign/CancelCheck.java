@@ -14,28 +14,28 @@ final class CancelCheck implements Check {
   private final Map<Stopped, Integer> confirmed = new HashMap<>();
 
   @Override
-  public void always(Trial trial) {
+  public void always(SeedTrial trial) {
     for (Order order : trial.orders) {
       for (Answer.Part part : cancelled(trial, order)) {
         if (!trial.operator.show(part.id()).isCancelling()) {
           order.cancelledRuns.stream()
               .filter(run -> isOf(order, part, run.machine()) && run.isAlive())
-              .forEach(run -> trial.findings.add(Fault.CANCELLED_BUT_RUNS, run.toString()));
+              .forEach(run -> trial.findings.add(FaultKind.CANCELLED_BUT_RUNS, run.toString()));
         }
       }
     }
-    for (Run run : trial.story.runs()) {
+    for (RecordedRun run : trial.story.runs()) {
       Integer line = confirmed.get(new Stopped(run.script(), run.machine()));
       if (line != null && run.start() >= line) {
-        trial.findings.add(Fault.CANCELLED_BUT_RUNS, run + " started afterwards");
+        trial.findings.add(FaultKind.CANCELLED_BUT_RUNS, run + " started afterwards");
       }
     }
   }
 
   @Override
-  public void eventually(Trial trial) throws Exception {
+  public void eventually(SeedTrial trial) throws Exception {
     trial.findings.await(
-        Fault.CANCEL_NEVER_ENDS,
+        FaultKind.CANCEL_NEVER_ENDS,
         () -> {
           List<String> unfinished = new ArrayList<>();
           for (Order order : trial.orders) {
@@ -51,7 +51,7 @@ final class CancelCheck implements Check {
         });
   }
 
-  private boolean confirms(Trial trial, Order order, Answer.Part part, Machine machine) {
+  private boolean confirms(SeedTrial trial, Order order, Answer.Part part, Machine machine) {
     boolean mayAwaitAnother = order.kind == Order.Kind.ANY && !trial.fleet.isComplete();
     if ((!mayAwaitAnother && trial.operator.show(part.id()).isCancelling())
         || trial.story.alive(machine).stream().anyMatch(run -> run.script().equals(order.action))) {
@@ -72,7 +72,7 @@ final class CancelCheck implements Check {
     return order.kind == Order.Kind.ANY || part.machine().equals(machine);
   }
 
-  private static List<Answer.Part> cancelled(Trial trial, Order order) {
+  private static List<Answer.Part> cancelled(SeedTrial trial, Order order) {
     return order.isCancelled
         ? trial.operator.show(order.id).parts().stream()
             .filter(part -> part.is("cancelled") && !part.id().isEmpty())

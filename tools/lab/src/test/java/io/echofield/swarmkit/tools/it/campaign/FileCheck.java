@@ -11,58 +11,59 @@ import java.util.stream.Stream;
 /** A file arrives whole or not at all, and a transfer that is done has brought the right one. */
 final class FileCheck implements Check {
   @Override
-  public void always(Trial trial) throws IOException {
-    for (Transfer put : puts(trial)) {
+  public void always(SeedTrial trial) throws IOException {
+    for (FileWork put : puts(trial)) {
       boolean isNeeded = trial.operator.show(put.id).is("done") || hasStartedAnOrder(trial, put);
       if (Files.exists(put.file)) {
         if (sources(trial, put.file).isEmpty()) {
-          trial.findings.add(Fault.WRONG_FILE, "nobody has put what is in " + put.file);
+          trial.findings.add(FaultKind.WRONG_FILE, "nobody has put what is in " + put.file);
         }
         String mode = PosixFilePermissions.toString(Files.getPosixFilePermissions(put.file));
         if (!mode.equals(FileSteps.PRIVATE)) {
-          trial.findings.add(Fault.PRIVATE_FILE_EXPOSED, put.file + " has the mode " + mode);
+          trial.findings.add(FaultKind.PRIVATE_FILE_EXPOSED, put.file + " has the mode " + mode);
         }
       } else if (isNeeded) {
-        trial.findings.add(Fault.WRONG_FILE, put.file + " is missing after " + put.id);
+        trial.findings.add(FaultKind.WRONG_FILE, put.file + " is missing after " + put.id);
       }
     }
   }
 
   @Override
-  public void atTheEnd(Trial trial) throws Exception {
-    for (Transfer transfer : trial.transfers) {
+  public void atTheEnd(SeedTrial trial) throws Exception {
+    for (FileWork transfer : trial.transfers) {
       Answer answer = trial.operator.show(transfer.id);
       if (answer.is("failed") && transfer.van().withdrawals.isEmpty() && transfer.van().isOn()) {
-        trial.findings.add(Fault.FAILED_WITHOUT_CAUSE, answer.toString());
+        trial.findings.add(FaultKind.FAILED_WITHOUT_CAUSE, answer.toString());
       } else if (answer.is("done") && !transfer.isPut()) {
         checkFetched(trial, transfer);
       } else if (answer.is("done")
           && puts(trial).contains(transfer)
           && sources(trial, transfer.file).stream()
               .allMatch(source -> source.typed < transfer.typed && source.retries == 0)) {
-        trial.findings.add(Fault.OLDER_PUT_WINS, transfer.file + " is older than " + transfer.id);
+        trial.findings.add(
+            FaultKind.OLDER_PUT_WINS, transfer.file + " is older than " + transfer.id);
       }
     }
     trial.findings.await(
-        Fault.MOVED_TRANSFER_STUCK,
+        FaultKind.MOVED_TRANSFER_STUCK,
         () ->
-            Stream.of(Transfer.PUT, Transfer.GET)
+            Stream.of(FileWork.PUT, FileWork.GET)
                 .flatMap(action -> trial.operator.unfinishedTasks(action).stream())
                 .toList());
   }
 
-  private static void checkFetched(Trial trial, Transfer get) {
+  private static void checkFetched(SeedTrial trial, FileWork get) {
     Operator.Typed output = trial.operator.type("task output " + get.id);
     if (!output.out().equals(get.content)) {
       boolean isForgotten =
           !output.isOk() && trial.operator.show(get.id).document().flag("archived");
       trial.findings.add(
-          isForgotten ? Fault.FETCHED_FILE_FORGOTTEN : Fault.WRONG_FILE,
+          isForgotten ? FaultKind.FETCHED_FILE_FORGOTTEN : FaultKind.WRONG_FILE,
           get.id + " lacks " + get.file);
     }
   }
 
-  private static boolean hasStartedAnOrder(Trial trial, Transfer put) {
+  private static boolean hasStartedAnOrder(SeedTrial trial, FileWork put) {
     return trial.orders.stream()
         .anyMatch(
             order ->
@@ -71,14 +72,14 @@ final class FileCheck implements Check {
   }
 
   /** Returns the puts to machines that were not replaced. */
-  private static List<Transfer> puts(Trial trial) {
+  private static List<FileWork> puts(SeedTrial trial) {
     return trial.transfers.stream()
         .filter(one -> one.isPut() && trial.fleet.vans().contains(one.van()))
         .toList();
   }
 
   /** Returns the puts whose content a file has. */
-  private static List<Transfer> sources(Trial trial, Path file) throws IOException {
+  private static List<FileWork> sources(SeedTrial trial, Path file) throws IOException {
     String content = Files.readString(file);
     return trial.transfers.stream()
         .filter(put -> put.file.equals(file) && put.content.equals(content))

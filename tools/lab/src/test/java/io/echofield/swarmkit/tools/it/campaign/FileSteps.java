@@ -15,7 +15,7 @@ final class FileSteps {
 
   private FileSteps() {}
 
-  static boolean put(Trial trial, Dice dice) throws Exception {
+  static boolean put(SeedTrial trial, Dice dice) throws Exception {
     Machine van = dice.prefer(trial.fleet.vans(), one -> !one.isConnected());
     send(trial, dice, van, dice.oneIn(3));
     if (dice.oneIn(3)) {
@@ -24,13 +24,13 @@ final class FileSteps {
     return true;
   }
 
-  static boolean putThenOrder(Trial trial, Dice dice) throws Exception {
+  static boolean putThenOrder(SeedTrial trial, Dice dice) throws Exception {
     Machine van = dice.pick(trial.fleet.vans());
-    boolean asGroup = dice.oneIn(2) && Fault.AFTER_GROUP_REFUSED.isChecked();
+    boolean asGroup = dice.oneIn(2) && FaultKind.AFTER_GROUP_REFUSED.isChecked();
     String id = send(trial, dice, van, asGroup);
     String options = on(van, asGroup) + " --after " + id;
     if (asGroup && !trial.operator.type("task add collect-diagnostics " + options).isOk()) {
-      trial.findings.add(Fault.AFTER_GROUP_REFUSED, id);
+      trial.findings.add(FaultKind.AFTER_GROUP_REFUSED, id);
     } else if (JobSteps.add(trial, dice, Order.Kind.ONE, List.of(van), options)) {
       trial.orders.get(trial.orders.size() - 1).after = Optional.of(id);
     }
@@ -43,11 +43,11 @@ final class FileSteps {
   }
 
   @CanIgnoreReturnValue
-  private static String send(Trial trial, Dice dice, Machine van, boolean asGroup)
+  private static String send(SeedTrial trial, Dice dice, Machine van, boolean asGroup)
       throws IOException {
     String name = dice.oneIn(4) ? "routes" : "maps";
     String content = dice.letters(dice.pick(SIZES));
-    Path source = Disk.write(trial.operator.desk.resolve(name), content, PRIVATE);
+    Path source = TrialFiles.write(trial.operator.desk.resolve(name), content, PRIVATE);
     int typed = trial.story.now();
     String id =
         trial
@@ -55,20 +55,21 @@ final class FileSteps {
             .add("file put %s %s --to %s".formatted(source, on(van, asGroup), van.files()))
             .orElseThrow();
     trial.transfers.add(
-        new Transfer(id, Transfer.PUT, van, van.files().resolve(name), content, typed));
+        new FileWork(id, FileWork.PUT, van, van.files().resolve(name), content, typed));
     return id;
   }
 
   /** Adds the task of {@code file get}, as if the operator did not wait for the command. */
-  static boolean get(Trial trial, Dice dice) throws Exception {
+  static boolean get(SeedTrial trial, Dice dice) throws Exception {
     Machine van = dice.pick(trial.fleet.vans());
     String content = dice.letters(dice.pick(SIZES));
-    Path file = Disk.write(van.files().resolve("log-" + trial.transfers.size()), content, PRIVATE);
+    Path file =
+        TrialFiles.write(van.files().resolve("log-" + trial.transfers.size()), content, PRIVATE);
     int typed = trial.story.now();
     Map<String, Object> task =
         Map.of(
             "action",
-            Transfer.GET,
+            FileWork.GET,
             "on",
             van.name,
             "params",
@@ -77,7 +78,7 @@ final class FileSteps {
             true);
     String id = trial.fleet.base.ask("task.add", task).text("id");
     trial.story.tell("base$ file get %s %s, added %s".formatted(van.name, file, id));
-    trial.transfers.add(new Transfer(id, Transfer.GET, van, file, content, typed));
+    trial.transfers.add(new FileWork(id, FileWork.GET, van, file, content, typed));
     return true;
   }
 }

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 final class JobSteps {
   private JobSteps() {}
 
-  static boolean order(Trial trial, Dice dice) throws Exception {
+  static boolean order(SeedTrial trial, Dice dice) throws Exception {
     if (dice.oneIn(2)) {
       Machine machine = dice.prefer(trial.fleet.all(), trial.fleet.vans()::contains);
       return add(trial, dice, Order.Kind.ONE, List.of(machine), "--on " + machine.name);
@@ -19,7 +19,7 @@ final class JobSteps {
         : add(trial, dice, Order.Kind.ALL, trial.fleet.all(), "--all");
   }
 
-  static boolean roll(Trial trial, Dice dice) throws Exception {
+  static boolean roll(SeedTrial trial, Dice dice) throws Exception {
     List<Machine> machines = dice.shuffled(dice.oneIn(2) ? trial.fleet.all() : trial.fleet.vans());
     String names = machines.stream().map(one -> one.name).collect(Collectors.joining(","));
     String expiry = dice.oneIn(5) ? " --expires 3s" : "";
@@ -27,7 +27,7 @@ final class JobSteps {
   }
 
   static boolean add(
-      Trial trial, Dice dice, Order.Kind kind, List<Machine> machines, String options)
+      SeedTrial trial, Dice dice, Order.Kind kind, List<Machine> machines, String options)
       throws Exception {
     if (!trial.scripts.hasUnused()) {
       return false;
@@ -52,7 +52,7 @@ final class JobSteps {
     return true;
   }
 
-  static boolean changeScript(Trial trial, Dice dice) throws Exception {
+  static boolean changeScript(SeedTrial trial, Dice dice) throws Exception {
     List<Order> shared = trial.orders.stream().filter(one -> Scripts.isShared(one.action)).toList();
     if (shared.isEmpty()) {
       return false;
@@ -62,20 +62,20 @@ final class JobSteps {
     return true;
   }
 
-  static boolean cancel(Trial trial, Dice dice) throws Exception {
+  static boolean cancel(SeedTrial trial, Dice dice) throws Exception {
     List<Work> left = trial.work().stream().filter(one -> !one.isCancelled).toList();
     if (left.isEmpty()) {
       return false;
     }
     Work work =
         dice.prefer(left, one -> one instanceof Order && trial.scripts.manner(one.action).hangs());
-    List<Run> runs = trial.story.runs(work.action);
+    List<RecordedRun> runs = trial.story.runs(work.action);
     Answer before = trial.operator.show(work.id);
     work.isCancelled = true;
     if (!trial.operator.type("task cancel " + work.id).isOk()) {
       Answer after = trial.operator.show(work.id);
       if (after.parts().stream().anyMatch(Answer.Part::isUnderWay)) {
-        trial.findings.add(Fault.CANCEL_REFUSED, after.toString());
+        trial.findings.add(FaultKind.CANCEL_REFUSED, after.toString());
       }
     } else if (work instanceof Order order) {
       for (Answer.Part part : before.parts()) {
@@ -85,13 +85,13 @@ final class JobSteps {
       }
       // Also the task that a replacement has taken over.
       trial.findings.await(
-          Fault.CANCEL_MISSES_TASK, () -> trial.operator.unfinishedTasks(order.action));
+          FaultKind.CANCEL_MISSES_TASK, () -> trial.operator.unfinishedTasks(order.action));
     }
     return true;
   }
 
   /** Retries some work, mostly an order that fails, and mostly after correcting its script. */
-  static boolean retry(Trial trial, Dice dice) throws Exception {
+  static boolean retry(SeedTrial trial, Dice dice) throws Exception {
     Predicate<Work> fails =
         one -> one instanceof Order && trial.scripts.manner(one.action) == Scripts.Manner.FAILS;
     List<Work> suspects =
@@ -120,7 +120,7 @@ final class JobSteps {
     return true;
   }
 
-  static boolean schedule(Trial trial, Dice dice) throws Exception {
+  static boolean schedule(SeedTrial trial, Dice dice) throws Exception {
     if (trial.scripts.isScheduled()) {
       trial.scripts.unschedule();
     } else {
@@ -129,7 +129,7 @@ final class JobSteps {
     return true;
   }
 
-  static boolean release(Trial trial, Dice unused) throws Exception {
+  static boolean release(SeedTrial trial, Dice unused) throws Exception {
     if (trial.orders.stream().noneMatch(order -> trial.scripts.manner(order.action).hangs())) {
       return false;
     }

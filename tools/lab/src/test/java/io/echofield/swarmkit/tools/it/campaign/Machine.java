@@ -56,11 +56,11 @@ final class Machine {
 
   Machine(String name, Path place) throws IOException {
     this.name = name;
-    this.place = Disk.folder(place);
-    Disk.folder(disk());
-    Disk.folder(files());
-    Disk.permit(Disk.folder(data()), "rwx------");
-    Disk.write(
+    this.place = TrialFiles.folder(place);
+    TrialFiles.folder(disk());
+    TrialFiles.folder(files());
+    TrialFiles.permit(TrialFiles.folder(data()), "rwx------");
+    TrialFiles.write(
         data().resolve("accept.yaml"),
         "accept: {scripts: true, files: ['%s']}\n".formatted(files()),
         "rw-------");
@@ -102,14 +102,14 @@ final class Machine {
     healthSeconds = healthSeconds == 3 ? 4 : 3;
     String text = CONFIG.formatted(name, data(), healthSeconds, links);
     Files.move(
-        Disk.write(place.resolve("draft"), text, "rw-r--r--"),
+        TrialFiles.write(place.resolve("draft"), text, "rw-r--r--"),
         config(),
         StandardCopyOption.ATOMIC_MOVE);
   }
 
   void start() throws IOException, AgentException {
     editConfig();
-    Disk.write(power(), name + "\n", "rw-r--r--");
+    TrialFiles.write(power(), name + "\n", "rw-r--r--");
     Surroundings here = new Surroundings(Map.of(), place, place.resolve("home"), name, config());
     SettingsSource source =
         () ->
@@ -149,7 +149,7 @@ final class Machine {
   private Path freeze(Path image) {
     try {
       Files.delete(power());
-      Disk.snapshot(disk(), image);
+      TrialFiles.snapshot(disk(), image);
       return image;
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -8,7 +8,7 @@ import java.util.Optional;
 final class MachineSteps {
   private MachineSteps() {}
 
-  static boolean changeConsent(Trial trial, Dice dice) {
+  static boolean changeConsent(SeedTrial trial, Dice dice) {
     List<Machine> vans = trial.fleet.vans().stream().filter(Machine::isOn).toList();
     if (vans.isEmpty()) {
       return false;
@@ -31,25 +31,25 @@ final class MachineSteps {
     return true;
   }
 
-  static boolean reload(Trial trial, Dice dice) throws IOException {
+  static boolean reload(SeedTrial trial, Dice dice) throws IOException {
     Machine machine = dice.pick(trial.fleet.all(Machine::isOn));
     machine.editConfig();
     trial.operator.type(machine, "agent reload").require();
     return true;
   }
 
-  static boolean switchOff(Trial trial, Dice dice) throws Exception {
+  static boolean switchOff(SeedTrial trial, Dice dice) throws Exception {
     Machine machine = dice.pick(trial.fleet.all(Machine::isOn));
     disturb(trial, machine, "shuts down");
     machine.stop();
-    trial.findings.await(Fault.LEFT_BEHIND, () -> trial.story.alive(machine));
+    trial.findings.await(FaultKind.LEFT_BEHIND, () -> trial.story.alive(machine));
     if (machine == trial.fleet.base) {
       machine.start();
     }
     return true;
   }
 
-  static boolean cut(Trial trial, Dice dice) {
+  static boolean cut(SeedTrial trial, Dice dice) {
     Machine van = dice.pick(trial.fleet.vans());
     if (!van.isConnected()) {
       return false;
@@ -59,7 +59,7 @@ final class MachineSteps {
     return true;
   }
 
-  static boolean kill(Trial trial, Dice dice) throws Exception {
+  static boolean kill(SeedTrial trial, Dice dice) throws Exception {
     Machine machine = dice.pick(trial.fleet.all(Machine::isOn));
     kill(trial, machine);
     if (machine == trial.fleet.base) {
@@ -70,7 +70,7 @@ final class MachineSteps {
     return true;
   }
 
-  static void kill(Trial trial, Machine machine) throws Exception {
+  static void kill(SeedTrial trial, Machine machine) throws Exception {
     disturb(trial, machine, "is killed");
     List<Machine> linked =
         trial.fleet.vans().stream()
@@ -78,13 +78,13 @@ final class MachineSteps {
             .toList();
     linked.forEach(Machine::cut);
     machine.kill();
-    trial.findings.await(Fault.LEFT_BEHIND, () -> trial.story.alive(machine));
+    trial.findings.await(FaultKind.LEFT_BEHIND, () -> trial.story.alive(machine));
     for (Machine van : linked) {
       van.heal();
     }
   }
 
-  static boolean comeBack(Trial trial, Dice dice) throws Exception {
+  static boolean comeBack(SeedTrial trial, Dice dice) throws Exception {
     if (trial.fleet.isComplete()) {
       return false;
     }
@@ -92,7 +92,7 @@ final class MachineSteps {
     return true;
   }
 
-  static void bringBack(Trial trial, Machine van) throws Exception {
+  static void bringBack(SeedTrial trial, Machine van) throws Exception {
     if (!van.isConnected()) {
       disturb(trial, van, "is back");
       van.heal();
@@ -102,7 +102,7 @@ final class MachineSteps {
     }
   }
 
-  private static void disturb(Trial trial, Machine machine, String what) {
+  private static void disturb(SeedTrial trial, Machine machine, String what) {
     machine.disturbed = trial.story.now();
     trial.story.tell(machine.name + " " + what);
   }

@@ -22,7 +22,7 @@ final class Operator {
   /** The folder with the operator's own files. */
   final Path desk;
 
-  private final Fleet fleet;
+  private final TrialFleet fleet;
   private final Story story;
 
   record Typed(int exit, String out, String err) {
@@ -35,7 +35,7 @@ final class Operator {
     }
   }
 
-  Operator(Fleet fleet, Story story, Path desk) {
+  Operator(TrialFleet fleet, Story story, Path desk) {
     this.fleet = fleet;
     this.story = story;
     this.desk = desk;

@@ -34,17 +34,17 @@ class OperatorCampaignIT {
   private static final int PARALLEL = Sizes.of("operator.parallel", 6, 4);
   private static final Path STORIES = Path.of("target/operator-campaign").toAbsolutePath();
 
-  private record Outcome(Set<Fault> faults, String report) {}
+  private record Outcome(Set<FaultKind> faults, String report) {}
 
   @TempDir Path folder;
 
   @Test
   void theOperatorIsToldWhatHappened() throws Exception {
-    Disk.permit(folder, "rwxr-xr-x"); // under root, nobody runs the shared scripts
+    TrialFiles.permit(folder, "rwxr-xr-x"); // under root, nobody runs the shared scripts
 
     Patience patience = new Patience(Math.min(SEEDS.size(), PARALLEL) == 1);
     Map<Long, Future<Outcome>> outcomes = new TreeMap<>();
-    Map<Fault, List<Long>> seedsByFault = new EnumMap<>(Fault.class);
+    Map<FaultKind, List<Long>> seedsByFault = new EnumMap<>(FaultKind.class);
     String firstFailure = "";
     ExecutorService pool = Executors.newFixedThreadPool(PARALLEL);
     try {
@@ -52,7 +52,7 @@ class OperatorCampaignIT {
       for (long seed : SEEDS) {
         Outcome outcome = outcomes.get(seed).get();
         firstFailure = seedsByFault.isEmpty() ? outcome.report() : firstFailure;
-        for (Fault fault : outcome.faults()) {
+        for (FaultKind fault : outcome.faults()) {
           seedsByFault.computeIfAbsent(fault, any -> new ArrayList<>()).add(seed);
         }
       }
@@ -67,13 +67,13 @@ class OperatorCampaignIT {
   }
 
   private Outcome run(long seed, Patience patience) throws IOException {
-    Path own = Disk.folder(folder.resolve("seed-" + seed));
-    Trial trial = new Trial(own, patience);
+    Path own = TrialFiles.folder(folder.resolve("seed-" + seed));
+    SeedTrial trial = new SeedTrial(own, patience);
     try (URLClassLoader plugins = PlacePlugin.loader(own.resolve("plugins"))) {
       Thread.currentThread().setContextClassLoader(plugins);
       trial.run(seed, VANS, STEPS);
     }
-    Set<Fault> faults = trial.findings.faults();
+    Set<FaultKind> faults = trial.findings.faults();
     String report =
         "seed %s %s%n%sRepeat it: %s%n"
             .formatted(

@@ -24,7 +24,7 @@ final class Order extends Work {
   final List<Due> corrections = new ArrayList<>();
 
   /** The runs that the base had shown as running when the operator cancelled them. */
-  final List<Run> cancelledRuns = new ArrayList<>();
+  final List<RecordedRun> cancelledRuns = new ArrayList<>();
 
   /** The machine with which a roll must begin, if that is certain. */
   Optional<Machine> first = Optional.empty();

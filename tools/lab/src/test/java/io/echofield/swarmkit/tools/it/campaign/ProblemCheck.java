@@ -8,12 +8,12 @@ import java.util.stream.Stream;
 /** Settings never wait for a script. Work that is stuck or has failed is one problem. */
 final class ProblemCheck implements Check {
   @Override
-  public void eventually(Trial trial) throws Exception {
-    trial.findings.await(Fault.SETTINGS_WAIT, () -> withoutSettings(trial));
-    trial.findings.await(Fault.BLOCKED_UNTOLD, () -> untoldBlockers(trial));
+  public void eventually(SeedTrial trial) throws Exception {
+    trial.findings.await(FaultKind.SETTINGS_WAIT, () -> withoutSettings(trial));
+    trial.findings.await(FaultKind.BLOCKED_UNTOLD, () -> untoldBlockers(trial));
   }
 
-  private static List<String> withoutSettings(Trial trial) {
+  private static List<String> withoutSettings(SeedTrial trial) {
     return trial.fleet.base.ask("config.shared", Map.of()).docs("settings").stream()
         .flatMap(settings -> settings.docs("nodes").stream())
         .filter(
@@ -24,7 +24,7 @@ final class ProblemCheck implements Check {
   }
 
   /** Returns the hanging runs behind which an order waits, and which no problem names. */
-  private static List<Run> untoldBlockers(Trial trial) {
+  private static List<RecordedRun> untoldBlockers(SeedTrial trial) {
     return trial.fleet.all(Machine::isConnected).stream()
         .flatMap(machine -> trial.story.alive(machine).stream())
         .filter(run -> trial.scripts.hangs(run) && holdsUpAnOrder(trial, run))
@@ -32,7 +32,7 @@ final class ProblemCheck implements Check {
         .toList();
   }
 
-  private static boolean holdsUpAnOrder(Trial trial, Run run) {
+  private static boolean holdsUpAnOrder(SeedTrial trial, RecordedRun run) {
     return trial.orders.stream()
         .filter(order -> !order.action.equals(run.script()) && order.after.isEmpty())
         .flatMap(order -> trial.operator.show(order.id).parts().stream())
@@ -40,7 +40,7 @@ final class ProblemCheck implements Check {
   }
 
   /** Returns the work that has not ended, including scripts that a replacement took over. */
-  static List<Answer> unfinished(Trial trial) {
+  static List<Answer> unfinished(SeedTrial trial) {
     Stream<Answer> moved =
         trial.orders.stream()
             .filter(order -> order.after.isEmpty())
@@ -51,9 +51,9 @@ final class ProblemCheck implements Check {
   }
 
   @Override
-  public void atTheEnd(Trial trial) throws Exception {
+  public void atTheEnd(SeedTrial trial) throws Exception {
     trial.findings.await(
-        Fault.STALE_PROBLEM,
+        FaultKind.STALE_PROBLEM,
         () -> trial.operator.problems().stream().filter(ProblemCheck::isBlockage).toList());
     for (Order order : trial.orders) {
       if (!trial.fleet.all().containsAll(order.machines)) {
@@ -61,13 +61,13 @@ final class ProblemCheck implements Check {
       }
       Answer answer = trial.operator.show(order.id);
       if (answer.is("done|cancelled")) {
-        trial.findings.await(Fault.STALE_PROBLEM, () -> about(trial, order.action));
+        trial.findings.await(FaultKind.STALE_PROBLEM, () -> about(trial, order.action));
       } else if (answer.is("failed") && order.after.isEmpty()) {
         trial.findings.await(
-            Fault.FAILURE_UNTOLD,
+            FaultKind.FAILURE_UNTOLD,
             () -> about(trial, order.action).isEmpty() ? List.of(answer) : List.of());
         trial.findings.await(
-            Fault.FAILURE_TOLD_TWICE,
+            FaultKind.FAILURE_TOLD_TWICE,
             () -> {
               List<String> told =
                   about(trial, order.action).stream().map(one -> one.text("what")).toList();
@@ -81,7 +81,7 @@ final class ProblemCheck implements Check {
     return problem.text("code").contains("blocked");
   }
 
-  private static List<AnswerFields> about(Trial trial, String script) {
+  private static List<AnswerFields> about(SeedTrial trial, String script) {
     return trial.operator.problems().stream()
         .filter(problem -> (problem.text("what") + problem.text("why")).contains(script))
         .toList();

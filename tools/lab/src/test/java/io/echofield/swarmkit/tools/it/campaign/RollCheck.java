@@ -5,7 +5,7 @@ import java.util.List;
 /** Until it is retried, a roll takes one text from machine to machine, and stops at a failure. */
 final class RollCheck implements Check {
   @Override
-  public void always(Trial trial) {
+  public void always(SeedTrial trial) {
     for (Order order : trial.orders) {
       if (order.kind == Order.Kind.ROLL && order.retries == 0) {
         // The task that a replacement takes over is no part of the roll.
@@ -19,21 +19,21 @@ final class RollCheck implements Check {
     }
   }
 
-  private static void check(Trial trial, Order roll, List<Run> runs) {
+  private static void check(SeedTrial trial, Order roll, List<RecordedRun> runs) {
     if (!runs.isEmpty()
         && roll.isUndisturbed()
         && roll.first.filter(van -> !runs.get(0).isOn(van.name)).isPresent()) {
-      trial.findings.add(Fault.ROLL_OUT_OF_TURN, "it began with " + runs.get(0));
+      trial.findings.add(FaultKind.ROLL_OUT_OF_TURN, "it began with " + runs.get(0));
     }
     for (int turn = 1; turn < runs.size(); turn++) {
-      Run run = runs.get(turn);
-      Run before = runs.get(turn - 1);
+      RecordedRun run = runs.get(turn);
+      RecordedRun before = runs.get(turn - 1);
       if (run.version() != before.version()) {
-        trial.findings.add(Fault.ROLL_CHANGED_TEXT, runs.toString());
+        trial.findings.add(FaultKind.ROLL_CHANGED_TEXT, runs.toString());
       }
       if (before.success().filter(line -> line < run.start()).isEmpty()) {
         trial.findings.add(
-            Fault.ROLL_OUT_OF_TURN, run + " did not wait for a success of " + before);
+            FaultKind.ROLL_OUT_OF_TURN, run + " did not wait for a success of " + before);
       }
     }
   }

@@ -50,7 +50,7 @@ final class Scripts {
     }
   }
 
-  private final Fleet fleet;
+  private final TrialFleet fleet;
   private final Story story;
   private final Operator operator;
 
@@ -61,7 +61,7 @@ final class Scripts {
   private int local;
   private boolean isScheduled;
 
-  Scripts(Fleet fleet, Story story, Operator operator) {
+  Scripts(TrialFleet fleet, Story story, Operator operator) {
     this.fleet = fleet;
     this.story = story;
     this.operator = operator;
@@ -77,10 +77,10 @@ final class Scripts {
 
   /** Gives a new machine its local scripts. */
   void install(Machine machine) throws IOException {
-    Path folder = Disk.folder(machine.data().resolve("actions.d"));
+    Path folder = TrialFiles.folder(machine.data().resolve("actions.d"));
     for (int index = 0; index < LOCAL.size(); index++) {
       String script = name("local-", index);
-      Disk.write(
+      TrialFiles.write(
           folder.resolve(script),
           text(machine.place.toString(), script, 1, LOCAL.get(index)),
           "rwx------");
@@ -131,7 +131,7 @@ final class Scripts {
   }
 
   /** Whether a run will not end by itself. */
-  boolean hangs(Run run) {
+  boolean hangs(RecordedRun run) {
     return versions.get(run.script()).get(run.version() - 1).hangs()
         && Files.exists(hold(run.script()));
   }

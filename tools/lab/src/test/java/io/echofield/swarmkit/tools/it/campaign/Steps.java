@@ -12,7 +12,7 @@ final class Steps {
      * Returns false if it does not apply now. It should choose by the model and the dice, not by
      * answers, so that a seed draws the same steps again.
      */
-    boolean take(Trial trial, Dice dice) throws Exception;
+    boolean take(SeedTrial trial, Dice dice) throws Exception;
   }
 
   private static final List<Step> LOTS =
@@ -46,7 +46,7 @@ final class Steps {
     return Collections.nCopies(weight, step);
   }
 
-  static void takeOne(Trial trial, Dice dice) throws Exception {
+  static void takeOne(SeedTrial trial, Dice dice) throws Exception {
     boolean taken = false;
     while (!taken) {
       taken = dice.pick(LOTS).take(trial, dice);

@@ -27,7 +27,7 @@ final class Story {
   private final long startNanos = System.nanoTime();
 
   Story(Path folder) throws IOException {
-    file = Disk.write(folder.resolve("story"), "", "rw-rw-rw-");
+    file = TrialFiles.write(folder.resolve("story"), "", "rw-rw-rw-");
   }
 
   Path file() {
@@ -50,9 +50,9 @@ final class Story {
   }
 
   /** Returns all runs, in the order of their starts. */
-  List<Run> runs() {
+  List<RecordedRun> runs() {
     List<String> lines = lines();
-    List<Run> runs = new ArrayList<>();
+    List<RecordedRun> runs = new ArrayList<>();
     Map<String, Integer> successes = new HashMap<>();
     for (int line = lines.size() - 1; line >= 0; line--) {
       Matcher success = SUCCESS.matcher(lines.get(line));
@@ -62,7 +62,7 @@ final class Story {
       } else if (start.matches()) {
         runs.add(
             0,
-            new Run(
+            new RecordedRun(
                 start.group(1),
                 start.group(2),
                 Integer.parseInt(start.group(3)),
@@ -75,12 +75,12 @@ final class Story {
     return runs;
   }
 
-  List<Run> runs(String script) {
+  List<RecordedRun> runs(String script) {
     return runs().stream().filter(run -> run.script().equals(script)).toList();
   }
 
   /** Returns the scripts that run on a machine now. */
-  List<Run> alive(Machine machine) {
+  List<RecordedRun> alive(Machine machine) {
     return runs().stream().filter(run -> run.isOn(machine.name) && run.isAlive()).toList();
   }
 

@@ -12,7 +12,7 @@ final class SwarmSteps {
 
   private SwarmSteps() {}
 
-  static boolean replace(Trial trial, Dice dice) throws Exception {
+  static boolean replace(SeedTrial trial, Dice dice) throws Exception {
     Machine old = dice.prefer(trial.fleet.vans(), van -> !van.isConnected());
     if (old.isOn()) {
       MachineSteps.kill(trial, old);
@@ -25,7 +25,7 @@ final class SwarmSteps {
   }
 
   /** Sets a small {@code keep}, and adds routine tasks until the swarm forgets older ones. */
-  static boolean forget(Trial trial, Dice dice) throws Exception {
+  static boolean forget(SeedTrial trial, Dice dice) throws Exception {
     Machine base = trial.fleet.base;
     // The dearest step, so it is rarely taken twice.
     if (trial.work().size() < 3 || (keep(base).number("keep") > 0 && !dice.oneIn(4))) {
@@ -34,7 +34,7 @@ final class SwarmSteps {
     trial.operator.type("swarm keep 100").require();
     boolean allAnswer = trial.fleet.isComplete();
     if (allAnswer) {
-      trial.findings.await(Fault.NOTHING_FORGOTTEN, () -> keep(base).docs("waiting_for"));
+      trial.findings.await(FaultKind.NOTHING_FORGOTTEN, () -> keep(base).docs("waiting_for"));
     }
     if (dice.oneIn(3)) {
       boolean unused = MachineSteps.cut(trial, dice);
@@ -46,7 +46,7 @@ final class SwarmSteps {
     }
     if (allAnswer) {
       trial.findings.await(
-          Fault.NOTHING_FORGOTTEN,
+          FaultKind.NOTHING_FORGOTTEN,
           () -> Stream.of(keep(base)).filter(now -> now.number("floor") == floor).toList());
     }
     return true;
@@ -57,14 +57,14 @@ final class SwarmSteps {
   }
 
   /** Makes the calls of {@code swarm encrypt}, which itself would wait 30 s by the clock. */
-  static boolean encrypt(Trial trial, Dice unused) throws Exception {
+  static boolean encrypt(SeedTrial trial, Dice unused) throws Exception {
     trial.story.tell("base$ swarm encrypt");
     trial.findings.await(
-        Fault.NOT_ENCRYPTED,
+        FaultKind.NOT_ENCRYPTED,
         () -> {
           AnswerFields answer = trial.fleet.base.ask("swarm.encrypt", Map.of());
           if (!answer.flag("encrypted") && answer.docs("waiting_for").isEmpty()) {
-            trial.findings.add(Fault.NOT_ENCRYPTED, "it names nobody: " + answer);
+            trial.findings.add(FaultKind.NOT_ENCRYPTED, "it names nobody: " + answer);
           }
           return answer.flag("encrypted") || !trial.fleet.isComplete()
               ? List.of()
@@ -73,7 +73,7 @@ final class SwarmSteps {
     return true;
   }
 
-  static boolean settle(Trial trial, Dice unused) throws Exception {
+  static boolean settle(SeedTrial trial, Dice unused) throws Exception {
     trial.settle();
     return true;
   }

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** A closed swarm: the base, and vans that call it over HTTP. */
-final class Fleet implements AutoCloseable {
+final class TrialFleet implements AutoCloseable {
   /** Slow enough that the next steps meet a large transfer halfway. */
   private static final long CABLE_BYTES_PER_SECOND = 400_000;
 
@@ -25,7 +25,7 @@ final class Fleet implements AutoCloseable {
   private final List<Machine> vans = new ArrayList<>();
   private int named;
 
-  Fleet(Path folder, Patience patience) throws IOException {
+  TrialFleet(Path folder, Patience patience) throws IOException {
     this.folder = folder;
     this.patience = patience;
     port = FreePort.find();

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param start the line of the story in which it began
  * @param success the line in which it exited with 0
  */
-record Run(
+record RecordedRun(
     String machine,
     String script,
     int version,

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Files whose permissions do not depend on the umask. */
-final class Disk {
-  private Disk() {}
+final class TrialFiles {
+  private TrialFiles() {}
 
   @CanIgnoreReturnValue
   static Path permit(Path path, String mode) throws IOException {

@@ -8,15 +8,15 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /** One seed: a fleet, what the operator has asked of it, and the checks. One thread. */
-final class Trial {
+final class SeedTrial {
   final Story story;
   final Patience patience;
-  final Findings findings;
-  final Fleet fleet;
+  final TrialFindings findings;
+  final TrialFleet fleet;
   final Operator operator;
   final Scripts scripts;
   final List<Order> orders = new ArrayList<>();
-  final List<Transfer> transfers = new ArrayList<>();
+  final List<FileWork> transfers = new ArrayList<>();
 
   private final List<Check> checks =
       List.of(
@@ -29,12 +29,12 @@ final class Trial {
           new FileCheck(),
           new LeftoverCheck());
 
-  Trial(Path folder, Patience patience) throws IOException {
+  SeedTrial(Path folder, Patience patience) throws IOException {
     this.patience = patience;
     story = new Story(folder);
-    findings = new Findings(story, patience);
-    fleet = new Fleet(folder, patience);
-    operator = new Operator(fleet, story, Disk.folder(folder.resolve("desk")));
+    findings = new TrialFindings(story, patience);
+    fleet = new TrialFleet(folder, patience);
+    operator = new Operator(fleet, story, TrialFiles.folder(folder.resolve("desk")));
     scripts = new Scripts(fleet, story, operator);
   }
 
@@ -51,7 +51,7 @@ final class Trial {
       finish();
     } catch (Exception | AssertionError e) {
       findings.add(
-          Fault.CANNOT_CONTINUE, e + " at " + Stream.of(e.getStackTrace()).limit(6).toList());
+          FaultKind.CANNOT_CONTINUE, e + " at " + Stream.of(e.getStackTrace()).limit(6).toList());
     }
   }
 
@@ -82,7 +82,7 @@ final class Trial {
     scripts.unschedule();
     scripts.release();
     settle();
-    findings.await(Fault.STUCK_UNTOLD, () -> ProblemCheck.unfinished(this));
+    findings.await(FaultKind.STUCK_UNTOLD, () -> ProblemCheck.unfinished(this));
     for (Check check : checks) {
       check.atTheEnd(this);
     }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.it.campaign;
 
 /** The kinds of failure by which a campaign is summed up. */
-enum Fault {
+enum FaultKind {
   CANNOT_CONTINUE,
   RAN_TOO_OFTEN,
   RAN_OLD_TEXT,

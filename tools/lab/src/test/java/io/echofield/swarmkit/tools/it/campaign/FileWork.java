@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** A put or a get of one file. */
-final class Transfer extends Work {
+final class FileWork extends Work {
   static final String PUT = "file-put";
   static final String GET = "file-get";
 
@@ -13,7 +13,7 @@ final class Transfer extends Work {
 
   final String content;
 
-  Transfer(String id, String action, Machine van, Path file, String content, int typed) {
+  FileWork(String id, String action, Machine van, Path file, String content, int typed) {
     super(id, action, List.of(van), typed);
     this.file = file;
     this.content = content;

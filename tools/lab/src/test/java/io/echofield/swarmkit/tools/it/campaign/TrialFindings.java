@@ -6,24 +6,24 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** The faults of one seed. The first of each kind goes into the story, and the trial continues. */
-final class Findings {
+final class TrialFindings {
   private final Story story;
   private final Patience patience;
-  private final Set<Fault> faults = new HashSet<>();
+  private final Set<FaultKind> faults = new HashSet<>();
 
-  Findings(Story story, Patience patience) {
+  TrialFindings(Story story, Patience patience) {
     this.story = story;
     this.patience = patience;
   }
 
-  void add(Fault fault, String detail) {
+  void add(FaultKind fault, String detail) {
     if (fault.isChecked() && faults.add(fault)) {
       story.tell("!! " + fault + ": " + detail);
     }
   }
 
   /** Waits until nothing is listed as wrong; what remains is a fault. */
-  void await(Fault fault, Callable<List<?>> wrong) throws Exception {
+  void await(FaultKind fault, Callable<List<?>> wrong) throws Exception {
     if (fault.isChecked()
         && !faults.contains(fault)
         && !patience.until(() -> wrong.call().isEmpty())) {
@@ -31,7 +31,7 @@ final class Findings {
     }
   }
 
-  Set<Fault> faults() {
+  Set<FaultKind> faults() {
     return Set.copyOf(faults);
   }
 }
