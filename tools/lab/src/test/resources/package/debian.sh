@@ -468,7 +468,7 @@ await test -e /srv/hangs
 answers 'parallel sample' 'untried refused: * has no parallel schedule for sample'
 cp /etc/echofield/service.yaml /tmp/before.yaml
 echo "schedules: [{do: sample, every: 5s, parallel: true}]" >>/etc/echofield/service.yaml
-echo 'remediation: {limits: {sample: 1000 per hour}}' >>/etc/echofield/service.yaml
+echo 'remediation: {limits: {script: 20 in 1m}}' >>/etc/echofield/service.yaml
 systemctl restart echofield
 await test -e /srv/sample
 cp /tmp/before.yaml /etc/echofield/service.yaml

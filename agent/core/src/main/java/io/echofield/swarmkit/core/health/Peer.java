@@ -94,4 +94,12 @@ public record Peer(
   boolean isTombstone() {
     return equals(tombstone());
   }
+
+  /**
+   * Whether it is known to have release 3775dedd or an earlier one, which all call themselves
+   * 0.1.0.
+   */
+  public boolean hasFirstVersion() {
+    return version.startsWith("0.1.");
+  }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -32,9 +33,6 @@ public final class Cancelling {
 
   /** Whether a task's node is known to have a release that lets a cancelled script run on. */
   public static boolean runsOn(SwarmNode node, TaskView task) {
-    return task.holder()
-        .flatMap(node.board()::peer)
-        .filter(peer -> peer.version().startsWith("0.1."))
-        .isPresent();
+    return task.holder().flatMap(node.board()::peer).filter(Peer::hasFirstVersion).isPresent();
   }
 }

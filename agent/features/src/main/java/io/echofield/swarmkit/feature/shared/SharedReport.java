@@ -17,12 +17,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Lists the shared settings and what each machine has done with them. */
 final class SharedReport {
   /** A machine that has the text answers within seconds, but a slow link may delay the answer. */
   private static final long ANSWER_MILLIS = 60_000;
+
+  /**
+   * {@link SplitText#hiding} keeps it from an earlier release, which therefore cannot report it.
+   */
+  private static final Pattern PARALLEL =
+      Pattern.compile("(?m)^[^#\\n]*\\bparallel: +(?i:true|yes|on)");
 
   private final SwarmNode node;
   private final boolean live;
@@ -115,21 +122,28 @@ final class SharedReport {
                 one ->
                     has(node, one, share.label())
                         || (node.card(one.author()).isEmpty() && answers.containsKey(one.author())))
-            .map(one -> machine(one, share, Optional.ofNullable(answers.get(one.author()))))
+            .map(
+                one -> machine(one, share, content, Optional.ofNullable(answers.get(one.author()))))
             .toList());
     return row;
   }
 
   private Map<String, Object> machine(
-      Member member, Rollout share, Optional<RolloutAnswer> answer) {
+      Member member, Rollout share, SharedContent content, Optional<RolloutAnswer> answer) {
 
     Optional<PeerView> view = node.board().view(member.author(), nowMillis);
     String state =
         answer.map(one -> one.state().word()).orElseGet(() -> silence(view, member, share));
+    String detail = answer.map(RolloutAnswer::remarks).orElse("");
+    if (view.flatMap(PeerView::peer).filter(Peer::hasFirstVersion).isPresent()
+        && answer.filter(one -> one.says(RolloutAnswer.READ_ALL)).isPresent()
+        && PARALLEL.matcher(content.yaml()).find()) {
+      detail += (detail.isEmpty() ? "" : "; ") + "its release ignores parallel";
+    }
     return new Row()
         .with("node", member.name().text())
         .with("state", state)
-        .with("detail", answer.map(RolloutAnswer::remarks).orElse(""))
+        .with("detail", detail)
         .with("outdated", answer.filter(one -> isOutdated(one, share)).isPresent())
         .with("repairs", answer.filter(one -> one.says(NodeConfiguration.REPAIRS)).isPresent())
         .with("mode", node.card(member.author()).map(Card::remediation).orElse(""))

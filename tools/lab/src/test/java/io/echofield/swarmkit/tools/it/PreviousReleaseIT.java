@@ -62,7 +62,36 @@ class PreviousReleaseIT extends InLab {
     van = start(then, "van");
     order(now);
     awaitVersions(base, build, "0.1.0");
+    theBaseSaysWhatTheEarlierReleaseCannotDo(base);
     awaitEqual(base, van);
+    van.stop();
+  }
+
+  private void theBaseSaysWhatTheEarlierReleaseCannotDo(Lab.Node base) throws Exception {
+    type(then, "config accept scripts -n van");
+    base.ask(
+        "config.share",
+        Map.of(
+            "text",
+            "scripts: [hang]\nschedules: [{do: hang, every: 366d, parallel: true}]\n",
+            "scripts",
+            Map.of("hang", "#!/bin/sh\nexec sleep 500\n")));
+    await(Lab.START_MAX)
+        .until(() -> base.ask("config.shared", Map.of()).toString().contains("ignores parallel"));
+    assertThat(type(now, "config shared -n base").out()).contains("ignores parallel");
+
+    String id =
+        base.ask("task.add", Map.of("action", "hang", "on", "van", "unchecked", true)).text("id");
+    await(Lab.START_MAX)
+        .until(
+            () ->
+                base.ask("task.show", Map.of("id", id))
+                    .doc("task")
+                    .text("status")
+                    .equals("running"));
+    Lab.Result cancelled = lab.runProgram(command(now, "task cancel " + id + " --wait -n base"));
+    assertThat(cancelled.exit()).isOne();
+    assertThat(cancelled.err()).contains("runs on");
   }
 
   private static String forgetATask(Lab.Node base, Lab.Node van) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Waits for the end of a task or a group. Its result goes to standard output, and what it waits for
@@ -53,8 +54,15 @@ public final class TaskWait {
     String told = "";
     for (long pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
       ApiAnswer answer = ask("task.show");
-      if (!new AnswerFields(answer.document()).doc("task").flag("cancelling")) {
+      AnswerFields fields = new AnswerFields(answer.document());
+      if (!fields.doc("task").flag("cancelling")) {
         return answer;
+      } else if (Stream.concat(Stream.of(fields.doc("task")), fields.docs("machines").stream())
+          .anyMatch(one -> one.text("code").equals("task-runs-on"))) {
+        throw new Failure(
+            Exit.FAILED,
+            "it is cancelled, but runs on: a machine's release cannot stop a script",
+            "see where: echofield task show " + id);
       } else if (pause == PAUSE_MILLIS_MAX && !answer.text("task", "why").equals(told)) {
         told = answer.text("task", "why");
         HintPrinter.print(globals, Paragraph.lines(told));
