@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -41,9 +42,7 @@ public final class PackageLocks {
         stop = e;
       }
       until = System.nanoTime() + LOOK_NANOS;
-      boolean installs =
-          until - deadlineNanos < Program.INSTALLATION_NANOS_MAX
-              && tree.alive().stream().anyMatch(PackageLocks::holds);
+      boolean installs = until - deadlineNanos < Program.INSTALLATION_NANOS_MAX && installs(tree);
       // One more round after the installation: the script may have closed the file by ending.
       if (!installs && !installed) {
         break;
@@ -54,6 +53,30 @@ public final class PackageLocks {
       throw stop;
     }
     return false;
+  }
+
+  /**
+   * Returns whether packages are being installed, and pauses the shells that wait for that, so that
+   * their next line does not run. One that reads the installer's output must go on.
+   */
+  private static boolean installs(ProcessTree tree) {
+    List<ProcessHandle> alive = tree.alive();
+    List<ProcessHandle> installers = alive.stream().filter(PackageLocks::holds).toList();
+    for (ProcessHandle installer : installers) {
+      List<ProcessHandle> callers =
+          Stream.iterate(
+                  installer.parent(),
+                  one -> one.filter(alive::contains).isPresent(),
+                  one -> one.flatMap(ProcessHandle::parent))
+              .flatMap(Optional::stream)
+              .toList();
+      if (callers.stream().noneMatch(installers::contains)) {
+        callers.stream()
+            .filter(caller -> ProcessTable.read(caller.pid(), "wchan").equals("do_wait"))
+            .forEach(tree::pause);
+      }
+    }
+    return !installers.isEmpty();
   }
 
   private static boolean holds(ProcessHandle process) {

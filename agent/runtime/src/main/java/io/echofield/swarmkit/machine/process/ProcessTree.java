@@ -28,6 +28,7 @@ final class ProcessTree {
   private final long startTicks;
   private final boolean proc = Files.isReadable(ProcessTable.PROC.resolve("self/stat"));
   private final Map<Long, ProcessHandle> seen = new LinkedHashMap<>();
+  private final List<ProcessHandle> paused = new ArrayList<>();
 
   ProcessTree(Process leader, String marker, LimitMark limit) {
     this.leader = leader;
@@ -89,6 +90,7 @@ final class ProcessTree {
   void end(long graceMillis) {
     boolean interrupted = Thread.interrupted();
     alive().forEach(ProcessHandle::destroy);
+    paused.forEach(process -> signal("CONT", process));
     long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(graceMillis);
     while (!isGone() && System.nanoTime() - until < 0) {
       try {
@@ -101,6 +103,16 @@ final class ProcessTree {
     if (interrupted) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /** Stops a process until {@link #end} has asked it to end. */
+  void pause(ProcessHandle process) {
+    paused.add(process);
+    signal("STOP", process);
+  }
+
+  private static void signal(String name, ProcessHandle process) {
+    ProgramFile.succeeds(List.of(Interpreter.SHELL, "-c", "kill -" + name + " " + process.pid()));
   }
 
   /** Looks twice: a process that forks and ends during one look hides its child from it. */

@@ -18,21 +18,21 @@ import org.junit.jupiter.api.io.TempDir;
 class PackageLocksTest {
   @TempDir Path folder;
 
-  /** Interrupts a script during its installation; {@code rest} follows that. */
-  private FutureTask<Program.Ended> interrupted(String rest) throws IOException {
+  /** Interrupts a script during its installation, which is between these texts. */
+  private FutureTask<Program.Ended> interrupted(String before, String rest) throws IOException {
     Files.createDirectories(folder.resolve("var/lib/dpkg"));
     String text =
         """
         #!/bin/sh
         cd '%s'
-        exec 9>var/lib/dpkg/lock
+        %sexec 9>var/lib/dpkg/lock
         : >began
         until [ -e go ]; do sleep 0.05; done
         sleep 0.3
         : >installed
         %s
         """
-            .formatted(folder, rest);
+            .formatted(folder, before, rest);
     Path script = Files.writeString(folder.resolve("install"), text);
     Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
     FutureTask<Program.Ended> run =
@@ -49,13 +49,25 @@ class PackageLocksTest {
 
   @Test
   void aScriptIsStoppedOnlyAfterItsInstallation() throws Exception {
-    assertThatThrownBy(interrupted("exec 9>&-; sleep 600")::get)
+    assertThatThrownBy(interrupted("", "exec 9>&-; sleep 600")::get)
         .hasCauseInstanceOf(Program.Stopped.class);
     assertThat(folder.resolve("installed")).exists();
   }
 
   @Test
   void aScriptThatEndsWithItsInstallationKeepsItsResult() throws Exception {
-    assertThat(interrupted("echo fine").get().output()).isEqualTo("fine\n");
+    assertThat(interrupted("", "echo fine").get().output()).isEqualTo("fine\n");
+  }
+
+  @Test
+  void theLineAfterTheInstallerDoesNotRunButTheTrapDoes() throws Exception {
+    FutureTask<Program.Ended> run =
+        interrupted(
+            "trap ': >cleaned; exit 1' TERM; (",
+            "until grep -q '^State:.T' /proc/$$/status; do sleep 0.05; done); : >next");
+
+    assertThatThrownBy(run::get).hasCauseInstanceOf(Program.Stopped.class);
+    assertThat(folder.resolve("cleaned")).exists();
+    assertThat(folder.resolve("next")).doesNotExist();
   }
 }
