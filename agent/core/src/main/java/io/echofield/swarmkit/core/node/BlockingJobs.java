@@ -135,7 +135,11 @@ public final class BlockingJobs {
               .flatMap(BlockingJobs::lateSchedules)
               .filter(
                   name -> runOf(machine, name).or(() -> ahead(machine)).equals(Optional.of(job)))
-              .map("the schedule "::concat);
+              .map(
+                  name ->
+                      runOf(machine, name).isPresent()
+                          ? "its own next run"
+                          : "the schedule " + name + " (not parallel)");
       List<String> waiting = Stream.concat(orders, schedules).distinct().limit(NAMES_MAX).toList();
       if (!waiting.isEmpty()) {
         stalled.add(
