@@ -469,7 +469,9 @@ answers 'parallel sample' 'untried refused: * has no parallel schedule for sampl
 cp /etc/echofield/service.yaml /tmp/before.yaml
 echo "schedules: [{do: sample, every: 5s, parallel: true}]" >>/etc/echofield/service.yaml
 echo 'remediation: {limits: {script: 20 in 1m}}' >>/etc/echofield/service.yaml
-systemctl restart echofield
+systemctl stop echofield
+[[ $(echofield task show "$hang" -n station) == 'hang is running'* ]] || fail 'a command has ended the task'
+systemctl start echofield
 await test -e /srv/sample
 cp /tmp/before.yaml /etc/echofield/service.yaml
 systemctl reload echofield

@@ -5,6 +5,9 @@ import com.google.inject.Provides;
 import com.google.inject.multibindings.Multibinder;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.orders.OrderRegistry;
+import io.echofield.swarmkit.app.root.RootResults;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Roster;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.node.event.Job;
@@ -14,6 +17,8 @@ import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import jakarta.inject.Singleton;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -37,8 +42,19 @@ final class OfflineModule extends AbstractModule {
   @Provides
   @Singleton
   ExecutionGate gate() {
-    return (task, self, roster, wallMillis) ->
-        new ExecutionGate.Wait(WaitCode.WAIT_NO_AGENT.reason());
+    return new ExecutionGate() {
+      @Override
+      public Verdict judge(Asked asked, Author self, Roster roster, long wallMillis) {
+        return new Wait(WaitCode.WAIT_NO_AGENT.reason());
+      }
+
+      /** Root's orders run on without an agent, so a command must not call them interrupted. */
+      @Override
+      public List<Job.RunRemedy> resumable() {
+        return new RootResults(Path.of("/"))
+            .latest().stream().filter(Job.RunRemedy::order).toList();
+      }
+    };
   }
 
   @Provides
