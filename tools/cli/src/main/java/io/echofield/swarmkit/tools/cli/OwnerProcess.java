@@ -49,7 +49,6 @@ public final class OwnerProcess {
     private final transient List<String> prefix;
     private final boolean ofService;
     private transient Runnable finish = () -> {};
-    private transient Runnable undo = () -> {};
 
     private Needed(List<String> prefix, boolean ofService) {
       super("continues as the owner of the data folder", null, false, false);
@@ -58,9 +57,8 @@ public final class OwnerProcess {
     }
 
     /** Adds what root does after the other process, and returns this. */
-    Needed then(Runnable ifItSucceeds, Runnable ifItFails) {
-      finish = ifItSucceeds;
-      undo = ifItFails;
+    Needed ifItSucceeds(Runnable steps) {
+      finish = steps;
       return this;
     }
 
@@ -92,7 +90,9 @@ public final class OwnerProcess {
       Runtime.getRuntime()
           .addShutdownHook(new Thread(() -> Runtime.getRuntime().halt(end(process)), "stop"));
       int exit = process.waitFor();
-      (exit == Exit.OK ? finish : undo).run();
+      if (exit == Exit.OK) {
+        finish.run();
+      }
       return exit;
     }
 

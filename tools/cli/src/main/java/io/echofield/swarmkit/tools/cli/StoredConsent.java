@@ -18,7 +18,6 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToIntFunction;
 
 /** Changes the {@link ConsentFile} of the chosen node, and makes its running agent apply it. */
@@ -126,49 +125,22 @@ public final class StoredConsent {
   }
 
   /**
-   * Runs a command that joins a swarm. Consent that is withdrawn ends before it, and returns if the
-   * command fails. The rest applies only after the join, so that it never serves the earlier swarm.
+   * Runs a command that joins a swarm, and stores this content once it has. So new consent never
+   * serves the earlier swarm, and a join that fails changes nothing.
    *
    * @param command gets what it must run once it has joined, and returns its exit code
    */
-  public int during(ConsentFile.Content content, ToIntFunction<Runnable> command) {
+  public int afterJoin(ConsentFile.Content content, ToIntFunction<Runnable> command) {
     if (OwnerProcess.isThisOne()) {
       return command.applyAsInt(() -> {}); // root does the rest
+    } else if (!content.equals(before)) {
+      requireRight();
     }
-    AtomicBoolean joined = new AtomicBoolean();
     try {
-      if (!content.equals(before)) {
-        requireRight();
-      }
-      Consent kept =
-          before.consent().minus(before.consent().minus(content.consent().words()).words());
-      if (kept.equals(before.consent())) {
-        AgentChoice.running(globals).ifPresent(running -> reload(running, true));
-      } else {
-        store(new ConsentFile.Content(kept, before.labels()));
-      }
-      return command.applyAsInt(
-          () -> {
-            joined.set(true);
-            store(content);
-          });
+      AgentChoice.running(globals).ifPresent(running -> reload(running, true));
+      return command.applyAsInt(() -> store(content));
     } catch (OwnerProcess.Needed e) {
-      throw e.then(() -> store(content), this::restore);
-    } catch (RuntimeException e) {
-      if (!joined.get()) {
-        restore();
-      }
-      throw e;
-    }
-  }
-
-  private void restore() {
-    if (!file.read(new ArrayList<>()).equals(before)) {
-      try {
-        store(before);
-      } catch (Failure e) {
-        AnswerPrinter.complain(globals, e.what() + "; see: echofield config accept", e);
-      }
+      throw e.ifItSucceeds(() -> store(content));
     }
   }
 }

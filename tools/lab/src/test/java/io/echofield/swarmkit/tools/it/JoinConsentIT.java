@@ -24,7 +24,7 @@ class JoinConsentIT extends InLab {
   }
 
   @Test
-  void aJoinThatWaitsGivesNothingYetAndHasWithdrawnTheRest() throws Exception {
+  void aJoinThatWaitsNeitherGivesNorWithdrawsAnything() throws Exception {
     Lab.Node base = base();
     String code = base.ask("swarm.invite", Map.of("node", "van")).text("code");
     assertThat(lab.run("agent", "stop", "-n", "base").exit()).isZero();
@@ -36,7 +36,7 @@ class JoinConsentIT extends InLab {
     await("it waits for the base")
         .until(() -> !van.ask("join.progress", Map.of()).docs("links").isEmpty());
 
-    assertThat(lab.data("van").resolve("accept.yaml")).doesNotExist();
+    assertThat(lab.data("van").resolve("accept.yaml")).content().contains("scripts: false", "gpsd");
     assertThat(join.isAlive()).isTrue();
   }
 

@@ -114,7 +114,7 @@ public final class JoinCommand extends Subcommand {
     }
 
     StoredConsent stored = new StoredConsent(globals);
-    return stored.during(consent.over(stored.before()), this::join);
+    return stored.afterJoin(consent.over(stored.before()), this::join);
   }
 
   private int join(Runnable storeConsent) {
