@@ -52,6 +52,9 @@ public final class CallRouter implements AgentCalls {
   /** The calls whose answers have commands to type. */
   private static final Set<String> NAME_THE_NODE = Set.of("status", "overview", "ack");
 
+  /** The calls that only read one task. */
+  private static final Set<String> OF_ONE_TASK = Set.of("task.show", "task.history", "why.task");
+
   private final NodeHost agent;
   private final ChangeGate gate;
   private final TaskRouting routing;
@@ -164,7 +167,11 @@ public final class CallRouter implements AgentCalls {
     OwnCall handler =
         feature(call).<OwnCall>map(found -> found.handler()::answer).orElse(own.get(call));
     if (handler == null) {
-      return askCore(call, arguments);
+      ApiAnswer first = askCore(call, arguments);
+      // The task may have moved to the archive between the look there and that into the ledger.
+      return (first.exit() == Exit.FAILED && OF_ONE_TASK.contains(call))
+          ? askCore(call, arguments)
+          : first;
     }
     try {
       return new ApiAnswer(Exit.OK, handler.answer(new Arguments(arguments)));

@@ -185,7 +185,10 @@ final class ArchiveCalls {
   }
 
   private static boolean mayBeArchived(SwarmNode core, String prefix) {
-    return core.ledger().floor().exists() && new Lookup(core).tasks(prefix).isEmpty();
+    // Forgotten tasks leave the ledger in steps, so it may still have a part of a group.
+    return core.ledger().floor().exists()
+        && new Lookup(core)
+            .tasks(prefix).stream().allMatch(task -> core.ledger().floor().forgets(task.create()));
   }
 
   private static List<StoredEntry> stored(Collection<Entry> entries) {
