@@ -34,4 +34,45 @@ class UnfedNodesTest {
     assertThat(SimRun.earnest(Checkers::all).run(Scenario.of("unfed", text)).violations())
         .isEmpty();
   }
+
+  @Test
+  void theirHeadsPromptNoRequestsForAGapThatAllHave() {
+    String text =
+        """
+        seed 1229349
+        cell c0
+        cell c1 frame 7786
+        cell c2
+        bridge b0 c0 c2
+        node n0 metered on c2
+        node n1 earlier on c2
+        node n2 earlier on c0 c1
+        node n3 metered on c1
+        node n4 on c1
+        node n5 metered on c2
+        link c0 bad
+        link c1 loss 0.05 dup 0.02 delay 5ms 200ms
+        link c2 good
+        remedy n1 96s
+        remedy n3 30s
+        start all
+        wait 388ms
+        crash n3 at start
+        wait 1358ms
+        n3 adds unheard-of for n2 as t2
+        wait 543ms
+        n3 adds broken for any as t3
+        wait 879ms
+        wait 785ms
+        n2 adds unheard-of for n2 as t4
+        wait 294ms
+        hostile c1 foreign
+        heal all
+        wait 5s
+        expect equal within 30m
+        expect silent for 2m
+        """;
+
+    assertThat(SimRun.earnest(Checkers::all).run(Scenario.of("gap", text)).violations()).isEmpty();
+  }
 }

@@ -100,7 +100,10 @@ final class WantedLogs {
 
   /** Returns whether this item alone shows something that is missing here. */
   boolean showsMore(Message.Heads.Item item) {
-    return !Target.NOTHING.or(item).reached(state(item.log()));
+    LogState state = state(item.log());
+    // A peer with the same entries has the same gaps, and cannot fill them.
+    boolean same = item.count() == state.count() && item.sum().equals(state.sum());
+    return same ? item.signedSeq() > state.signedSeq() : !Target.NOTHING.or(item).reached(state);
   }
 
   /** Adds what a peer holds of a log; returns whether more is missing than was known. */
