@@ -28,9 +28,8 @@ public record ScriptHome(Path account) {
   private static final int DATA_DEPTH_MAX = 3;
   private static final List<String> OF_DATA = List.of("keys", "store");
 
-  /** ssh ignores {@code HOME}; the others let the command find the node and its class archive. */
-  private static final List<String> LINKED =
-      List.of(".ssh", ".local/state/echofield", ".cache/echofield");
+  /** ssh ignores {@code HOME}; the other lets the command find the node. */
+  private static final List<String> LINKED = List.of(".ssh", ".local/state/echofield");
 
   /** Files of {@code echofield-container}. */
   private static final List<String> OF_CONTAINER =

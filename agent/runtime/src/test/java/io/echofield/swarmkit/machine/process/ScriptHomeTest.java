@@ -52,8 +52,7 @@ class ScriptHomeTest {
     home.repair();
 
     assertThat(Files.isSymbolicLink(home.path().resolve("backups"))).isFalse();
-    assertThat(home.path().toFile().list())
-        .containsOnly("backups", ".netrc", ".ssh", ".local", ".cache");
+    assertThat(home.path().toFile().list()).containsOnly("backups", ".netrc", ".ssh", ".local");
     assertThat(account.toFile().list()).doesNotContain("lock");
   }
 
