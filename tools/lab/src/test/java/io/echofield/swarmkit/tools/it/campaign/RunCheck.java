@@ -86,9 +86,16 @@ final class RunCheck implements Check {
               .toList();
       if (order.kind == Order.Kind.ANY
           && runs.size() > 1 + order.retries
-          && !trial.operator.show(order.id).task().flag("double_run")) {
+          && !shows(trial.operator.show(order.id), runs)) {
         trial.findings.add(FaultKind.RAN_TOO_OFTEN, runs + ", and the task does not say so");
       }
     }
+  }
+
+  /** A run in a later term than a failed one is no double run (M-13), but a further attempt. */
+  private static boolean shows(Answer answer, List<RecordedRun> runs) {
+    return answer.task().flag("double_run")
+        || (runs.stream().filter(run -> run.success().isPresent()).count() <= 1
+            && answer.task().number("attempts") >= runs.size());
   }
 }
