@@ -76,8 +76,9 @@ final class GroupFeature implements Feature {
 
   private Map<String, Object> answer(String call, Arguments arguments, GroupReader group) {
     return switch (call) {
-      case "task.show" -> new GroupDocuments(client, node.api().tasks(), group).show();
-      case "why.task" -> new GroupDocuments(client, node.api().tasks(), group).why();
+      case "task.show" ->
+          whole(group, new GroupDocuments(client, node.api().tasks(), group).show());
+      case "why.task" -> whole(group, new GroupDocuments(client, node.api().tasks(), group).why());
       case "task.cancel" -> {
         Row answer =
             runner.between(
@@ -114,6 +115,17 @@ final class GroupFeature implements Feature {
           "add --all, or --on with a list or a pattern");
     }
     return several;
+  }
+
+  /** Refuses an answer if the group was forgotten while it was read, since parts may be missing. */
+  private Row whole(GroupReader group, Row answer) {
+    if (client.ask(core -> core.ledger().floor().forgets(group.head().create()))) {
+      throw new CallRefusal(
+          Exit.FAILED,
+          "the swarm has just forgotten that group",
+          "ask on the base, which has the archive");
+    }
+    return answer;
   }
 
   private Optional<GroupReader> group(String id) {
