@@ -126,6 +126,11 @@ class ScenarioCampaignTest {
     assertThat(RetentionSchedule.run(seed).violations()).isEmpty();
   }
 
+  @Test
+  void anEntryThatOvertakesARivalsClaimIsNoReceiptForIt() {
+    assertThat(ClaimSchedule.run(1259256).violations()).isEmpty();
+  }
+
   static LongStream radioStartSeeds() {
     return LongStream.of(1280, 1615, 1622, 880052).limit(Sizes.shortened(1, Integer.MAX_VALUE));
   }

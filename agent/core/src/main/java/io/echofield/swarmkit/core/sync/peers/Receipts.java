@@ -59,7 +59,9 @@ public final class Receipts {
   private boolean take(List<Message.Heads.Item> items, Author self, Ledger ledger, boolean behind) {
     for (Message.Heads.Item item : items) {
       LogState here = ledger.log(item.log());
-      if (!behind && (here.maxSeq() < item.maxSeq() || here.count() < item.count())) {
+      // A later entry that has overtaken one of the report must not stand in for it.
+      long later = here.held().countTo(here.maxSeq()) - here.held().countTo(item.maxSeq());
+      if (!behind && (here.maxSeq() < item.maxSeq() || here.count() - later < item.count())) {
         return false;
       }
     }
