@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.root;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.machine.mount.MountTable;
 import io.echofield.swarmkit.machine.process.PackageLocks;
 import io.echofield.swarmkit.machine.process.Uptime;
 import io.echofield.swarmkit.remedy.Action;
@@ -114,14 +115,29 @@ public final class MachineBusy implements SafetyGate.Machine {
         .map(file -> "held back while packages are installed: " + file + " is locked");
   }
 
-  /** A line of {@code /proc/locks} names a file by its device and inode: {@code 08:01:1234}. */
-  private static boolean locked(Path file, String locks) {
+  /**
+   * A line of {@code /proc/locks} names a file by its device and inode: {@code 08:01:1234}. A file
+   * of another disk or of a container may have the same inode.
+   */
+  private boolean locked(Path file, String locks) {
     try {
       Object inode = Files.getAttribute(file, "unix:ino", LinkOption.NOFOLLOW_LINKS);
-      return locks.contains(":" + inode + " ");
+      String end = ":" + inode + " ";
+      return locks.contains(end) && locks.contains(device(file) + end);
     } catch (IOException | UnsupportedOperationException e) {
       return false; // this package manager is not installed
     }
+  }
+
+  /** From the mounts, since stat(2) reports another device on Btrfs. Empty if it is unknown. */
+  private String device(Path file) throws IOException {
+    return MountTable.now(root.resolve("proc"))
+        .of(file.toRealPath())
+        .map(mount -> mount.device().split(":", 2))
+        .map(
+            numbers ->
+                " %02x:%02x".formatted(Integer.valueOf(numbers[0]), Integer.valueOf(numbers[1])))
+        .orElse("");
   }
 
   private Optional<String> shutdown() {

@@ -58,6 +58,23 @@ class MachineBusyTest {
     assertThat(young.refusal(reboot, usual)).as("deferred by the owner").isEmpty();
   }
 
+  @Test
+  void onlyALockOnThisDiskMeansThatPackagesAreInstalled() throws Exception {
+    Path lock = Files.createDirectories(root.resolve("var/lib/dpkg")).resolve("lock");
+    Object inode = Files.getAttribute(Files.createFile(lock), "unix:ino");
+    Files.writeString(
+        Files.createDirectories(root.resolve("proc/self")).resolve("mountinfo"),
+        "22 1 254:17 / / rw,relatime - ext4 /dev/vda rw\n");
+    String line = "1: POSIX  ADVISORY  WRITE 812 %s:%s 0 EOF\n";
+
+    Files.writeString(root.resolve("proc/locks"), line.formatted("00:2f", inode));
+    assertThat(busy(OptionalLong.empty()).held(false)).as("a container's file").isEmpty();
+
+    Files.writeString(root.resolve("proc/locks"), line.formatted("fe:11", inode));
+    assertThat(busy(OptionalLong.empty()).held(false))
+        .hasValue("held back while packages are installed: " + lock + " is locked");
+  }
+
   private void rebooted(Duration ago) throws Exception {
     Path counts = Files.createDirectories(root.resolve(RootUsageCounter.FOLDER));
     Files.writeString(counts.resolve("reboot"), Instant.now().minus(ago).toEpochMilli() + "\n");

@@ -34,8 +34,9 @@ public final class MountTable {
    * One mount.
    *
    * @param automatic whether the first access will mount something here
+   * @param device its file system's major and minor number, such as {@code 8:1}; empty if unknown
    */
-  public record Mount(Path point, boolean readOnly, boolean automatic) {}
+  public record Mount(Path point, boolean readOnly, boolean automatic, String device) {}
 
   /** Returns what is mounted now. Format: proc(5), {@code /proc/pid/mountinfo}. */
   public static MountTable now(Path proc) {
@@ -51,7 +52,8 @@ public final class MountTable {
         // Not the options of the mount: a hardened service sees system folders read-only.
         boolean readOnly = has(words[dash + 3], "ro");
         boolean automatic = words[dash + 1].equals("autofs");
-        path(words[4]).ifPresent(point -> found.add(new Mount(point, readOnly, automatic)));
+        path(words[4])
+            .ifPresent(point -> found.add(new Mount(point, readOnly, automatic, words[2])));
       }
     }
     return new MountTable(found);
@@ -82,7 +84,7 @@ public final class MountTable {
           && words[1].startsWith("/")
           && wanted.test(words)) {
         boolean readOnly = has(words[3], "ro");
-        path(words[1]).ifPresent(point -> found.add(new Mount(point, readOnly, false)));
+        path(words[1]).ifPresent(point -> found.add(new Mount(point, readOnly, false, "")));
       }
     }
     return new MountTable(found);
@@ -92,7 +94,13 @@ public final class MountTable {
   MountTable map(UnaryOperator<Path> change) {
     return new MountTable(
         all.stream()
-            .map(each -> new Mount(change.apply(each.point()), each.readOnly(), each.automatic()))
+            .map(
+                each ->
+                    new Mount(
+                        change.apply(each.point()),
+                        each.readOnly(),
+                        each.automatic(),
+                        each.device()))
             .toList());
   }
 
