@@ -47,6 +47,7 @@ public enum ProblemCode implements ProblemKind {
   TASK_FAILED(YOU),
   JOB_BLOCKED(YOU),
   JOB_NOT_STOPPED(YOU),
+  TASK_UNTAKEN(YOU),
   PAUSED(ON_SITE, "running"),
   PAUSED_UNTIL(NOBODY),
   SWARM_PAUSED(OPERATOR, "running"),
@@ -123,7 +124,7 @@ public enum ProblemCode implements ProblemKind {
     return switch (this) {
       case NEEDS_APPROVAL -> "approval";
       case TRIED_IN_VAIN -> "repair";
-      case TASK_FAILED, JOB_BLOCKED, JOB_NOT_STOPPED -> "task";
+      case TASK_FAILED, JOB_BLOCKED, JOB_NOT_STOPPED, TASK_UNTAKEN -> "task";
       case PAUSED, PAUSED_UNTIL -> "pause";
       default -> "";
     };

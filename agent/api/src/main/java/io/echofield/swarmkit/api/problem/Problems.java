@@ -38,6 +38,7 @@ public final class Problems {
       List<PeerView> peers =
           snapshot.peers().stream().filter(view -> !snapshot.node().needsNoReport(view)).toList();
       found.addAll(new HealthProblems(snapshot).all(peers));
+      found.addAll(new UntakenTasks(snapshot).all());
       found.addAll(new MissingProblems(snapshot).all(peers));
     } else {
       new HealthProblems(snapshot).own().ifPresent(found::add);

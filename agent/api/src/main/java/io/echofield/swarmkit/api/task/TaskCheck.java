@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.text.DidYouMean;
 import io.echofield.swarmkit.remedy.Action;
@@ -240,7 +241,7 @@ final class TaskCheck {
   }
 
   private static String nobody(List<String> labels) {
-    return TaskReasons.named(labels)
+    return NodeSettings.namedBy(labels)
         .map(name -> name + " has not been reachable yet: the task waits for it")
         .orElse(
             "no known node has " + String.join(" and ", labels) + ": the task waits until one has");

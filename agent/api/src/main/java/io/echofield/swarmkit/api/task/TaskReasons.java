@@ -17,6 +17,7 @@ import io.echofield.swarmkit.core.node.Cancelling;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.claim.LeaseView;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
@@ -222,7 +223,7 @@ final class TaskReasons {
   private Reason waits(TaskView task) {
     Optional<Reason> here = node.waitingFor(task.id().key());
     if (task.target().isEmpty()) {
-      return named(task.body().labels())
+      return NodeSettings.namedBy(task.body().labels())
           .flatMap(name -> forNamed(task, name))
           .orElseGet(() -> forAny(task, here));
     } else if (!task.target().get().equals(node.self())) {
@@ -282,14 +283,6 @@ final class TaskReasons {
                         .with("state", peer.state().word())
                         .with("since", Documents.time(peer.sinceWallMillis()))
                         .with("text", peer.reason()));
-  }
-
-  /** Returns the node that these labels name, if that is all they ask for. */
-  static Optional<String> named(List<String> labels) {
-    return labels.stream()
-        .filter(label -> labels.size() == 1 && label.matches(NODE_LABEL + ".+"))
-        .map(label -> label.substring(NODE_LABEL.length()))
-        .findFirst();
   }
 
   /** Returns a reason if the node of this name is not there, or holds the task back. */

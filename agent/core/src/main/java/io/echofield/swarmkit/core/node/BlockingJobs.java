@@ -164,7 +164,7 @@ public final class BlockingJobs {
   }
 
   /** Whether a task waits for nothing but a free machine. */
-  private boolean isReady(TaskView task) {
+  public boolean isReady(TaskView task) {
     long notAfter = task.spec().notAfterSeconds();
     Bytes after = task.body().after();
     return !task.settled()

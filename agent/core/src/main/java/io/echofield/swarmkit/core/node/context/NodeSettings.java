@@ -52,6 +52,14 @@ public record NodeSettings(
   /** Four of the rarest beacons. */
   public static final long LEASE_MILLIS_MAX = BEACONS_A_LEASE * 86_400_000L;
 
+  /** Returns the node that the labels of a task name, if that is all they ask for. */
+  public static Optional<String> namedBy(List<String> labels) {
+    return labels.stream()
+        .filter(label -> labels.size() == 1 && label.matches(NODE_LABEL + "=.+"))
+        .map(label -> label.substring(NODE_LABEL.length() + 1))
+        .findFirst();
+  }
+
   public NodeSettings {
     expectedPeers = List.copyOf(expectedPeers);
     links = List.copyOf(links);

@@ -39,7 +39,10 @@ final class ProblemCheck implements Check {
         .anyMatch(part -> run.isOn(part.machine()) && part.isUnderWay());
   }
 
-  /** Returns the work that has not ended, including scripts that a replacement took over. */
+  /**
+   * Returns the work that has not ended, including scripts that a replacement took over. A task may
+   * wait for a consent that was withdrawn, if a problem names it.
+   */
   static List<Answer> unfinished(SeedTrial trial) {
     Stream<Answer> moved =
         trial.orders.stream()
@@ -47,7 +50,15 @@ final class ProblemCheck implements Check {
             .flatMap(order -> trial.operator.unfinishedTasks(order.action).stream());
     return Stream.concat(trial.work().stream().map(work -> trial.operator.show(work.id)), moved)
         .filter(answer -> answer.is("open|claimed|running") || answer.isCancelling())
+        .filter(answer -> !isToldAsUntaken(trial, answer.task().text("id")))
         .toList();
+  }
+
+  private static boolean isToldAsUntaken(SeedTrial trial, String id) {
+    return trial.fleet.vans().stream().anyMatch(van -> van.withdrawn("scripts").isPresent())
+        && trial.operator.problems().stream()
+            .filter(problem -> problem.text("code").equals("task-untaken"))
+            .anyMatch(problem -> problem.text("command").endsWith(id.substring(0, 8)));
   }
 
   @Override

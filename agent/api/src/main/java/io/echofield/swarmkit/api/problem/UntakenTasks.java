@@ -1,0 +1,92 @@
+package io.echofield.swarmkit.api.problem;
+
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.BlockingJobs;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.WaitCode;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds the any-node tasks that wait in vain: by what the members have reported, none has both
+ * their labels and their action. An absent member may still take a task. On the node's thread.
+ */
+final class UntakenTasks {
+  /** Tasks that are examined for each reason; further ones show once these have ended. */
+  private static final int TASKS_MAX = 20;
+
+  private final NodeSnapshot snapshot;
+  private final SwarmNode node;
+
+  UntakenTasks(NodeSnapshot snapshot) {
+    this.snapshot = snapshot;
+    this.node = snapshot.node();
+  }
+
+  List<Problem> all() {
+    return Stream.of(WaitCode.WAIT_REFUSED, WaitCode.WAIT_LABEL)
+        .flatMap(code -> node.waiting(code).stream().limit(TASKS_MAX))
+        .flatMap(key -> node.ledger().task(key).stream())
+        .filter(task -> task.target().isEmpty() && node.ledger().governs(node.self(), task))
+        .filter(task -> isOverdue(task) && !awaitsNewMember(task))
+        .filter(task -> others().noneMatch(member -> mayTake(member, task)))
+        .map(this::problem)
+        .toList();
+  }
+
+  private boolean isOverdue(TaskView task) {
+    long waitMillis =
+        Math.min(BlockingJobs.WAIT_MILLIS, snapshot.info().alarms().silentAfterMillis());
+    return (task.status() == TaskStatus.OPEN || task.status() == TaskStatus.FAILED)
+        && snapshot.nowMillis() - task.updated().wallMillis() >= waitMillis
+        && new BlockingJobs(node, snapshot.nowMillis()).isReady(task);
+  }
+
+  /** A task for an invited machine waits like one for an absent machine. */
+  private boolean awaitsNewMember(TaskView task) {
+    return NodeSettings.namedBy(task.body().labels())
+        .filter(
+            name ->
+                node.roster().members().stream().noneMatch(one -> one.name().text().equals(name)))
+        .isPresent();
+  }
+
+  /** In an open swarm there are none: each node runs only its own tasks. */
+  private Stream<Author> others() {
+    return node.roster().members().stream()
+        .map(Member::author)
+        .filter(one -> !one.equals(node.self()));
+  }
+
+  private boolean mayTake(Author member, TaskView task) {
+    Optional<Card> card = node.card(member);
+    if (card.filter(known -> !known.partial()).isEmpty()) {
+      return NodeSettings.namedBy(task.body().labels())
+          .map(node.nameOf(member)::equals)
+          .orElse(true);
+    }
+    return node.board().peer(member).filter(peer -> node.hasLabelsOf(peer, task)).isPresent()
+        && card.get().actions().stream().anyMatch(one -> one.name().equals(task.body().action()));
+  }
+
+  private Problem problem(TaskView task) {
+    Reason reason =
+        ProblemCode.TASK_UNTAKEN
+            .reason()
+            .with("action", task.body().action().text())
+            .with("labels", task.body().labels())
+            .with("task", task.id().key().brief());
+    return new Problem(reason, List.of(snapshot.self()))
+        .since(task.updated().wallMillis())
+        .about(Acknowledgement.task(task.id().key()), HealthState.DEGRADED);
+  }
+}
