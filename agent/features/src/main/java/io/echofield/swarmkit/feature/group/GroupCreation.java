@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -152,10 +153,15 @@ final class GroupCreation {
     Command.AddTask task = client.ask(node -> context.api().tasks().forSelf(arguments, node));
     int batch = (int) arguments.number("batch", 0, 1, Integer.MAX_VALUE);
     boolean isReboot = task.action().text().equals(Orders.REBOOT);
+    List<Author> chosen =
+        task.after()
+            .flatMap(id -> GroupReader.of(client, id.key()))
+            .map(earlier -> within(earlier, choice, matched.machines(), notices))
+            .orElse(matched.machines());
     List<Author> machines =
         arguments.flag("unchecked")
-            ? matched.machines()
-            : able(task, choice, matched.machines(), batch > 0 || isReboot, notices);
+            ? chosen
+            : able(task, choice, chosen, batch > 0 || isReboot, notices);
     Spec spec = task.spec();
     if (isReboot && machines.size() > 1) {
       requireReboots(machines, batch);
@@ -176,8 +182,60 @@ final class GroupCreation {
             batch,
             ordered,
             reachable.get(true).size());
-    client.command(new Command.CheckTask(plan.task(TaskKey.ROSTER, 0)), "task.check").orRefuse();
+    client
+        .command(new Command.CheckTask(plan.task(TaskKey.ROSTER, 0, task.after())), "task.check")
+        .orRefuse();
     return plan;
+  }
+
+  /** Returns the machines that belong to an earlier group. Refuses another one that is named. */
+  private List<Author> within(
+      GroupReader earlier, MachineChoice choice, List<Author> machines, List<String> notices) {
+    List<String> outside =
+        client.ask(
+            node ->
+                machines.stream().filter(one -> !earlier.includes(one)).map(node::nameOf).toList());
+    String lack = "the group " + earlier.key().brief() + " has no task for ";
+    List<String> refused =
+        outside.stream()
+            .filter(name -> outside.size() == machines.size() || choice.names().contains(name))
+            .toList();
+    if (!refused.isEmpty()) {
+      throw new CallRefusal(
+          Exit.USAGE,
+          lack + MessageCatalog.names(refused) + " to wait for",
+          "see its machines: echofield task show " + earlier.key().brief());
+    } else if (!outside.isEmpty()) {
+      notices.add("left out: " + lack + MessageCatalog.names(outside));
+    }
+    return machines.stream().filter(earlier::includes).toList();
+  }
+
+  /** Returns the arguments of a task for one machine, which waits for its own task of a group. */
+  Map<String, Object> afterOwnTask(Arguments arguments, GroupReader earlier) {
+    MachineChoice choice = MachineChoice.of(arguments);
+    String id = earlier.key().brief();
+    if (arguments.flag("any") || !(choice.isEmpty() || choice.isOne())) {
+      throw new CallRefusal(
+          Exit.USAGE,
+          "after a group, each machine waits for its own task, so this task needs its machines",
+          "name them with --on or --all, or wait first: echofield task show " + id + " --wait");
+    }
+    List<Author> one =
+        client.ask(node -> choice.isEmpty() ? List.of(node.self()) : choice.among(node).machines());
+    Author machine = within(earlier, choice, one, new ArrayList<>()).get(0);
+    TaskView own =
+        client
+            .ask(node -> earlier.taskOf(node, machine))
+            .orElseThrow(
+                () ->
+                    new CallRefusal(
+                        Exit.FAILED,
+                        "the roll " + id + " has not come to that machine yet",
+                        "choose it with a pattern, such as --on 'NAME*': a group waits for its turn"));
+    Map<String, Object> changed = new TreeMap<>(arguments.values());
+    changed.put("after", own.id().toString());
+    return changed;
   }
 
   /**

@@ -96,7 +96,13 @@ final class GroupDocuments {
             && group.notes().stop().isEmpty()
             && group.notes().cancel().isEmpty()
             && !group.isOver();
-    if (continues || stops || mayRestart() || roll.members().stream().anyMatch(roll::holdsBatch)) {
+    boolean follows =
+        isLed && !isHalted && roll.in(State.BEHIND).stream().anyMatch(GroupMember::isReachable);
+    if (continues
+        || stops
+        || follows
+        || mayRestart()
+        || roll.members().stream().anyMatch(roll::holdsBatch)) {
       return "running";
     } else if (group.notes().cancel().isPresent() && !has(state -> state == State.DONE, true)) {
       return "cancelled";
@@ -275,7 +281,7 @@ final class GroupDocuments {
                   .or(() -> task.map(TaskView::reason))
                   .orElse("not started");
           case EXPIRED -> "";
-          case BLOCKED ->
+          case BLOCKED, BEHIND ->
               "task " + group.plan().after().orElseThrow().key().brief() + " must be done first";
           case REMOVED -> "no longer a member";
           case UNCONFIRMED ->

@@ -59,10 +59,7 @@ final class GroupFeature implements Feature {
   @Override
   public Optional<Map<String, Object>> answer(String call, Arguments arguments) {
     return switch (call) {
-      case "task.add" ->
-          isForSeveral(arguments) ? Optional.of(creation.add(arguments)) : Optional.empty();
-      case "task.check" ->
-          isForSeveral(arguments) ? Optional.of(creation.check(arguments)) : Optional.empty();
+      case "task.add", "task.check" -> addOrCheck(call, arguments);
       case "task.list" ->
           GroupList.isWanted(arguments)
               ? Optional.of(
@@ -98,23 +95,21 @@ final class GroupFeature implements Feature {
     };
   }
 
-  /** Also refuses what would mean something else than its author thinks. */
-  private boolean isForSeveral(Arguments arguments) {
-    // The head is done from the start.
-    if (arguments.optionalText("after").flatMap(this::group).isPresent()) {
-      throw new CallRefusal(
-          Exit.USAGE,
-          "--after takes one task, but this is a group",
-          "wait for it first: echofield task show " + arguments.text("after") + " --wait");
-    }
-    boolean several = MachineChoice.of(arguments).isSeveral();
-    if (!several && arguments.optionalText("batch").isPresent()) {
+  private Optional<Map<String, Object>> addOrCheck(String call, Arguments arguments) {
+    Optional<GroupReader> earlier = arguments.optionalText("after").flatMap(this::group);
+    if (MachineChoice.of(arguments).isSeveral()) {
+      return Optional.of(
+          call.equals("task.add") ? creation.add(arguments) : creation.check(arguments));
+    } else if (arguments.optionalText("batch").isPresent()) {
       throw new CallRefusal(
           Exit.USAGE,
           "--batch needs several machines",
           "add --all, or --on with a list or a pattern");
     }
-    return several;
+    // The core would wait for the head, which is done from the start.
+    return earlier.map(
+        group ->
+            node.api().call(call, creation.afterOwnTask(arguments, group)).orRefuse().document());
   }
 
   /** Refuses an answer if the group was forgotten while it was read, since parts may be missing. */

@@ -25,15 +25,18 @@ record GroupMember(int index, Author machine, State state, boolean hasTask, Cont
     RUNNING,
     /** It reported that it is done, but that is not verified, or it is not back from its reboot. */
     UNCONFIRMED,
+    /** It must follow its task of an earlier roll, which it does not have yet. */
+    BEHIND,
     WAITING;
 
     /** Whether it may still become done without a person. */
     boolean isOpen() {
-      return this == RUNNING || this == UNCONFIRMED || this == WAITING;
+      return this == RUNNING || this == UNCONFIRMED || this == BEHIND || this == WAITING;
     }
 
     String word() {
-      return this == UNCONFIRMED ? "running" : name().toLowerCase(Locale.ROOT);
+      State shown = this == UNCONFIRMED ? RUNNING : this == BEHIND ? WAITING : this;
+      return shown.name().toLowerCase(Locale.ROOT);
     }
   }
 

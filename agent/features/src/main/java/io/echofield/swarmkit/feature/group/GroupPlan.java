@@ -31,6 +31,8 @@ import java.util.stream.IntStream;
  * What one {@code task add} for several machines has ordered. It is stored in the signed entries
  * that create a finished task, the group's head, and its parts.
  *
+ * @param after a task that must be done first, or the head of a group: then each machine waits for
+ *     its own task of that group
  * @param batch machines that run it at a time; 0: all, so it is no roll
  * @param machines in the order in which they get their tasks
  * @param present how many of the first machines were reachable when the order was given
@@ -69,13 +71,13 @@ record GroupPlan(
         && RebootReport.isWanted(spec.parameters());
   }
 
-  /** Returns the task of one machine. */
-  Command.AddTask task(TaskKey head, int index) {
+  /** Returns the task of one machine, which waits for {@code earlier}. */
+  Command.AddTask task(TaskKey head, int index, Optional<TaskId> earlier) {
     return new Command.AddTask(
         action,
         Optional.of(machines.get(index)),
         List.of(),
-        after,
+        earlier,
         spec,
         exclusive,
         false,

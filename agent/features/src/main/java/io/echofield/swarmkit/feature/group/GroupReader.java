@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.group;
 
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -16,6 +17,7 @@ import io.echofield.swarmkit.feature.Groups;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
 import io.echofield.swarmkit.feature.group.GroupMember.State;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +38,9 @@ final class GroupReader {
   private final TaskView head;
   private final GroupPlan plan;
   private final GroupNotes notes;
+  private final Map<Author, Integer> indexes = new HashMap<>();
   private List<GroupMember> members = List.of();
+  private Optional<GroupReader> earlier = Optional.empty();
 
   private GroupReader(NodeClient client, TaskEntries entries, TaskView head, GroupPlan plan) {
     this.client = client;
@@ -44,6 +48,9 @@ final class GroupReader {
     this.head = head;
     this.plan = plan;
     this.notes = new GroupNotes(head, plan.machines().size());
+    for (int index = 0; index < plan.machines().size(); index++) {
+      indexes.put(plan.machines().get(index), index);
+    }
   }
 
   /**
@@ -116,6 +123,9 @@ final class GroupReader {
   /** Reads the notes and the machines. */
   Roll read() {
     readNotes();
+    if (!isOver()) {
+      earlier().ifPresent(GroupReader::readNotes);
+    }
     List<GroupMember> now = new ArrayList<>();
     long nowMillis = System.currentTimeMillis();
     client.inSlices(
@@ -136,6 +146,32 @@ final class GroupReader {
         .filter(task -> task.body().salt().equals(GroupTasks.salt(key(), index)));
   }
 
+  boolean includes(Author machine) {
+    return indexes.containsKey(machine);
+  }
+
+  /** Like {@link #task}, by the machine. */
+  Optional<TaskView> taskOf(SwarmNode node, Author machine) {
+    return Optional.ofNullable(indexes.get(machine)).flatMap(index -> task(node, index));
+  }
+
+  /** Returns the group that this one follows. */
+  Optional<GroupReader> earlier() {
+    earlier = earlier.or(() -> plan.after().flatMap(id -> of(client, id.key())));
+    return earlier;
+  }
+
+  /** Returns the task that a machine's own must wait for. On the node's thread, after a read. */
+  Optional<TaskId> after(SwarmNode node, int index) {
+    return task(node, index)
+        .map(task -> Optional.of(task.body().after()).filter(id -> !id.isEmpty()).map(TaskId::new))
+        .orElseGet(
+            () ->
+                earlier.isEmpty()
+                    ? plan.after()
+                    : earlier.get().taskOf(node, plan.machines().get(index)).map(TaskView::id));
+  }
+
   private GroupMember member(SwarmNode node, int index, long nowMillis) {
     Author machine = plan.machines().get(index);
     boolean wasDone = index < members.size() && members.get(index).state() == State.DONE;
@@ -153,7 +189,7 @@ final class GroupReader {
   private State state(SwarmNode node, int index) {
     Optional<TaskView> found = task(node, index);
     if (found.isEmpty()) {
-      return notes.cancel().isPresent() ? State.CANCELLED : waiting(node);
+      return notes.cancel().isPresent() ? State.CANCELLED : waiting(node, index);
     }
     TaskView task = found.get();
     Optional<Entry> back = plan.awaitsBoot() ? RebootReport.back(task) : Optional.empty();
@@ -165,8 +201,8 @@ final class GroupReader {
       case DONE -> isConfirmed(node, task) ? State.DONE : State.UNCONFIRMED;
       case CANCELLED -> cancelled(task.reason());
       case RUNNING -> State.RUNNING;
-      case FAILED -> task.settled() ? State.FAILED : waiting(node);
-      case OPEN, CLAIMED -> waiting(node);
+      case FAILED -> task.settled() ? State.FAILED : waiting(node, index);
+      case OPEN, CLAIMED -> waiting(node, index);
     };
   }
 
@@ -195,14 +231,22 @@ final class GroupReader {
     };
   }
 
-  private State waiting(SwarmNode node) {
+  private State waiting(SwarmNode node, int index) {
     if (plan.isExpired()) {
       return State.EXPIRED;
+    } else if (plan.after().isEmpty()) {
+      return State.WAITING;
     }
-    return plan.after()
-        .flatMap(id -> node.ledger().task(id.key()))
-        .filter(earlier -> earlier.settled() && earlier.status() != TaskStatus.DONE)
-        .map(earlier -> State.BLOCKED)
+    Optional<TaskId> after = after(node, index);
+    if (after.isEmpty()) {
+      boolean isGivenUp =
+          earlier.filter(group -> group.notes.cancel().isPresent() || group.isOver()).isPresent();
+      return isGivenUp ? State.BLOCKED : State.BEHIND;
+    }
+    return node.ledger()
+        .task(after.get().key())
+        .filter(first -> first.settled() && first.status() != TaskStatus.DONE)
+        .map(first -> State.BLOCKED)
         .orElse(State.WAITING);
   }
 }

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.event.Command;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -42,7 +43,17 @@ record GroupWriter(NodeClient client) {
       List<Integer> indexes =
           machines.stream().skip(from).limit(GroupNotes.TASKS_MAX).map(GroupMember::index).toList();
       List<Command.AddTask> tasks =
-          indexes.stream().map(index -> group.plan().task(group.key(), index)).toList();
+          group.plan().after().isEmpty()
+              ? indexes.stream()
+                  .map(index -> group.plan().task(group.key(), index, Optional.empty()))
+                  .toList()
+              : client.ask(
+                  node ->
+                      indexes.stream()
+                          .map(
+                              index ->
+                                  group.plan().task(group.key(), index, group.after(node, index)))
+                          .toList());
       commands.add(
           new Command.AddTasks(tasks, group.key(), keys -> GroupNotes.added(indexes, keys)));
     }
@@ -111,7 +122,7 @@ record GroupWriter(NodeClient client) {
       client.eachTask(
           group.plan().action(),
           (node, task) -> {
-            if (task.target().isEmpty()
+            if (task.target().filter(group::includes).isEmpty()
                 && salts.contains(task.body().salt())
                 && node.ledger().operator(task.creator())
                 && node.ledger().governs(node.self(), task)) {

@@ -106,7 +106,8 @@ record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skip
   boolean isComplete() {
     return batch == 0
         ? members.stream()
-            .noneMatch(one -> !one.hasTask() && (one.isDue() || one.state() == State.BLOCKED))
+            .noneMatch(
+                one -> !one.hasTask() && (one.state().isOpen() || one.state() == State.BLOCKED))
         : failure().isEmpty()
             && members.stream()
                 .noneMatch(

@@ -30,6 +30,7 @@ record StoredGroups(FeatureContext node) implements Groups {
     for (GroupReader group : readers().filter(one -> !one.isOver()).toList()) {
       needed.addAll(group.tasks());
       group.plan().after().ifPresent(earlier -> needed.add(earlier.key()));
+      group.earlier().ifPresent(earlier -> needed.addAll(earlier.tasks()));
     }
     return needed;
   }

@@ -90,7 +90,8 @@ public final class TaskAddCommand extends Subcommand {
   @Option(
       names = "--after",
       paramLabel = "ID",
-      description = "start it only when that task is done; the first digits of its ID, at least 4")
+      description =
+          "start it only when that task is done; after a group, each machine waits for its own task")
   private String after;
 
   @Option(
