@@ -82,7 +82,11 @@ public final class NodeClient {
    * Calls {@code read} on the node's thread with each task that has this action, a few at a time.
    */
   public void eachTask(ActionName action, BiConsumer<SwarmNode, TaskView> read) {
-    TaskFilter filter = new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty());
+    eachTask(new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty()), read);
+  }
+
+  /** The same for the tasks of any filter. */
+  public void eachTask(TaskFilter filter, BiConsumer<SwarmNode, TaskView> read) {
     List<TaskSortKey> page = List.of();
     do {
       Optional<TaskSortKey> after = page.stream().reduce((one, next) -> next);

@@ -47,6 +47,25 @@ public final class TransferModule extends FeatureModule {
     };
   }
 
+  @Provides
+  @Singleton
+  MovedPuts movedPuts(FeatureContext node) {
+    return new MovedPuts(node);
+  }
+
+  @ProvidesIntoSet
+  Feature sendMovedPuts(MovedPuts puts) {
+    return puts;
+  }
+
+  @ProvidesIntoSet
+  AfterCommitHook followMembers(MovedPuts puts) {
+    return (driver, node, now) -> {
+      puts.attend(node);
+      return Long.MAX_VALUE;
+    };
+  }
+
   @ProvidesIntoSet
   FrameInterceptor takePackets(TransferFeature transfers) {
     return transfers::coming;

@@ -99,6 +99,11 @@ final class OrderedFleet implements AutoCloseable {
     vans.add(name);
   }
 
+  /** Forgets a van that is off and will not return. */
+  void scrap(String name) {
+    vans.remove(name);
+  }
+
   /** Starts the vans that are off, and waits until the base hears all and knows their actions. */
   void awaitAll() throws AgentException {
     for (String van : vans) {

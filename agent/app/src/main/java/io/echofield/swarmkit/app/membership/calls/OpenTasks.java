@@ -5,9 +5,9 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Member;
-import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
@@ -49,15 +49,43 @@ final class OpenTasks {
 
   /**
    * Returns the unsettled tasks for one member, oldest first; also those that were added before it
-   * joined. On the node's thread.
+   * joined. Leaves out those that make no sense on a replacement. On the node's thread.
    */
   static List<TaskView> of(SwarmNode node, Member target) {
     String label = labelOf(target.name());
-    return find(
-        node,
-        task ->
-            task.target().equals(Optional.of(target.author()))
-                || task.body().labels().contains(label));
+    List<TaskView> found =
+        find(
+            node,
+            task ->
+                task.target().equals(Optional.of(target.author()))
+                    || task.body().labels().contains(label));
+    Set<TaskId> staying = new TreeSet<>();
+    for (TaskView task : found) {
+      Optional<TaskView> earlier = awaited(task).flatMap(id -> node.ledger().task(id.key()));
+      if (stays(node, task, target)
+          || earlier
+              .filter(one -> staying.contains(one.id()) || stays(node, one, target))
+              .isPresent()) {
+        staying.add(task.id());
+      }
+    }
+    found.removeIf(task -> staying.contains(task.id()));
+    return found;
+  }
+
+  /**
+   * Whether a task is a transfer that a replacement cannot take over: it has other logs and files,
+   * and only the operator that puts a file has its bytes, until the put has ended.
+   */
+  private static boolean stays(SwarmNode node, TaskView task, Member old) {
+    return task.target().equals(Optional.of(old.author()))
+        && TransferKind.of(task)
+            .filter(
+                kind ->
+                    kind != TransferKind.PUT
+                        || task.settled()
+                        || !task.creator().equals(node.self()))
+            .isPresent();
   }
 
   private static String labelOf(NodeId name) {
@@ -124,17 +152,10 @@ final class OpenTasks {
 
   private static Command.AddTask again(
       TaskView task, Optional<TaskId> after, Optional<NodeId> node) {
-    Spec spec = task.spec();
-    return new Command.AddTask(
-        task.body().action(),
+    return Command.AddTask.again(
+        task,
         node.isPresent() ? Optional.empty() : task.target(),
         node.map(name -> List.of(labelOf(name))).orElse(task.body().labels()),
-        after,
-        new Spec(1, spec.priority(), spec.notAfterSeconds(), spec.attemptsMax(), spec.parameters()),
-        task.body().exclusive(),
-        task.body().exclusive(),
-        // By the salt, a repeated request finds the task in the new swarm, and a group finds it on
-        // the new machine.
-        Optional.of(task.body().salt()));
+        after);
   }
 }

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.FloorNotes;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.sync.Message;
 import java.util.Collections;
 import java.util.List;
@@ -102,6 +103,25 @@ public sealed interface Command {
           exclusive,
           false,
           Optional.empty());
+    }
+
+    /**
+     * Returns a task again, for another machine or swarm. By its salt, a repeated request and a
+     * group still find it.
+     */
+    public static AddTask again(
+        TaskView task, Optional<Author> target, List<String> labels, Optional<TaskId> after) {
+      Spec spec = task.spec();
+      return new AddTask(
+          task.body().action(),
+          target,
+          labels,
+          after,
+          new Spec(
+              1, spec.priority(), spec.notAfterSeconds(), spec.attemptsMax(), spec.parameters()),
+          task.body().exclusive(),
+          task.body().exclusive(),
+          Optional.of(task.body().salt()));
     }
 
     @Override

@@ -1,0 +1,134 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.TaskFilter;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.OnDemandTimer;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends the files that {@code swarm replace} has moved. A transfer needs its machine's key, but a
+ * replacement has only a name until it joins. So the put first waits as a task with that name,
+ * which no node runs. Once the machine has joined, this adds it again for the key, with the tasks
+ * that wait for it.
+ */
+final class MovedPuts implements Feature {
+  /** Well within the time for which the spool keeps a copy that no transfer needs. */
+  private static final long KEEP_MILLIS = TimeUnit.HOURS.toMillis(1);
+
+  private final FeatureContext node;
+  private final OnDemandTimer timer = new OnDemandTimer("moved-puts", this::run);
+
+  // the node's thread
+  private long rosterVersion = -1;
+
+  MovedPuts(FeatureContext node) {
+    this.node = node;
+  }
+
+  /** Call after each commit, on the node's thread. */
+  void attend(SwarmNode core) {
+    if (rosterVersion != core.roster().version()) {
+      rosterVersion = core.roster().version();
+      if (node.isLive() && Files.exists(node.dataDir().resolve(Spool.FOLDER))) {
+        timer.plan(0);
+      }
+    }
+  }
+
+  private void run() {
+    NodeClient client = new NodeClient(node.driver());
+    List<TaskView> puts =
+        tasks(
+            client,
+            new TaskFilter(
+                Optional.of(TaskStatus.OPEN),
+                Optional.of(TransferKind.PUT.action()),
+                Optional.empty()));
+    Set<String> names = new TreeSet<>();
+    for (TaskView put : puts) {
+      NodeSettings.namedBy(put.body().labels()).ifPresent(names::add);
+      new Transfer(put, TransferKind.PUT).file().ifPresent(new Spool(node.dataDir())::touch);
+    }
+    client.ask(core -> core.roster().members()).stream()
+        .filter(member -> names.contains(member.name().text()))
+        .forEach(member -> move(client, member));
+    // An open transfer may be about to move: the roster changes first.
+    if (!names.isEmpty() || !client.ask(SwarmNode::transfers).isEmpty()) {
+      timer.plan(KEEP_MILLIS);
+    }
+  }
+
+  /** May be repeated after a crash: it adds no task twice. */
+  private void move(NodeClient client, Member machine) {
+    Set<String> places =
+        Set.of(NodeSettings.NODE_LABEL + "=" + machine.name(), machine.author().toString());
+    List<TaskView> tasks =
+        tasks(client, new TaskFilter(Optional.empty(), Optional.empty(), Optional.of(places)));
+    Map<Bytes, TaskId> added = new LinkedHashMap<>();
+    tasks.stream()
+        .filter(task -> task.target().isPresent())
+        .forEach(task -> added.put(task.body().salt(), task.id()));
+    Map<TaskId, TaskId> moved = new LinkedHashMap<>();
+    List<Command> cancels = new ArrayList<>();
+    for (TaskView task : tasks) {
+      Optional<TaskId> earlier =
+          Optional.of(task.body().after()).filter(id -> !id.isEmpty()).map(TaskId::new);
+      boolean isPut = task.body().action().equals(TransferKind.PUT.action());
+      if (task.target().isEmpty()
+          && !task.settled()
+          && (isPut || earlier.filter(moved::containsKey).isPresent())) {
+        Command.AddTask again =
+            Command.AddTask.again(
+                task,
+                Optional.of(machine.author()),
+                List.of(),
+                earlier.map(id -> moved.getOrDefault(id, id)));
+        TaskId id =
+            added.computeIfAbsent(
+                task.body().salt(),
+                salt ->
+                    new TaskId(Bytes.ofHex(client.command(again, "task").orRefuse().text("id"))));
+        moved.put(task.id(), id);
+        // The last one first, so that a repetition still finds what each task waits for.
+        cancels.add(
+            0, new Command.CancelTask(task.id().key(), "continues as task " + id.key().brief()));
+      }
+    }
+    client.commands(cancels, "task").forEach(ApiAnswer::orRefuse);
+  }
+
+  /** Returns this node's tasks, the oldest first. */
+  private List<TaskView> tasks(NodeClient client, TaskFilter filter) {
+    List<TaskView> tasks = new ArrayList<>();
+    client.eachTask(filter, (core, task) -> tasks.add(task));
+    tasks.removeIf(task -> !task.creator().equals(node.signer().author()));
+    tasks.sort(Comparator.comparing(task -> task.create().hlc()));
+    return tasks;
+  }
+
+  @Override
+  public void stop() {
+    timer.close();
+  }
+}
