@@ -4,9 +4,11 @@ import io.echofield.swarmkit.machine.process.Program;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads the log of a service: from the journal, or from the engine of its container. */
@@ -18,6 +20,10 @@ public final class ServiceLog {
 
   /** A repair does not wait longer for its report. */
   private static final long REPORT_SECONDS_MAX = 3;
+
+  /** Releases of systemd differ in the colon of the offset. */
+  private static final Pattern ENTRY_TIME =
+      Pattern.compile("(?m)^([0-9-]{10}T[0-9:]{8}[+-][0-9]{2}):?([0-9]{2}) ");
 
   private final Path root;
 
@@ -48,16 +54,43 @@ public final class ServiceLog {
   private String lines(
       String name, Optional<Service> service, long sinceSeconds, int lines, long deadlineNanos)
       throws IOException, InterruptedException {
-    boolean isContainer = service.map(Service::kind).equals(Optional.of(Service.Kind.CONTAINER));
-    Program.Ended ended =
-        Program.runVerbose(
-            isContainer ? engine(name, sinceSeconds, lines) : journal(name, sinceSeconds, lines),
-            deadlineNanos);
+    if (service.map(Service::kind).equals(Optional.of(Service.Kind.CONTAINER))) {
+      return last(
+          lines, run(name, engine(name, sinceSeconds, lines, deadlineNanos), deadlineNanos));
+    }
+    // With both options, journalctl 252 prints the first lines of that time instead of the last.
+    // If the last lines reach back too far, that time has fewer, so neither call reads many.
+    boolean byLines = sinceSeconds == 0 || lines < LINES_MAX;
+    String text = byLines ? run(name, journal(name, "--lines=" + lines), deadlineNanos) : "";
+    if (sinceSeconds > 0 && firstSeconds(text) < sinceSeconds) {
+      text = run(name, journal(name, "--since=@" + sinceSeconds), deadlineNanos);
+    }
+    // The journal still has the lines of a unit that was removed.
+    if (service.isEmpty() && (text.isBlank() || text.contains("-- No entries --"))) {
+      throw new IOException(
+          "there is no service " + name + ": no unit, init script or container of root");
+    }
+    return last(lines, text);
+  }
+
+  /** Returns the time of the first entry in the output of journalctl; 0 if it has none. */
+  private static long firstSeconds(String text) {
+    return ENTRY_TIME
+        .matcher(text)
+        .results()
+        .findFirst()
+        .map(time -> OffsetDateTime.parse(time.group(1) + ":" + time.group(2)).toEpochSecond())
+        .orElse(0L);
+  }
+
+  private static String run(String name, List<String> command, long deadlineNanos)
+      throws IOException, InterruptedException {
+    Program.Ended ended = Program.runVerbose(command, deadlineNanos);
     if (ended.late() || ended.exit() != 0) {
       String why = ended.late() ? "it takes too long; ask for less" : ended.lastLine();
       throw new IOException("cannot read the log of " + name + ": " + why);
     }
-    return last(lines, ended.output());
+    return ended.output();
   }
 
   /** Returns the last lines of a text, each with its line end. */
@@ -69,7 +102,7 @@ public final class ServiceLog {
     return text.substring(at + 1);
   }
 
-  private List<String> journal(String name, long sinceSeconds, int lines) throws IOException {
+  private List<String> journal(String name, String range) throws IOException {
     Path program =
         Stream.of("usr/bin/journalctl", "bin/journalctl")
             .map(root::resolve)
@@ -79,14 +112,13 @@ public final class ServiceLog {
                 () ->
                     new IOException(
                         "this machine has no journal; accept a log file instead: logs=/var/log/FILE"));
-    // With both options, journalctl 252 prints the first lines of that time instead of the last.
-    String range = sinceSeconds > 0 ? "--since=@" + sinceSeconds : "--lines=" + lines;
     return List.of(
         program.toString(), "--unit=" + name, range, "--output=short-iso", "--all", "--no-pager");
   }
 
-  private List<String> engine(String name, long sinceSeconds, int lines) {
-    boolean docker = Files.exists(root.resolve("run/docker.sock"));
+  private List<String> engine(String name, long sinceSeconds, int lines, long deadlineNanos)
+      throws IOException, InterruptedException {
+    boolean docker = new Containers(root, "docker").look(name, deadlineNanos).isPresent();
     return List.of(
         root.resolve(docker ? "usr/bin/docker" : "usr/bin/podman").toString(),
         "logs",
