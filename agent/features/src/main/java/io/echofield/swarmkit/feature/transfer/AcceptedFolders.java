@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.feature.transfer;
 
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.ThisUser;
@@ -9,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -18,6 +19,8 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -30,6 +33,9 @@ import java.util.stream.Stream;
 public final class AcceptedFolders {
   /** A task has room for no more. */
   public static final int PATH_BYTES_MAX = 400;
+
+  /** Of a folder with more entries, the newest are listed. */
+  static final int LISTED_MAX = 5_000;
 
   /** Other programs run or obey what is here, whoever owns it. */
   private static final List<String> SYSTEM =
@@ -96,33 +102,96 @@ public final class AcceptedFolders {
     return read(path, folderOf(path));
   }
 
-  private FileChannel read(String path, String accepted) throws IOException {
-    try (OpenFolder folder = walk(path, accepted, KERNEL)) {
+  /** Opens a file below a folder whose own path the caller trusts. */
+  FileChannel read(String path, String accepted) throws IOException {
+    try (OpenFolder folder = walk(path, accepted, false)) {
+      if (folder.attributes(nameOf(path)).filter(PosixFileAttributes::isDirectory).isPresent()) {
+        throw new IOException(
+            path + " is no ordinary file; see it with: echofield file list NODE PATH");
+      }
       return folder.read(nameOf(path));
     } catch (AccessDeniedException e) {
-      throw new IOException(
-          Texts.format(
-              "the user %s may not read %s; add it to the file's group, and restart the node",
-              ThisUser.name(), path),
-          e);
+      throw unreadable(path, e);
     }
   }
 
-  /** Opens the folder in which this file may be written. */
+  private static IOException unreadable(String path, IOException cause) {
+    return new IOException(
+        Texts.format(
+            "the user %s may not read %s; add it to the file's group, and restart the node",
+            ThisUser.name(), path),
+        cause);
+  }
+
+  /**
+   * Describes the files and folders in a folder that a transfer may use, in the order of their
+   * names. For {@code /} it names the accepted folders.
+   */
+  Row list(String path) throws IOException {
+    Queue<Row> newest =
+        new PriorityQueue<>(Comparator.comparing(row -> (String) row.get("modified")));
+    long count = 0;
+    if (path.equals("/")) {
+      return new Row()
+          .with(
+              "entries",
+              folders.stream()
+                  .map(name -> new Row().with("name", name).with("type", "folder"))
+                  .toList());
+    }
+    try (OpenFolder folder = walk(path + "/", require(path + "/-"), false)) {
+      Set<Object> keys = closedKeys();
+      for (Path entry : folder.entries()) {
+        String name = entry.getFileName().toString();
+        Optional<PosixFileAttributes> found =
+            folder
+                .attributes(name)
+                .filter(one -> one.isRegularFile() || one.isDirectory())
+                .filter(one -> !keys.contains(one.fileKey()));
+        if (found.isPresent() && !name.startsWith(".") && isPlain("/" + name)) {
+          newest.add(row(name, found.get()));
+          if (++count > LISTED_MAX) {
+            newest.remove();
+          }
+        }
+      }
+    } catch (AccessDeniedException e) {
+      throw unreadable(path, e);
+    }
+    return new Row()
+        .with(
+            "entries",
+            newest.stream().sorted(Comparator.comparing(row -> (String) row.get("name"))).toList())
+        .with("left_out", count - newest.size());
+  }
+
+  private static Row row(String name, PosixFileAttributes file) {
+    return new Row()
+        .with("name", name)
+        .with("type", file.isDirectory() ? "folder" : "file")
+        .with("size", Optional.of(file.size()).filter(any -> file.isRegularFile()))
+        .with("modified", Documents.time(file.lastModifiedTime().toMillis()));
+  }
+
+  /** Opens the folder in which this file may be written, and creates it if it is missing. */
   OpenFolder forWriting(String path) throws IOException {
     String accepted = require(path);
     Path parent = Path.of(folderOf(path));
+    while (Files.notExists(parent) && !parent.equals(Path.of(accepted))) {
+      parent = parent.getParent();
+    }
     if (Files.isDirectory(parent) && !(Files.isWritable(parent) && Files.isReadable(parent))) {
       throw new IOException(
           Texts.format(
               "the node may not write there; on that machine, type: sudo chown %s %s",
               ThisUser.name(), ShellWord.of(parent)));
     }
-    OpenFolder folder = walk(path, accepted, SYSTEM);
+    OpenFolder folder = walk(path, accepted, true);
     try {
       Optional<PosixFileAttributes> old = folder.attributes(nameOf(path));
       if (old.filter(file -> !file.isRegularFile()).isPresent()) {
-        throw new IOException(path + " is a link or no ordinary file");
+        String advice = old.get().isDirectory() ? "; to put a file into it, end --to with /" : "";
+        throw new IOException(path + " is a link or no ordinary file" + advice);
       } else if (old.filter(file -> !Collections.disjoint(file.permissions(), RUNS)).isPresent()
           && keepsModes(folder)) {
         throw new IOException(path + " is executable, and a transfer never replaces a program");
@@ -164,9 +233,11 @@ public final class AcceptedFolders {
             .formatted(what, ShellWord.of(word)));
   }
 
-  private OpenFolder walk(String path, String accepted, List<String> barred) throws IOException {
+  /** Opens the folder of a file, or the folder itself if the path ends with a slash. */
+  private OpenFolder walk(String path, String accepted, boolean writes) throws IOException {
+    List<String> barred = writes ? SYSTEM : KERNEL;
     List<String> names =
-        List.of(path.substring(accepted.length()).replaceFirst("^/", "").split("/"));
+        List.of(path.substring(accepted.length()).replaceFirst("^/", "").split("/", -1));
     if (names.stream().anyMatch(name -> name.startsWith("."))) {
       throw new IOException("hidden files and folders are not transferred");
     } else if (!Files.isDirectory(Path.of(accepted))) {
@@ -182,16 +253,18 @@ public final class AcceptedFolders {
     OpenFolder folder = OpenFolder.at(start);
     try {
       for (Path above = start; above != null; above = above.getParent()) {
-        refuse(keys, fileKey(above), path);
+        refuse(keys, OpenFolder.fileKey(above), path);
       }
       refuse(keys, Optional.of(folder.fileKey()), path);
       for (String name : names.subList(0, names.size() - 1)) {
         try (OpenFolder parent = folder) {
-          folder = parent.below(name);
+          folder = parent.below(name, writes);
         }
         refuse(keys, Optional.of(folder.fileKey()), path);
       }
-      refuse(keys, folder.attributes(nameOf(path)).map(PosixFileAttributes::fileKey), path);
+      if (!path.endsWith("/")) {
+        refuse(keys, folder.attributes(nameOf(path)).map(PosixFileAttributes::fileKey), path);
+      }
       return folder;
     } catch (IOException e) {
       folder.close();
@@ -210,21 +283,13 @@ public final class AcceptedFolders {
   private Set<Object> closedKeys() throws IOException {
     Set<Object> keys = new HashSet<>();
     for (Path path : closed) {
-      fileKey(path).ifPresent(keys::add);
+      OpenFolder.fileKey(path).ifPresent(keys::add);
       if (Files.isDirectory(path.resolve("keys"))) {
         try (Stream<Path> files = Files.walk(path.resolve("keys").toRealPath(), 1)) {
-          files.forEach(file -> fileKey(file).ifPresent(keys::add));
+          files.forEach(file -> OpenFolder.fileKey(file).ifPresent(keys::add));
         }
       }
     }
     return keys;
-  }
-
-  private static Optional<Object> fileKey(Path path) {
-    try {
-      return Optional.ofNullable(Files.readAttributes(path, BasicFileAttributes.class).fileKey());
-    } catch (IOException e) {
-      return Optional.empty(); // then this process cannot open it either
-    }
   }
 }

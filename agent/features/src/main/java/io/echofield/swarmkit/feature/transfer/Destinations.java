@@ -20,9 +20,13 @@ record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
   PartialFile open(Transfer transfer, Manifest manifest) throws IOException {
     if (transfer.kind() == TransferKind.PUT) {
       String path = transfer.text(Transfer.PATH);
-      spool.mark(transfer);
+      spool.mark(transfer, partPath(transfer));
       return new PartialFile(
-          folders.forWriting(path), partName(transfer), AcceptedFolders.nameOf(path), manifest);
+          folders.forWriting(path),
+          partName(transfer),
+          AcceptedFolders.nameOf(path),
+          manifest,
+          transfer.mode().orElse(FileAccess.USUAL));
     } else if (transfer.isText() && manifest.size() > TaskOutputs.TEXT_BYTES_MAX) {
       throw new IOException("the text is too long");
     }
@@ -32,6 +36,10 @@ record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
 
   private static String partName(Transfer transfer) {
     return ".echofield-" + transfer.key() + ".part";
+  }
+
+  private static String partPath(Transfer put) {
+    return AcceptedFolders.folderOf(put.text(Transfer.PATH)) + "/" + partName(put);
   }
 
   /** Whether an earlier process has completed a fetch. */
@@ -48,18 +56,18 @@ record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
 
   /** Deletes what a task that has ended leaves behind; {@code task}: empty if it is unknown. */
   void drop(TaskId id, Optional<Transfer> task) throws IOException {
-    Optional<Transfer> put =
-        task.filter(one -> one.kind() == TransferKind.PUT)
-            .filter(one -> AcceptedFolders.isPlain(one.text(Transfer.PATH)));
-    if (put.isPresent()) {
-      // By its path, because the owner may have withdrawn the folder. Only this node uses the name.
-      String folder = AcceptedFolders.folderOf(put.get().text(Transfer.PATH));
-      boolean unused = new File(folder, partName(put.get())).delete();
-    }
+    Optional<String> marked = spool.marked(id);
+    // By its path, because the owner may have withdrawn the folder. Only this node uses the name.
+    task.filter(one -> one.kind() == TransferKind.PUT)
+        .filter(one -> AcceptedFolders.isPlain(one.text(Transfer.PATH)))
+        .map(Destinations::partPath)
+        .or(() -> marked)
+        .ifPresent(part -> new File(part).delete());
     spool.drop(
         id,
-        task.filter(one -> one.kind() == TransferKind.GET)
-            .filter(one -> one.task().status() == TaskStatus.DONE)
-            .map(spool::fetched));
+        file ->
+            task.isEmpty()
+                || (file.equals(spool.fetched(task.get()))
+                    && task.get().task().status() != TaskStatus.CANCELLED));
   }
 }

@@ -13,16 +13,22 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.remedy.host.OneLine;
 import io.echofield.swarmkit.wire.TransferMessage;
+import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Answers the calls by which commands hand over files and collect what was fetched. The agent never
@@ -30,6 +36,7 @@ import java.util.Optional;
  */
 record FileCalls(FeatureContext node, TransferParts parts) {
   private static final int READ_BYTES = 512 * 1_024;
+  private static final int ID_DIGITS = 32;
 
   Row upload(Arguments arguments) throws IOException {
     if (!arguments.text("id").matches("[0-9a-f-]{8,36}")) {
@@ -68,10 +75,8 @@ record FileCalls(FeatureContext node, TransferParts parts) {
   }
 
   private Path fetched(Arguments arguments) {
-    return Transfer.of(task(arguments))
-        .filter(transfer -> transfer.kind() == TransferKind.GET)
-        .map(parts.spool()::fetched)
-        .filter(Files::exists)
+    return forgotten(arguments, Spool.FOLDER, Spool.FETCHED)
+        .or(() -> Transfer.of(task(arguments)).flatMap(this::fetched))
         .orElseThrow(
             () ->
                 new CallRefusal(
@@ -80,13 +85,60 @@ record FileCalls(FeatureContext node, TransferParts parts) {
                     "fetch it again: echofield file get NODE PATH"));
   }
 
+  private Optional<Path> fetched(Transfer transfer) {
+    return Optional.of(parts.spool().fetched(transfer))
+        .filter(file -> !transfer.isText() && Files.exists(file));
+  }
+
+  /** Returns the newest file that a task has left in a folder, if the ledger has forgotten it. */
+  private Optional<Path> forgotten(Arguments arguments, String folder, String pattern) {
+    String prefix = arguments.text("id").toLowerCase(Locale.ROOT);
+    if (!prefix.matches("[0-9a-f]{4,32}")
+        || new NodeClient(node.driver()).ask(core -> !new Lookup(core).tasks(prefix).isEmpty())) {
+      return Optional.empty();
+    }
+    List<File> files =
+        Stream.ofNullable(
+                node.dataDir()
+                    .resolve(folder)
+                    .toFile()
+                    .listFiles((any, name) -> name.startsWith(prefix) && name.matches(pattern)))
+            .flatMap(Stream::of)
+            .toList();
+    if (files.stream().map(file -> idOf(file.toPath())).distinct().count() > 1) {
+      throw new CallRefusal(Exit.USAGE, "several tasks begin with " + prefix, "type more digits");
+    }
+    return files.stream().max(Comparator.comparingLong(File::lastModified)).map(File::toPath);
+  }
+
+  private static String idOf(Path file) {
+    return file.getFileName().toString().substring(0, ID_DIGITS);
+  }
+
   private TaskView task(Arguments arguments) {
     return new NodeClient(node.driver()).ask(core -> new Lookup(core).task(arguments.text("id")));
   }
 
   /** Answers {@code task.output} with all that this node has. */
   Row output(Arguments arguments) throws IOException {
-    TaskView task = task(arguments);
+    Optional<Path> file = forgotten(arguments, Spool.FOLDER, Spool.FETCHED);
+    Optional<Path> left =
+        file.or(() -> forgotten(arguments, TaskOutputs.FOLDER, "[0-9a-f]{32}[0-9-]*\\.txt"));
+    if (left.isEmpty()) {
+      return output(task(arguments));
+    }
+    Optional<String> text =
+        parts.texts().stored(left.get().getFileName().toString().replace(".txt", ""));
+    return Documents.of("task.output")
+        .with("id", idOf(left.get()))
+        .with("status", "forgotten")
+        .with("text", text.orElse(""))
+        .with("stored", text.isPresent())
+        .with("more_there", false)
+        .with("has_file", file.isPresent());
+  }
+
+  private Row output(TaskView task) throws IOException {
     if (task.body().action().equals(InternalTasks.GROUP)) {
       throw new CallRefusal(
           Exit.USAGE,
@@ -99,7 +151,11 @@ record FileCalls(FeatureContext node, TransferParts parts) {
     String result = OutputTexts.result(task);
     boolean isOwn = runner.filter(node.signer().author()::equals).isPresent();
     boolean hasMore =
-        result.startsWith(OneLine.CUT) || task.remarks().stream().anyMatch(FileCalls::namesReport);
+        (result.startsWith(OneLine.CUT) || task.remarks().stream().anyMatch(FileCalls::namesReport))
+            && !isOwn
+            && transfer.isEmpty()
+            && stored.filter(text -> parts.texts().isFinal(task, text)).isEmpty();
+    boolean hasFile = transfer.flatMap(this::fetched).isPresent();
     return new NodeClient(node.driver())
         .ask(
             core ->
@@ -109,10 +165,18 @@ record FileCalls(FeatureContext node, TransferParts parts) {
                     .with("node", runner.map(core::nameOf))
                     .with("text", stored.orElse(result))
                     .with("stored", stored.isPresent())
-                    .with("more_there", hasMore && !isOwn && transfer.isEmpty())
+                    .with("more_there", hasMore && (stored.isEmpty() || answers(runner, core)))
+                    .with("has_file", hasFile)
+                    .with(
+                        "mode",
+                        transfer.flatMap(Transfer::mode).map(bits -> Texts.format("%03o", bits)))
                     .with(
                         "transfer",
                         transfer.map(one -> new TransferList(node, parts).row(one, core))));
+  }
+
+  private boolean answers(Optional<Author> machine, SwarmNode core) {
+    return machine.flatMap(one -> parts.courier().hop(one, core)).isPresent();
   }
 
   /** Whether a remark may be about an action that wrote a report on its machine. */

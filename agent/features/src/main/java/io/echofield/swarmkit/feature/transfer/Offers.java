@@ -10,6 +10,7 @@ import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Offer;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,12 +21,18 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** What this node has to send, by task. Any thread. */
 final class Offers implements AutoCloseable {
   /** Most texts in memory; further transfers wait. */
   private static final int TEXTS_MAX = 8;
+
+  /** A file up to this size is copied, so that no change of the original fails its fetch. */
+  static final int SNAPSHOT_BYTES_MAX = 16 << 20;
+
+  private static final int SNAPSHOT_TRIES = 5;
 
   // fixed
   private final FeatureContext node;
@@ -39,20 +46,31 @@ final class Offers implements AutoCloseable {
   private final ExecutorService fileThread = Daemons.onDemand("transfer-hashes");
 
   private final Map<TaskKey, Fetch> fetches = new ConcurrentHashMap<>();
+
+  /** The open files of fetches without a snapshot, by task and attempt. */
+  private final Map<Transfer, FileChannel> held = new ConcurrentHashMap<>();
+
   private volatile Map<TaskKey, Transfer> puts = Map.of();
 
-  /** The bytes of a transfer. */
-  record Source(Transfer transfer, Manifest manifest, Bytes id, Manifest.Content content) {
+  /** The bytes of a transfer. {@code mode}: that of a file that is fetched. */
+  record Source(
+      Transfer transfer,
+      Manifest manifest,
+      Bytes id,
+      Manifest.Content content,
+      Optional<Integer> mode) {
     Source(Transfer transfer, Manifest manifest, Manifest.Content content) {
-      this(transfer, manifest, manifest.id(), content);
+      this(transfer, manifest, manifest.id(), content, Optional.empty());
+    }
+
+    /** Returns the end of the result of a fetch, which {@link Transfer#mode} reads. */
+    String summary() {
+      String more = mode.map(bits -> Texts.format(", mode %03o", bits)).orElse("");
+      return " (" + Texts.size(manifest.size()) + more + ")";
     }
   }
 
   private record Fetch(Transfer transfer, Future<Source> source) {}
-
-  private interface Opener {
-    FileChannel open() throws IOException;
-  }
 
   Offers(FeatureContext node, AcceptedFolders folders, Spool spool, OutputTexts texts) {
     this.node = node;
@@ -75,6 +93,21 @@ final class Offers implements AutoCloseable {
             fetches.remove(key).source().cancel(true);
           }
         });
+    release(one -> attempts.getOrDefault(one.key(), -1) != one.attempt());
+  }
+
+  private void release(Predicate<Transfer> isOver) {
+    held.keySet().stream().filter(isOver).forEach(one -> close(held.remove(one)));
+  }
+
+  private static void close(FileChannel file) {
+    try {
+      if (file != null) {
+        file.close();
+      }
+    } catch (IOException e) {
+      // It was only read.
+    }
   }
 
   /**
@@ -122,21 +155,48 @@ final class Offers implements AutoCloseable {
     return new Source(transfer, Manifest.of(packed.size(), content), content);
   }
 
-  /** The file is not copied. It may grow meanwhile; any other change fails the transfer. */
+  /**
+   * A file without a snapshot stays open, so it may grow or be replaced meanwhile. Any other change
+   * fails the transfer.
+   */
   private Source file(Transfer transfer) throws IOException {
-    Opener opener = () -> folders.read(transfer.text(Transfer.PATH));
-    try (FileChannel file = opener.open()) {
-      long size = file.size();
-      if (size > TransferMessage.FILE_BYTES_MAX) {
-        throw new IOException("it has " + Texts.size(size) + ", and a transfer at most 4 GiB");
+    String path = transfer.text(Transfer.PATH);
+    FileChannel file = folders.read(path);
+    close(held.put(transfer, file));
+    if (file.size() > TransferMessage.FILE_BYTES_MAX) {
+      throw new IOException("it has " + Texts.size(file.size()) + ", and a transfer at most 4 GiB");
+    }
+    Optional<Integer> mode = Optional.of(FileAccess.modeForCopy(Path.of(path)));
+    for (int i = 0; i < SNAPSHOT_TRIES && file.size() <= SNAPSHOT_BYTES_MAX; i++) {
+      Optional<Manifest> copied = snapshot(transfer, file);
+      if (copied.isPresent()) {
+        close(held.remove(transfer));
+        return new Source(
+            transfer, copied.get(), copied.get().id(), readable(spool.snapshot(transfer)), mode);
       }
-      return new Source(transfer, Manifest.of(size, Manifest.readable(file)), readable(opener));
+    }
+    Manifest manifest = Manifest.of(file.size(), Manifest.readable(file));
+    return new Source(transfer, manifest, manifest.id(), Manifest.readable(file), mode);
+  }
+
+  /**
+   * Returns nothing if the disk has no room for the copy, or the file was overwritten meanwhile.
+   */
+  private Optional<Manifest> snapshot(Transfer transfer, FileChannel file) throws IOException {
+    long size = file.size();
+    try (FileChannel copy = spool.createSnapshot(transfer, size)) {
+      long copied = copy.transferFrom(file.position(0), 0, size);
+      Manifest manifest = Manifest.of(copied, Manifest.readable(copy));
+      return Optional.of(manifest).filter(Manifest.of(size, Manifest.readable(file))::equals);
+    } catch (IOException e) {
+      boolean unused = spool.snapshot(transfer).toFile().delete();
+      return Optional.empty();
     }
   }
 
-  private static Manifest.Content readable(Opener opener) {
+  private static Manifest.Content readable(Path path) {
     return (offset, length) -> {
-      try (FileChannel file = opener.open()) {
+      try (FileChannel file = FileChannel.open(path)) {
         return Manifest.readable(file).read(offset, length);
       }
     };
@@ -167,7 +227,7 @@ final class Offers implements AutoCloseable {
     Bytes file = put.file().orElseThrow(() -> new IOException("the task names no file"));
     Manifest manifest = spool.manifest(file).orElseThrow(() -> new IOException("it is gone"));
     return Optional.of(
-        new Source(put, manifest, file, readable(() -> FileChannel.open(spool.copy(file)))));
+        new Source(put, manifest, file, readable(spool.copy(file)), Optional.empty()));
   }
 
   /** Returns the signed message that tells the reader which file it gets. */
@@ -181,5 +241,6 @@ final class Offers implements AutoCloseable {
   public void close() {
     textThread.shutdownNow();
     fileThread.shutdownNow();
+    release(any -> true);
   }
 }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.Closeable;
 import java.io.IOException;
@@ -13,8 +14,10 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.SecureDirectoryStream;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
@@ -50,9 +53,15 @@ final class OpenFolder implements Closeable {
     throw new IOException("this system cannot open folders safely");
   }
 
-  OpenFolder below(String name) throws IOException {
-    if (!attributes(name).orElseThrow(() -> missing(name)).isDirectory()) {
-      throw new IOException(path.resolve(name) + " is a link or no folder");
+  /** {@code creates}: whether a missing folder is created. */
+  OpenFolder below(String name, boolean creates) throws IOException {
+    if (creates && attributes(name).isEmpty()) {
+      AtomicFile.createFolders(path.resolve(name));
+    }
+    PosixFileAttributes found = attributes(name).orElseThrow(() -> missing(name));
+    if (!found.isDirectory()) {
+      String advice = creates && found.isRegularFile() ? "; to replace it, use --as NAME" : "";
+      throw new IOException(path.resolve(name) + " is a link or no folder" + advice);
     }
     return new OpenFolder(
         path.resolve(name), stream.newDirectoryStream(Path.of(name), LinkOption.NOFOLLOW_LINKS));
@@ -67,13 +76,28 @@ final class OpenFolder implements Closeable {
     return stream.getFileAttributeView(PosixFileAttributeView.class).readAttributes().fileKey();
   }
 
+  /** Returns what identifies a file, also through a link; empty if this process cannot see it. */
+  static Optional<Object> fileKey(Path path) {
+    try {
+      return Optional.ofNullable(Files.readAttributes(path, BasicFileAttributes.class).fileKey());
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Returns what is in it. Call it only once. */
+  Iterable<Path> entries() {
+    return stream;
+  }
+
+  PosixFileAttributeView view(String name) {
+    return stream.getFileAttributeView(
+        Path.of(name), PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
+  }
+
   Optional<PosixFileAttributes> attributes(String name) throws IOException {
     try {
-      return Optional.of(
-          stream
-              .getFileAttributeView(
-                  Path.of(name), PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
-              .readAttributes());
+      return Optional.of(view(name).readAttributes());
     } catch (NoSuchFileException e) {
       return Optional.empty();
     }
@@ -83,30 +107,33 @@ final class OpenFolder implements Closeable {
     if (attributes(name).isEmpty()) {
       throw missing(name);
     }
-    return open(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS));
+    return open(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS), Set.of());
   }
 
-  /** Opens a file for reading and writing, and creates it if it is missing. */
+  /** Opens a file for reading and writing, and creates it as a private one if it is missing. */
   FileChannel write(String name) throws IOException {
+    return write(name, FileAccess.permissions(FileAccess.PRIVATE));
+  }
+
+  FileChannel write(String name, Set<PosixFilePermission> ofNew) throws IOException {
     return open(
         name,
         Set.of(
             StandardOpenOption.CREATE,
             StandardOpenOption.READ,
             StandardOpenOption.WRITE,
-            LinkOption.NOFOLLOW_LINKS));
+            LinkOption.NOFOLLOW_LINKS),
+        ofNew);
   }
 
-  private FileChannel open(String name, Set<OpenOption> options) throws IOException {
+  private FileChannel open(String name, Set<OpenOption> options, Set<PosixFilePermission> ofNew)
+      throws IOException {
     // Opening a pipe would block for ever.
     if (attributes(name).filter(found -> !found.isRegularFile()).isPresent()) {
       throw new IOException(path.resolve(name) + " is a link or no ordinary file");
     }
     return (FileChannel)
-        stream.newByteChannel(
-            Path.of(name),
-            options,
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-r--r--")));
+        stream.newByteChannel(Path.of(name), options, PosixFilePermissions.asFileAttribute(ofNew));
   }
 
   private IOException missing(String name) {

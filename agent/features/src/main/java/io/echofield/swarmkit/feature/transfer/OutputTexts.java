@@ -10,26 +10,27 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.node.ScheduleNote;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.machine.service.ServiceLog;
 import io.echofield.swarmkit.remedy.host.OneLine;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /** Makes the texts that operators fetch from this node, and stores those that it fetched. */
 final class OutputTexts {
   private static final int LINES_USUAL = 200;
+  private static final String UNIT = ".service";
+  private static final String LEFT_OUT = "\nLeft out: ";
 
   /** The answers that {@code doctor} judges. */
   private static final List<String> DOCTOR =
@@ -58,7 +59,8 @@ final class OutputTexts {
           case LOGS -> log(transfer);
           case OUTPUT -> output(transfer.text(Transfer.TASK));
           case DOCTOR -> doctor();
-          case GET, PUT -> throw new IllegalStateException("a file is no text");
+          case GET -> JSON.std.asString(folders.list(transfer.text(Transfer.FOLDER)));
+          case PUT -> throw new IllegalStateException("a file is no text");
         };
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(packed)) {
@@ -90,28 +92,24 @@ final class OutputTexts {
     return text.matches("[0-9a-f]{32}");
   }
 
-  private boolean isAccepted(String log) {
-    return node.setting(TransferModule.LOGS).contains(log);
+  /** Returns the owner's name for a log. For systemd, nginx and nginx.service are the same. */
+  private Optional<String> accepted(String log) {
+    String other = log.endsWith(UNIT) ? log.substring(0, log.length() - UNIT.length()) : log + UNIT;
+    return Stream.of(log, log.startsWith("/") ? log : other)
+        .filter(node.setting(TransferModule.LOGS)::contains)
+        .findFirst();
   }
 
   private String log(Transfer transfer) throws IOException, InterruptedException {
-    String name = transfer.text(Transfer.LOG);
-    if (!isAccepted(name)) {
-      throw AcceptedFolders.notAccepted("that log", "logs=" + name);
-    }
+    String asked = transfer.text(Transfer.LOG);
+    String name =
+        accepted(asked).orElseThrow(() -> AcceptedFolders.notAccepted("that log", "logs=" + asked));
     long since = transfer.number(Transfer.SINCE, 0, 999_999_999_999L);
     int usual = since > 0 ? ServiceLog.LINES_MAX : LINES_USUAL;
     int lines = (int) transfer.number(Transfer.LINES, usual, ServiceLog.LINES_MAX);
-    if (!name.startsWith("/")) {
-      return logs.lines(name, since, lines);
-    }
-    try (FileChannel file = folders.readNamed(name)) {
-      long size = file.size();
-      int length = (int) Math.min(size, Program.LONG_OUTPUT_BYTES_MAX);
-      byte[] end = Manifest.readable(file).read(size - length, length).toArray();
-      String text = new String(end, StandardCharsets.UTF_8);
-      return ServiceLog.last(lines, length < size ? text.substring(text.indexOf('\n') + 1) : text);
-    }
+    return name.startsWith("/")
+        ? new LogFile(folders).last(lines, name)
+        : logs.lines(name, since, lines);
   }
 
   private Optional<TaskView> task(String id) {
@@ -138,12 +136,24 @@ final class OutputTexts {
     return kept(task).map(output -> output.text() + serviceReport(output));
   }
 
+  /** Returns the output that is stored under a name, whose task the ledger may have forgotten. */
+  Optional<String> stored(String name) throws IOException {
+    return outputs.read(name).map(output -> output.text() + serviceReport(output));
+  }
+
+  /** Whether this is all the output of a task on another machine, so that asking brings no more. */
+  boolean isFinal(TaskView task, String stored) {
+    return task.settled()
+        && !stored.contains(LEFT_OUT)
+        && outputs.writtenMillis(TaskOutputs.ofLatestAttempt(task)) >= task.updated().wallMillis();
+  }
+
   private String serviceReport(TaskOutputs.Output output) {
-    if (output.serviceReport().isEmpty() || isAccepted(output.service())) {
+    if (output.serviceReport().isEmpty() || accepted(output.service()).isPresent()) {
       return output.serviceReport();
     }
     String why = AcceptedFolders.notAccepted("its log", "logs=" + output.service()).getMessage();
-    return "--- service " + output.service() + "\nLeft out: " + why + "\n";
+    return "--- service " + output.service() + LEFT_OUT + why + "\n";
   }
 
   private Optional<TaskOutputs.Output> kept(TaskView task) throws IOException {

@@ -20,6 +20,7 @@ final class PartialFile implements Closeable {
   private final String partName;
   private final String name;
   private final Manifest manifest;
+  private final int mode;
   private final MessageDigest piece = SwarmHash.sha256();
 
   /** The file in its place while that may be the same; then the partial one. */
@@ -32,10 +33,18 @@ final class PartialFile implements Closeable {
   private long verified;
 
   private long written;
+  private String remark = "";
 
-  /** Closes the folder with itself, also if it fails. */
+  /** A file that only this node reads. */
   PartialFile(OpenFolder folder, String partName, String name, Manifest manifest)
       throws IOException {
+    this(folder, partName, name, manifest, FileAccess.PRIVATE);
+  }
+
+  /** Closes the folder with itself, also if it fails. {@code mode}: that of the source. */
+  PartialFile(OpenFolder folder, String partName, String name, Manifest manifest, int mode)
+      throws IOException {
+    this.mode = mode;
     this.folder = folder;
     this.partName = partName;
     this.name = name;
@@ -44,7 +53,7 @@ final class PartialFile implements Closeable {
       inPlace =
           folder.attributes(name).filter(old -> old.size() == manifest.size()).isPresent()
               && Files.isReadable(folder.path().resolve(name));
-      file = inPlace ? folder.read(name) : folder.write(partName);
+      file = inPlace ? folder.read(name) : FileAccess.open(folder, partName, name, mode);
     } catch (IOException e) {
       folder.close();
       throw e;
@@ -59,7 +68,7 @@ final class PartialFile implements Closeable {
       verified = manifest.pieceEnd(verified);
     } else if (inPlace && !isComplete()) {
       file.close();
-      file = folder.write(partName);
+      file = FileAccess.open(folder, partName, name, mode);
       inPlace = false;
       verified = 0;
     } else {
@@ -118,9 +127,15 @@ final class PartialFile implements Closeable {
     if (inPlace) {
       folder.delete(partName);
     } else {
+      remark = FileAccess.finish(folder, partName, name, mode);
       file.force(true);
       folder.rename(partName, name);
     }
+  }
+
+  /** Returns who lost access by {@link #publish}, as the end of a result; usually empty. */
+  String remark() {
+    return remark;
   }
 
   static void write(FileChannel file, long offset, Bytes bytes) throws IOException {

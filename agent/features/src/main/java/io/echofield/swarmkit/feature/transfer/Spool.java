@@ -6,6 +6,7 @@ import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -32,6 +34,10 @@ final class Spool {
   /** So long a fetched file waits for its operator. */
   private static final long FETCHED_MILLIS = TimeUnit.DAYS.toMillis(7);
 
+  /** The name of a fetched file that is complete. */
+  static final String FETCHED = "[0-9a-f]{32}-[0-9]+";
+
+  private static final String MARK = ".put";
   private static final String HASHES = ".hashes";
   private static final String UPLOAD = "upload-";
   private static final Pattern OF_TASK = Pattern.compile("([0-9a-f]{32})[.-].*");
@@ -58,14 +64,37 @@ final class Spool {
 
   /** Returns where the bytes of a fetch are, once they are complete. */
   Path fetched(Transfer transfer) {
-    return folder.resolve(transfer.task().id() + "-" + transfer.attempt());
+    return folder.resolve(
+        transfer.task().id() + "-" + transfer.attempt() + (transfer.isText() ? ".gz" : ""));
   }
 
-  /** Notes that a task has a partial file elsewhere, so that {@link #tasks} names it. */
-  synchronized void mark(Transfer transfer) throws IOException {
-    try (OpenFolder here = open()) {
-      here.write(transfer.task().id() + ".put").close();
+  /** Notes where a task has a partial file, so that it is found even if the task is forgotten. */
+  synchronized void mark(Transfer transfer, String part) throws IOException {
+    try (OpenFolder here = open();
+        FileChannel mark = here.write(transfer.task().id() + MARK)) {
+      PartialFile.write(mark, 0, Bytes.copyOf(part.getBytes(StandardCharsets.UTF_8)));
+      mark.force(true);
       FolderSync.force(folder);
+    }
+  }
+
+  Optional<String> marked(TaskId task) throws IOException {
+    Path mark = folder.resolve(task + MARK);
+    return Optional.of(
+            Files.exists(mark) ? new String(Files.readAllBytes(mark), StandardCharsets.UTF_8) : "")
+        .filter(part -> part.endsWith("/.echofield-" + task.key() + ".part"));
+  }
+
+  /** Returns where the source of a fetch keeps the version that it sends. */
+  Path snapshot(Transfer transfer) {
+    return folder.resolve(transfer.task().id() + "-" + transfer.attempt() + ".copy");
+  }
+
+  /** Creates an empty {@link #snapshot}; throws if the disk has no room for so many bytes. */
+  synchronized FileChannel createSnapshot(Transfer transfer, long size) throws IOException {
+    try (OpenFolder here = open()) {
+      OpenFolder.requireRoom(folder, size, size);
+      return here.write(snapshot(transfer).getFileName().toString()).truncate(0);
     }
   }
 
@@ -148,10 +177,11 @@ final class Spool {
   }
 
   /** Deletes the files of a task, except a fetched one that its operator may still come for. */
-  void drop(TaskId task, Optional<Path> awaited) throws IOException {
+  void drop(TaskId task, Predicate<Path> awaited) throws IOException {
     for (Path file : files()) {
-      boolean waits = awaited.equals(Optional.of(file)) && !isOlder(file, FETCHED_MILLIS);
-      if (file.getFileName().toString().startsWith(task.toString()) && !waits) {
+      String name = file.getFileName().toString();
+      if (name.startsWith(task.toString())
+          && !(name.matches(FETCHED) && awaited.test(file) && !isOlder(file, FETCHED_MILLIS))) {
         Files.deleteIfExists(file);
       }
     }
@@ -181,6 +211,9 @@ final class Spool {
       } else if (name.startsWith(UPLOAD) && isOlder(file, TimeUnit.MINUTES.toMillis(10))) {
         uploads.remove(name.substring(UPLOAD.length()));
         Files.delete(file);
+      } else if (name.endsWith(HASHES)
+          && Files.notExists(folder.resolve(name.replace(HASHES, "")))) {
+        Files.deleteIfExists(file); // left by a crash
       }
     }
   }

@@ -28,6 +28,7 @@ public final class TaskOutputs {
   /** An output, a report and a little more. Each byte that is no UTF-8 has become three. */
   public static final int TEXT_BYTES_MAX = 3 * Program.LONG_OUTPUT_BYTES_MAX + 200_000;
 
+  static final String FOLDER = "outputs";
   static final int FILES_MAX = 200;
   static final long BYTES_MAX = 20_000_000;
 
@@ -47,7 +48,7 @@ public final class TaskOutputs {
   }
 
   public TaskOutputs(Path dataDir) {
-    this.folder = dataDir.resolve("outputs");
+    this.folder = dataDir.resolve(FOLDER);
   }
 
   /** Returns the name under which an attempt of a task is stored. */
@@ -101,6 +102,11 @@ public final class TaskOutputs {
               service.substring(0, Math.max(0, end)),
               service.substring(end + 1)));
     }
+  }
+
+  /** Returns when something was stored under a name; 0 if nothing is. */
+  long writtenMillis(String name) {
+    return file(name).toFile().lastModified();
   }
 
   private static String text(Path file) throws IOException {

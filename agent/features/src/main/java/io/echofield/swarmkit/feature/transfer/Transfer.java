@@ -26,6 +26,12 @@ public record Transfer(TaskView task, TransferKind kind) {
   public static final String LINES = "lines";
   public static final String TASK = "task";
 
+  /** The mode of a file that is put, as three octal digits. */
+  public static final String MODE = "mode";
+
+  /** In place of the path of a file to get: the folder to list, or / for the accepted ones. */
+  public static final String FOLDER = "folder";
+
   /** {@code true} if the operator has accepted the cost of metered links. */
   public static final String PAID = "paid";
 
@@ -56,7 +62,18 @@ public record Transfer(TaskView task, TransferKind kind) {
 
   /** Whether its bytes are compressed text. */
   boolean isText() {
-    return kind != TransferKind.PUT && kind != TransferKind.GET;
+    return kind != TransferKind.PUT && (kind != TransferKind.GET || !text(FOLDER).isEmpty());
+  }
+
+  /** Returns the mode of the source, once it is known. That of a fetch ends its result. */
+  Optional<Integer> mode() {
+    String digits =
+        kind == TransferKind.PUT
+            ? text(MODE)
+            : task.result().orElse("").replaceFirst("^.*, mode (...)\\)$", "$1");
+    return Optional.of(digits)
+        .filter(any -> any.matches("[0-7]{3}"))
+        .map(any -> Integer.parseInt(any, 8));
   }
 
   int attempt() {
@@ -99,7 +116,7 @@ public record Transfer(TaskView task, TransferKind kind) {
       case LOGS -> "log of " + text(LOG);
       case OUTPUT -> "output of " + Utf8.clip(text(TASK), 8);
       case DOCTOR -> "doctor's report";
-      case GET, PUT -> text(PATH);
+      case GET, PUT -> isText() ? "listing of " + text(FOLDER) : text(PATH);
     };
   }
 

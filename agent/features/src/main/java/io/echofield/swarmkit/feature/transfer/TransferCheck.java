@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Capability;
@@ -70,8 +71,17 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
   }
 
   private Row machine(Author machine, SwarmNode core) {
+    // Empty while its version is unknown.
+    Optional<Boolean> isEarlier =
+        machine.equals(core.self())
+            ? Optional.of(false)
+            : core.board()
+                .peer(machine)
+                .filter(peer -> !peer.version().isEmpty())
+                .map(Peer::hasFirstVersion);
     return new Row()
         .with("node", core.nameOf(machine))
+        .with("earlier_release", isEarlier)
         .with("way", way(machine, core, parts.courier()));
   }
 

@@ -58,6 +58,17 @@ final class Fetch implements AutoCloseable {
     this.agent = globals.agent(AgentRequirement.RUNNING);
   }
 
+  /** Returns a path on another machine without repeated slashes, dots and a last slash. */
+  static String plainPath(String typed) {
+    return typed.replaceAll("/(\\.?/)+", "/").replaceFirst("(?<=.)/\\.?$", "");
+  }
+
+  /** Whether a transfer fetches a file, and not a text. */
+  static boolean isFile(AnswerFields transfer) {
+    return transfer.text("action").equals(TransferKind.GET.action().text())
+        && transfer.text("subject").startsWith("/");
+  }
+
   AnswerFields call(String name, Map<String, Object> arguments) {
     return AnswerPrinter.check(agent.call(name, arguments));
   }
@@ -75,7 +86,9 @@ final class Fetch implements AutoCloseable {
         call(
             "file.check", Map.of("action", kind.action().text(), "on", node, "params", parameters));
     AnswerFields machine = checked.docs("machines").get(0);
-    if (globals.isDryRun()) {
+    if (given.containsKey(Transfer.FOLDER) && machine.flag("earlier_release")) {
+      throw cannotList(node);
+    } else if (globals.isDryRun()) {
       return DryRun.say(
           globals, "add a task \"" + kind.action() + "\" for " + machine.text("node"));
     } else if (machine.text("way").equals("metered") && !globals.isYes()) {
@@ -94,7 +107,7 @@ final class Fetch implements AutoCloseable {
     TaskWait task = new TaskWait(globals, agent, id);
     AnswerFields output = new AnswerFields(task.ask("task.output").document());
     try (ProgressLine line = ProgressDisplay.line(globals)) {
-      for (int looks = 1; isUnderWay(output.doc("transfer")); looks++) {
+      for (int looks = 1; isUnderWay(output.doc("transfer")) && !isHere(output); looks++) {
         AnswerFields transfer = output.doc("transfer");
         if (looks == HINT_LOOKS && transfer.number("bytes") == 0) {
           explain(task, transfer, line);
@@ -106,11 +119,19 @@ final class Fetch implements AutoCloseable {
       }
     }
     AnswerFields transfer = output.doc("transfer");
-    return switch (transfer.text("status")) {
+    return switch (isHere(output) ? "done" : transfer.text("status")) {
       case "done" -> arrival.take(output);
       case "open", "running" -> held(output, own);
       default -> throw failure(transfer);
     };
+  }
+
+  /** Whether all has arrived, although the machine left before it could end the task. */
+  private static boolean isHere(AnswerFields output) {
+    AnswerFields transfer = output.doc("transfer");
+    return (output.flag("has_file") || output.flag("stored"))
+        && (transfer.has("waits")
+            || List.of("failed", "expired").contains(transfer.text("status")));
   }
 
   private void explain(TaskWait task, AnswerFields transfer, ProgressLine line) {
@@ -160,18 +181,28 @@ final class Fetch implements AutoCloseable {
   }
 
   private static String later(AnswerFields transfer) {
-    boolean isFile = transfer.text("action").equals(TransferKind.GET.action().text());
     return "echofield task output "
         + transfer.text("id").substring(0, READ_ID_DIGITS)
-        + (isFile ? " > " + ShellWord.of(AcceptedFolders.nameOf(transfer.text("subject"))) : "");
+        + (isFile(transfer)
+            ? " --to " + ShellWord.of("./" + AcceptedFolders.nameOf(transfer.text("subject")))
+            : "");
   }
 
   private static Failure failure(AnswerFields transfer) {
     String node = transfer.text("node");
     String reason = transfer.has("reason") ? transfer.text("reason") : transfer.text("status");
+    // Release 3775dedd misses the path of a file in the request for a listing.
+    if (!isFile(transfer) && reason.startsWith("a path begins with /")) {
+      return cannotList(node);
+    }
     return reason.equals(ActionCatalog.UNSUPPORTED)
         ? new Failure(Exit.FAILED, node + " has a version without transfers", "upgrade it first")
         : new Failure(Exit.FAILED, node + ": " + reason, "");
+  }
+
+  private static Failure cannotList(String node) {
+    return new Failure(
+        Exit.FAILED, node + " has a version that lists no folders", "upgrade it first");
   }
 
   private void hint(String text) {

@@ -2,12 +2,18 @@ package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
+import io.echofield.swarmkit.feature.transfer.FileAccess;
 import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
@@ -49,43 +55,56 @@ import picocli.CommandLine.Parameters;
 @Command(
     customSynopsis = {
       "echofield file put FILE... --to FOLDER (--on NODE | --all)",
-      "                        [--label KEY=VALUE]... [--wait]"
+      "                        [--label KEY=VALUE]... [--as NAME] [--wait]"
     },
     description = {
       "Sends files of up to 4 GiB into a folder of other machines.",
       "This node keeps a copy, so a machine that is away gets it when it returns. A file",
       "appears whole or not at all, and is never executable. The owner must accept the folder:",
       "  sudo echofield config accept files=/srv/maps",
+      "Missing folders below it are created. A replaced file keeps its mode, and a new one",
+      "is no more readable than its source.",
       "More than 100 kB on a metered link need --yes."
     },
     footerHeading =
         "%nWith --wait, exit code 1 unless it is done; 2 if only absent machines are left.%n%nExamples%n",
     footer = {
       "  echofield file put maps.tar --all --to /srv/maps",
-      "  echofield file put maps.tar --on 'van-*' --to /srv/maps --wait"
+      "  echofield file put maps.tar --on 'van-*' --to /srv/maps --wait",
+      "  echofield file put app.conf.new --on van-2 --to /srv/app --as app.conf"
     })
 public final class FilePutCommand extends Subcommand {
   private static final int CALL_BYTES = 512 * 1_024;
 
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "a file on this machine")
-  private List<Path> files;
+  private List<String> typedFiles;
 
   @Option(
       names = "--to",
       paramLabel = "FOLDER",
       required = true,
-      description = "the folder's whole path on those machines")
+      description =
+          "the folder's whole path on those machines; or a file's, if it ends like FILE, as in .conf")
   private String folder;
+
+  @Option(names = "--as", paramLabel = "NAME", description = "the name of the one file there")
+  private String name;
 
   @Mixin private MachineOptions machines;
   @Mixin private TransferOptions options;
+
+  private List<Path> files;
 
   @Override
   public Integer call() {
     if (!machines.hasNames()) {
       throw new Failure(Exit.USAGE, "name the machines", "add --all, or --on NODE");
     }
+    files = typedFiles.stream().map(LocalFile::path).distinct().toList();
     long bytes = files.stream().mapToLong(this::checkedSize).sum();
+    if (files.stream().map(this::pathOf).distinct().count() < files.size()) {
+      throw new Failure(Exit.USAGE, "two files would get the same name", "put them one by one");
+    }
     try (AgentCalls agent =
         globals.agent(new AgentRequirement(Duration.ofMinutes(2), false, true))) {
       AnswerFields checked =
@@ -97,6 +116,7 @@ public final class FilePutCommand extends Subcommand {
                   .send(agent));
       HintPrinter.notice(globals, checked);
       List<String> names = checked.docs("machines").stream().map(one -> one.text("node")).toList();
+      warnOfEarlierReleases(checked);
       if (globals.isDryRun()) {
         return DryRun.say(
             globals, "send " + Texts.size(bytes) + " to each of " + DryRun.counted(names), names);
@@ -130,8 +150,39 @@ public final class FilePutCommand extends Subcommand {
     return file.toFile().length();
   }
 
+  /**
+   * Returns the path on the other machines. They may be away, so only the words can show whether
+   * --to names a folder or the file itself.
+   */
   private String pathOf(Path file) {
-    return folder.replaceFirst("/+$", "") + "/" + file.getFileName();
+    String own = String.valueOf(file.getFileName());
+    int dot = own.lastIndexOf('.');
+    boolean isFile =
+        name == null && files.size() == 1 && dot > 0 && folder.endsWith(own.substring(dot));
+    return Fetch.plainPath(isFile ? folder : folder + "/" + (name == null ? own : name));
+  }
+
+  private void warnOfEarlierReleases(AnswerFields checked) {
+    boolean isPrivate = files.stream().anyMatch(file -> (modeOf(file) & 04) == 0);
+    List<String> names =
+        checked.docs("machines").stream()
+            .filter(
+                one -> one.flag("earlier_release") || (isPrivate && !one.has("earlier_release")))
+            .map(one -> one.text("node") + (one.has("earlier_release") ? "" : " (version unknown)"))
+            .toList();
+    if (!names.isEmpty()) {
+      hint(
+          "A private file may not stay private on %s. Version 0.1.0 lets all users read what it stores (mode 644), and creates no folders."
+              .formatted(MessageCatalog.names(names)));
+    }
+  }
+
+  private static int modeOf(Path file) {
+    try {
+      return FileAccess.modeForCopy(file);
+    } catch (IOException e) {
+      return FileAccess.PRIVATE; // reading it will fail with the reason
+    }
   }
 
   private static List<String> named(AnswerFields checked, String way) {
@@ -185,6 +236,7 @@ public final class FilePutCommand extends Subcommand {
         ProgressLine line = ProgressDisplay.line(globals)) {
       InputStream in = Channels.newInputStream(channel);
       long size = channel.size();
+      String mode = Texts.format("%03o", modeOf(file));
       for (long offset = 0; ; offset += CALL_BYTES) {
         byte[] bytes = new byte[(int) Math.min(CALL_BYTES, size - offset)];
         if (in.readNBytes(bytes, 0, bytes.length) < bytes.length) {
@@ -204,6 +256,8 @@ public final class FilePutCommand extends Subcommand {
                   pathOf(file),
                   Transfer.FILE,
                   stored.text("file"),
+                  Transfer.MODE,
+                  mode,
                   Transfer.SIZE,
                   "" + size));
         }
@@ -214,9 +268,33 @@ public final class FilePutCommand extends Subcommand {
   }
 
   private int await(AgentCalls agent, List<ApiAnswer> added) {
-    List<Integer> exits =
-        added.stream().map(one -> new TaskWait(globals, agent, one.text("id")).untilEnd()).toList();
+    List<Integer> exits = added.stream().map(one -> await(agent, one.text("id"))).toList();
     return exits.contains(Exit.FAILED) ? Exit.FAILED : Collections.max(exits);
+  }
+
+  /** Acknowledges the failures that it has printed, so that they raise no alert. */
+  private int await(AgentCalls agent, String id) {
+    TaskWait task = new TaskWait(globals, agent, id);
+    int exit = task.untilEnd();
+    if (exit == Exit.FAILED) {
+      AnswerFields shown = new AnswerFields(task.ask("task.show").document());
+      for (AnswerFields one :
+          shown.has("machines") ? shown.docs("machines") : List.of(shown.doc("task"))) {
+        if (one.text("status").equals("failed") && one.has("id")) {
+          Row ack =
+              new Row()
+                  .with("node", one.has("node") ? one.text("node") : one.text("target"))
+                  .with(
+                      "about", Acknowledgement.task(new TaskId(Bytes.ofHex(one.text("id"))).key()))
+                  .with(
+                      "until",
+                      Documents.time(System.currentTimeMillis() + StalledTask.FAILED_SHOWN_MILLIS))
+                  .with("reason", "shown by file put --wait");
+          ApiAnswer unused = agent.call("ack", ack); // if that fails, there is an alert
+        }
+      }
+    }
+    return exit;
   }
 
   private int print(List<ApiAnswer> added, List<String> names) {

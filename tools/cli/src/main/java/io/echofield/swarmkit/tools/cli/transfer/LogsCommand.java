@@ -56,6 +56,7 @@ public final class LogsCommand extends Subcommand {
 
   @Override
   public Integer call() {
+    log = Fetch.plainPath(log);
     if (!Services.isLegalName(log) && !AcceptedFolders.isPlain(log)) {
       throw new Failure(Exit.USAGE, "that is no service and no whole path", "write one like nginx");
     } else if (lines != null && (lines < 1 || lines > ServiceLog.LINES_MAX)) {

@@ -23,7 +23,8 @@ public final class TransferOptions {
   @Option(
       names = "--after",
       paramLabel = "ID",
-      description = "start it only when that task is done")
+      description =
+          "start it only when that task is done; after a group, each machine waits for its own task")
   private String after;
 
   @Option(names = "--wait", description = "wait for its end, also if one machine is away")

@@ -1,0 +1,211 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.machine.process.Program;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFileAttributes;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides who may use a file that a transfer stores, in both directions. A new file is no more
+ * readable than its source. A replaced one keeps its mode, ACL, owner and group; where this process
+ * may not keep them, nobody gains access. No file becomes executable.
+ *
+ * <p>A <i>mode</i> is the nine permission bits. A <i>draft</i> is the file before it has its name.
+ */
+public final class FileAccess {
+  public static final int PRIVATE = 0600;
+
+  /** The mode of a new file whose sender has a release that names none. */
+  static final int USUAL = 0644;
+
+  private static final long PROGRAM_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+  private FileAccess() {}
+
+  /** Writes the bytes of a file. */
+  public interface Writer {
+    void to(OutputStream out) throws IOException;
+  }
+
+  private interface Change {
+    void make() throws IOException;
+  }
+
+  /** Returns the widest mode that a copy of this file may have. */
+  public static int modeForCopy(Path file) throws IOException {
+    int mode = modeOf(Files.getPosixFilePermissions(file)) & 0664;
+    // With an ACL, the group's bits are only a limit for the users that it names.
+    return (mode & 044) == 040 && hasAcl(file, file) ? mode & PRIVATE : mode;
+  }
+
+  /** Stores a file atomically, and returns what {@link #finish} returns. */
+  public static String save(Path file, int mode, Writer content) throws IOException {
+    String name = file.getFileName().toString();
+    String draft = ".echofield-" + UUID.randomUUID() + ".part";
+    file.resolveSibling(draft).toFile().deleteOnExit(); // for Ctrl-C
+    try (OpenFolder folder = OpenFolder.at(file.toAbsolutePath().getParent())) {
+      try (FileChannel channel = open(folder, draft, name, mode)) {
+        content.to(Channels.newOutputStream(channel));
+        String loss = finish(folder, draft, name, mode);
+        channel.force(true);
+        folder.rename(draft, name);
+        return loss;
+      } finally {
+        folder.delete(draft);
+      }
+    }
+  }
+
+  /** Opens or creates a draft. The umask and the folder's default ACL apply to a new file. */
+  static FileChannel open(OpenFolder folder, String draft, String name, int mode)
+      throws IOException {
+    int widest = PRIVATE | (folder.attributes(name).isPresent() ? 0 : mode & 0664);
+    Optional<PosixFileAttributes> earlier = folder.attributes(draft);
+    if (earlier.filter(PosixFileAttributes::isRegularFile).isPresent()) {
+      setMode(folder.view(draft), PRIVATE | (widest & modeOf(earlier.get().permissions())));
+    }
+    return folder.write(draft, permissions(widest));
+  }
+
+  /**
+   * Gives an open draft its final owner and permissions.
+   *
+   * @param mode that of the source
+   * @return who lost access, as a clause that begins with "; "; usually empty
+   */
+  static String finish(OpenFolder folder, String draft, String name, int mode) throws IOException {
+    PosixFileAttributeView view = folder.view(draft);
+    Optional<PosixFileAttributes> found =
+        folder.attributes(name).filter(PosixFileAttributes::isRegularFile);
+    if (found.isEmpty()) {
+      setMode(view, modeOf(view.readAttributes().permissions()) & (mode | 0400));
+      return "";
+    }
+    PosixFileAttributes old = found.get();
+    setMode(view, PRIVATE);
+    attempt(() -> view.setGroup(old.group()));
+    attempt(() -> view.setOwner(old.owner()));
+    PosixFileAttributes now = view.readAttributes();
+    int kept = keptMode(modeOf(old.permissions()), now.group().equals(old.group()));
+    Path place = folder.path().resolve(name);
+    boolean acl =
+        (modeOf(old.permissions()) & 060) != 0 && hasAcl(place, place.resolveSibling(draft));
+    if (acl && (kept & 060) != 0 && !copyAcl(place, now.fileKey())) {
+      kept &= PRIVATE;
+    }
+    setMode(view, kept);
+    return loss(old, view.readAttributes(), acl);
+  }
+
+  /** In another group, users move between the group and the others; each gets what both had. */
+  static int keptMode(int old, boolean sameGroup) {
+    return sameGroup ? old & 0666 : (old & PRIVATE) | (((old >> 3) & old & 6) * 011);
+  }
+
+  /** Returns the clause that names who could use the old file in a way that the new one denies. */
+  private static String loss(PosixFileAttributes old, PosixFileAttributes now, boolean acl) {
+    int before = modeOf(old.permissions());
+    int after = modeOf(now.permissions());
+    List<String> losers = new ArrayList<>();
+    if (!now.owner().equals(old.owner()) && ((before >> 6) & ~after & 6) != 0) {
+      losers.add("user " + old.owner().getName());
+    }
+    if ((before & ~after & 060) != 0) {
+      losers.add("group " + old.group().getName());
+      losers.addAll(acl ? List.of("the users of its ACL") : List.of());
+    }
+    if ((before & ~after & 06) != 0) {
+      losers.add("all other users");
+    }
+    String runs = (before & ~after & 0111) == 0 ? "" : "; it is no longer executable";
+    return losers.isEmpty()
+        ? runs
+        : Texts.format(
+            "; %s lost %s: it is now %s:%s, mode %03o%s",
+            Texts.joined(losers),
+            (after & 04) == 0 ? "access" : "write access",
+            now.owner().getName(),
+            now.group().getName(),
+            after,
+            runs);
+  }
+
+  /** Java cannot read ACLs; ls marks them with a plus after the mode. */
+  private static boolean hasAcl(Path one, Path other) throws IOException {
+    return run("/bin/ls", "-dnqL", one, other).orElse("").matches("(?ms).*^-\\S{9}\\+.*");
+  }
+
+  /**
+   * Also removes entries that the draft has inherited. It names the draft by its descriptor, so
+   * that no link in its place can direct root to another file.
+   */
+  private static boolean copyAcl(Path from, Object draftKey) throws IOException {
+    try (Stream<Path> all = Files.list(Path.of("/proc/self/fd").toRealPath())) {
+      Optional<Path> draft =
+          all.filter(one -> OpenFolder.fileKey(one).equals(Optional.of(draftKey))).findFirst();
+      return draft.isPresent()
+          && run("/bin/cp", "--attributes-only --preserve=mode", from, draft.get()).isPresent();
+    }
+  }
+
+  /** Returns the output; empty if the program is missing or fails. */
+  private static Optional<String> run(String program, String options, Path one, Path other)
+      throws InterruptedIOException {
+    List<String> words = new ArrayList<>(List.of((program + " " + options).split(" ")));
+    Stream.of(one, other).forEach(path -> words.add(path.toAbsolutePath().toString()));
+    try {
+      Program.Ended ended = Program.run(words, System.nanoTime() + PROGRAM_NANOS_MAX);
+      return Optional.of(ended.output()).filter(any -> ended.exit() == 0);
+    } catch (IOException e) {
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException();
+    }
+  }
+
+  private static void setMode(PosixFileAttributeView file, int mode) throws IOException {
+    attempt(() -> file.setPermissions(permissions(mode)));
+  }
+
+  private static void attempt(Change change) throws IOException {
+    try {
+      change.make();
+    } catch (FileSystemException e) {
+      // Only root gives files away, and FAT has no modes. The draft then stays as private as it is.
+    }
+  }
+
+  private static int modeOf(Set<PosixFilePermission> permissions) {
+    return permissions.stream().mapToInt(FileAccess::bit).sum();
+  }
+
+  static Set<PosixFilePermission> permissions(int mode) {
+    return Stream.of(PosixFilePermission.values())
+        .filter(one -> (mode & bit(one)) != 0)
+        .collect(Collectors.toSet());
+  }
+
+  private static int bit(PosixFilePermission permission) {
+    return 0400
+        >> PosixFilePermissions.toString(Set.of(permission)).replaceFirst("[rwx].*", "").length();
+  }
+}

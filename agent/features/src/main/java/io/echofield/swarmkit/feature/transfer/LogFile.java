@@ -1,0 +1,128 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.machine.process.Program;
+import io.echofield.swarmkit.machine.service.ServiceLog;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+
+/** Reads the last lines of a log file that the owner has named. */
+record LogFile(AcceptedFolders folders) {
+  static final String CUT = "[... older lines are left out: a log has at most 1 MB ...]\n";
+
+  private static final int BYTES_MAX = Program.LONG_OUTPUT_BYTES_MAX;
+
+  /** What logrotate appends to a name: a number or a date, and perhaps that of gzip. */
+  private static final String ROTATED = "(\\.[01]|-[0-9][0-9-]{7,18})(\\.gz)?";
+
+  /** If the file has too few lines, those of the latest rotated file come first. */
+  String last(int lines, String path) throws IOException {
+    Optional<String> rotated = rotated(new File(path));
+    boolean isMoved = rotated.isPresent() && Files.notExists(Path.of(path));
+    Bytes end = isMoved ? Bytes.EMPTY : end(path, false);
+    if (rotated.isPresent() && end.size() <= BYTES_MAX && text(end).lines().count() < lines) {
+      try {
+        end = end(rotated.get(), rotated.get().endsWith(".gz")).concat(end);
+      } catch (IOException e) {
+        String why = TransferRunner.reason(e);
+        return "[... older lines are left out: " + why + " ...]\n" + text(end);
+      }
+    }
+    String text = text(end.slice(Math.max(0, end.size() - BYTES_MAX), end.size()));
+    String last = ServiceLog.last(lines, text);
+    if (end.size() <= BYTES_MAX || last.length() < text.length()) {
+      return last;
+    }
+    int second = text.indexOf('\n') + 1;
+    return CUT + (second < text.length() ? text.substring(second) : text);
+  }
+
+  private static String text(Bytes bytes) {
+    return new String(bytes.toArray(), StandardCharsets.UTF_8);
+  }
+
+  private static Optional<String> rotated(File log) {
+    String pattern = Pattern.quote(log.getName()) + ROTATED;
+    return Stream.ofNullable(log.getParentFile().listFiles((any, name) -> name.matches(pattern)))
+        .flatMap(Stream::of)
+        .max(Comparator.comparingLong(File::lastModified))
+        .map(File::getPath);
+  }
+
+  /** Returns all bytes, or more than {@link #BYTES_MAX} of the last ones. */
+  private Bytes end(String path, boolean packed) throws IOException {
+    try (FileChannel file = open(Path.of(path))) {
+      long start = packed ? 0 : Math.max(0, file.size() - BYTES_MAX - 1);
+      InputStream raw = Channels.newInputStream(file.position(start));
+      try (InputStream in = packed ? new GZIPInputStream(raw) : raw) {
+        Bytes before = Bytes.EMPTY;
+        Bytes last = Bytes.copyOf(in.readNBytes(BYTES_MAX + 1));
+        while (packed && last.size() > BYTES_MAX) {
+          before = last;
+          last = Bytes.copyOf(in.readNBytes(BYTES_MAX + 1));
+        }
+        return withoutHole(before.concat(last).toArray());
+      }
+    }
+  }
+
+  /** After copytruncate, a program that does not append leaves zeros where its old lines were. */
+  private static Bytes withoutHole(byte[] bytes) {
+    int start = 0;
+    while (start < bytes.length && bytes[start] == 0) {
+      start++;
+    }
+    return Bytes.copyOf(bytes, start, bytes.length);
+  }
+
+  private FileChannel open(Path log) throws IOException {
+    if (!Files.isSymbolicLink(log)) {
+      return folders.readNamed(log.toString());
+    }
+    Path folder = log.getParent().toRealPath();
+    Path real = follow(folder.resolve(log.getFileName()));
+    return folders.read(
+        real.toString(), (real.startsWith(folder) ? folder : real.getParent()).toString());
+  }
+
+  /** Resolves links. A program that could lead one out of its folder could expose any file. */
+  private static Path follow(Path path) throws IOException {
+    if (path.getParent() == null) {
+      return path;
+    }
+    Path at = follow(path.getParent()).resolve(path.getFileName()).normalize();
+    if (!Files.isSymbolicLink(at)) {
+      return at;
+    } else if (!Files.exists(at)) {
+      throw new IOException(at + " is a link to no file that the node can see");
+    }
+    Path real = at.toRealPath();
+    if (real.startsWith(at.getParent())) {
+      return real;
+    }
+    for (Path part = at; part != null; part = part.getParent()) {
+      Map<String, Object> its =
+          Files.readAttributes(part, "unix:uid,mode", LinkOption.NOFOLLOW_LINKS);
+      int mode = (Integer) its.get("mode");
+      boolean isShared = !part.equals(at) && (mode & 022) != 0 && (mode & 01000) == 0;
+      if (isShared || !its.get("uid").equals(0)) {
+        throw new IOException(
+            at + " leads out of its folder, and not only root can change it; accept its target");
+      }
+    }
+    return follow(at.resolveSibling(Files.readSymbolicLink(at)));
+  }
+}

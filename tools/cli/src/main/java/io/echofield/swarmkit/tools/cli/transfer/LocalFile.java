@@ -1,0 +1,131 @@
+package io.echofield.swarmkit.tools.cli.transfer;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.feature.transfer.FileAccess;
+import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Format;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.PathArgument;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Table;
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileOwnerAttributeView;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.List;
+
+/** The place on this machine where a fetched file is saved. Its name means what it means to cp. */
+record LocalFile(Globals globals, Path file) {
+  static final Path OUTPUT = Path.of("-");
+
+  /** Returns a name as typed, even if it looks like a variable; only ~ is replaced. */
+  static Path path(String typed) {
+    boolean isHome = (typed + "/").startsWith("~/") && !new File(typed).exists();
+    return isHome ? Path.of(PathArgument.parse("~") + typed.substring(1)) : Path.of(typed);
+  }
+
+  /**
+   * Checks the place before anything is fetched.
+   *
+   * @param name of the file, if {@code to} is a folder
+   */
+  static LocalFile of(Globals globals, String to, String name) {
+    if (to.equals("-") || to.equals("/dev/stdout")) {
+      if (globals.format() != Format.TABLE) {
+        throw new Failure(
+            Exit.USAGE,
+            "standard output cannot have both the file and JSON",
+            "name a file with --to");
+      }
+      return new LocalFile(globals, OUTPUT);
+    }
+    Path place = path(to);
+    Path named = to.endsWith("/") || Files.isDirectory(place) ? place.resolve(name) : place;
+    Path file = named.equals(OUTPUT) ? Path.of("./-") : named;
+    Path folder = file.toAbsolutePath().getParent();
+    if (!Files.isDirectory(folder)) {
+      throw new Failure(
+          Exit.CANNOT_CREATE, "there is no folder " + file.getParent(), "create it first");
+    } else if (isDevice(file)) {
+      return new LocalFile(globals, file);
+    } else if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+        && !(globals.isYes() && Files.isRegularFile(file))) {
+      throw new Failure(
+          Exit.CANNOT_CREATE, file + " exists", "name another with --to, or replace it with --yes");
+    } else if (!Files.isWritable(folder)) {
+      throw new Failure(Exit.CANNOT_CREATE, "cannot write " + file, "name another with --to");
+    }
+    return new LocalFile(globals, file);
+  }
+
+  /** Whether it is a pipe or something like /dev/null, which is written and never replaced. */
+  private static boolean isDevice(Path file) {
+    try {
+      int type = (Integer) Files.getAttribute(file, "unix:mode") & 0170000;
+      return type == 0010000 || type == 0020000;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  /** Saves the file of an answer of {@code task.output}, and returns the exit code. */
+  int save(Fetch fetch, AnswerFields output) {
+    String id = output.text("id");
+    long[] size = {0};
+    String remark;
+    try {
+      remark = write(output, out -> size[0] = fetch.copy(id, out));
+    } catch (IOException e) {
+      throw Failure.cannotWrite(
+          file,
+          e,
+          "the node still has it: echofield task output " + id.substring(0, 8) + " --to FILE");
+    }
+    if (file.equals(OUTPUT)) {
+      return Exit.OK;
+    }
+    Row document =
+        AnswerPrinter.document("file.get")
+            .with("id", id)
+            .with("file", file.toString())
+            .with("size", size[0])
+            .withSaid("notice", remark.replaceFirst("^; ", ""));
+    String line = "Saved " + file + " (" + Texts.size(size[0]) + ")" + remark + ".";
+    return AnswerPrinter.print(
+        globals, document.ok(), "", (doc, colours, now) -> List.of(Table.printable(line)));
+  }
+
+  private String write(AnswerFields output, FileAccess.Writer content) throws IOException {
+    if (file.equals(OUTPUT)) {
+      content.to(globals.terminal().out());
+      if (globals.terminal().out().checkError()) {
+        throw new IOException("the disk may be full, or the pipe is closed");
+      }
+      return "";
+    } else if (isDevice(file)) {
+      try (OutputStream out = Files.newOutputStream(file)) {
+        content.to(out);
+      }
+      return "";
+    } else if (Files.isRegularFile(file)) {
+      return FileAccess.save(file.toRealPath(), FileAccess.PRIVATE, content);
+    }
+    int mode = output.has("mode") ? Integer.parseInt(output.text("mode"), 8) : FileAccess.PRIVATE;
+    String remark = FileAccess.save(file, mode, content);
+    // The service needs sudo, but a private file in the user's own folder is meant for the user.
+    UserPrincipal owner = Files.getOwner(file.toAbsolutePath().getParent());
+    if (ThisUser.isRoot() && owner.getName().equals(System.getenv("SUDO_USER"))) {
+      Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+          .setOwner(owner);
+    }
+    return output.has("mode") ? remark : "; it is private, because its mode there is unknown";
+  }
+}
