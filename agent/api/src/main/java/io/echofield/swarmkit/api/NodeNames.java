@@ -5,11 +5,13 @@ import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -40,6 +42,17 @@ public final class NodeNames {
     return node.roster().members().stream()
         .filter(member -> member.may(Capability.OPERATOR))
         .map(member -> member.name().text());
+  }
+
+  /** Returns where to type a command that needs the authority's key; empty if that is here. */
+  public static String authorities(SwarmNode node) {
+    return node.roster().member(node.self()).filter(Member::hasAuthority).isPresent()
+        ? ""
+        : node.roster().members().stream()
+            .filter(Member::hasAuthority)
+            .map(member -> member.name().text())
+            .sorted()
+            .collect(Collectors.joining(" or "));
   }
 
   /** Returns a node's name for a sentence. */

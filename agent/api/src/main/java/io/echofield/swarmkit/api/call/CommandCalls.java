@@ -60,6 +60,7 @@ final class CommandCalls {
           CallSignature.of("swarm.remove", NODE).changing("remove the member"),
           CallSignature.of("swarm.replace", text("old"), text("new"))
               .changing("replace the member"),
+          CallSignature.of("swarm.operator", NODE).changing("make the member an operator"),
           CallSignature.of("swarm.rotate").changing("change the swarm's key"),
           CallSignature.of("swarm.backup", flag("written")).changing("make a recovery file"),
           CallSignature.of("swarm.recover", text("text").upTo(CallSignature.LONG_CHARACTERS_MAX))

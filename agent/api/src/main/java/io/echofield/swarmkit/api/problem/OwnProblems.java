@@ -97,7 +97,6 @@ final class OwnProblems {
   }
 
   private Reason pauseOfSwarm() {
-    List<String> operators = NodeNames.operators(node).sorted().toList();
     return snapshot
         .alarmIndex()
         .pauseOfSwarm()
@@ -112,7 +111,7 @@ final class OwnProblems {
                     .with("note", pause.getValue().reason())
                     .with("by", snapshot.names().of(pause.getKey())))
         .orElseGet(ProblemCode.SWARM_PAUSED::reason)
-        .with("type_on", node.ledger().operator(node.self()) ? "" : String.join(" or ", operators));
+        .with("type_on", NodeNames.authorities(node));
   }
 
   /** Returns why frames are refused, with their senders since a time if these are known. */

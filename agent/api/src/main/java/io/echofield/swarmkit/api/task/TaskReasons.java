@@ -262,7 +262,7 @@ final class TaskReasons {
     if (pause.isPresent()) {
       return Optional.of(new Reason(TaskCode.TARGET_PAUSED, pause.get().fields()));
     } else if (changes && node.roster().paused()) {
-      String resumeOn = node.ledger().operator(node.self()) ? "" : operators();
+      String resumeOn = NodeNames.authorities(node);
       return Optional.of(TaskCode.TARGET_SWARM_PAUSED.reason().with("operators", resumeOn));
     } else if (mode.equals(RemedyMode.OFF.word())) {
       return Optional.of(TaskCode.TARGET_OFF.reason());

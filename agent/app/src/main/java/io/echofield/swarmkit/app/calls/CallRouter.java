@@ -79,6 +79,7 @@ public final class CallRouter implements AgentCalls {
     own.put("swarm.members", membership::members);
     own.put("swarm.remove", membership::remove);
     own.put("swarm.replace", membership::replace);
+    own.put("swarm.operator", membership::operator);
     own.put("swarm.rotate", membership::rotate);
     SwarmRecovery recovery = new SwarmRecovery(agent);
     own.put("swarm.backup", recovery::backup);

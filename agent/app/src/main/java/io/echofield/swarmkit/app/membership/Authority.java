@@ -36,6 +36,10 @@ public final class Authority {
   public static final List<Capability> OPERATOR =
       List.of(Capability.R0, Capability.R1, Capability.R2, Capability.R3, Capability.OPERATOR);
 
+  /** The same, in the order that marks an operator without the authority's key. */
+  public static final List<Capability> SECOND_OPERATOR =
+      List.of(Capability.OPERATOR, Capability.R0, Capability.R1, Capability.R2, Capability.R3);
+
   private static final List<Capability> MEMBER = List.of(Capability.R0, Capability.R1);
 
   // fixed
@@ -146,7 +150,12 @@ public final class Authority {
     enter(name, publicKey, MEMBER);
   }
 
-  /** Makes a member an operator, durably. */
+  /** Makes a member an operator without the authority's key, durably, unless it is an operator. */
+  public void appoint(Member member) throws AgentException, KeyException {
+    enter(member.name(), member.publicKey(), SECOND_OPERATOR);
+  }
+
+  /** Makes a member an operator that has the authority's key, durably. */
   public void promote(NodeId name, Bytes publicKey) throws AgentException, KeyException {
     enter(name, publicKey, OPERATOR);
   }
@@ -155,7 +164,10 @@ public final class Authority {
       throws AgentException, KeyException {
     Optional<Member> there = find(each -> each.publicKey().equals(publicKey));
     List<Capability> capabilities =
-        there.map(Member::capabilities).filter(has -> has.containsAll(least)).orElse(least);
+        there
+            .map(Member::capabilities)
+            .filter(has -> has.containsAll(least) && !least.equals(OPERATOR))
+            .orElse(least);
     if (there
         .filter(same -> same.name().equals(name))
         .map(Member::capabilities)

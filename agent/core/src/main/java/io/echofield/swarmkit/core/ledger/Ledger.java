@@ -47,7 +47,7 @@ public final class Ledger implements Trust {
   /**
    * Format of {@link #remember}: a new number whenever rows or task states change their meaning.
    */
-  private static final int MEMORY_FORMAT = 7;
+  private static final int MEMORY_FORMAT = 8;
 
   private static final int MEMORY_HEAD_BYTES = Integer.BYTES + 3 * Long.BYTES;
 

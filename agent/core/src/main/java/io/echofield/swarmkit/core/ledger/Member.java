@@ -14,4 +14,13 @@ public record Member(NodeId name, Author author, Bytes publicKey, List<Capabilit
   public boolean may(Capability capability) {
     return capabilities.contains(capability);
   }
+
+  /**
+   * Returns whether it is an operator that has the authority's key (K-19). The order of the
+   * capabilities says so, because earlier releases refuse a new one.
+   */
+  public boolean hasAuthority() {
+    return may(Capability.OPERATOR)
+        && capabilities.get(capabilities.size() - 1) == Capability.OPERATOR;
+  }
 }

@@ -261,6 +261,21 @@ public final class SwarmFormatter {
         .list();
   }
 
+  /** Reports that a member is an operator, and warns if it can reach the authority's key. */
+  public static List<String> appointed(AnswerFields answer) {
+    if (answer.flag("operator_already")) {
+      return answer.lines("{node} is an operator already; nothing was changed.");
+    }
+    return new Lines()
+        .add(answer.fill("{node} is an operator now."))
+        .add("It can give orders, share settings and move files once a link reaches it.")
+        .addIf(
+            answer.flag("scripts_here"),
+            "This machine accepts scripts, so an operator's script could read its authority",
+            "key. To change that: echofield config accept")
+        .list();
+  }
+
   /** Reports that a member was removed, and which invitations that ended. */
   public static List<String> removed(AnswerFields answer) {
     return new Lines()

@@ -384,6 +384,7 @@ class FleetCommandsTest {
     "swarm remove van-1, swarm.remove {node=van-1}",
     "swarm withdraw van-1, swarm.withdraw {which=van-1}",
     "swarm withdraw --all, swarm.withdraw {}",
+    "swarm operator van-1, swarm.operator {node=van-1}",
     "swarm rotate, swarm.rotate {}",
     "node forget van-1, node.forget {node=van-1}",
     "link remove base, link.remove {name=base}",

@@ -14,7 +14,6 @@ import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.SwarmId;
-import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.security.KeyException;
 import java.util.List;
@@ -87,8 +86,7 @@ public final class SwarmLeave {
     }
     Row left = new Row().with("title", node.closed().get().title());
     List<Member> others = node.authority().hasLeft() ? List.of() : others(node);
-    List<Member> operators =
-        others.stream().filter(member -> member.may(Capability.OPERATOR)).toList();
+    List<Member> operators = others.stream().filter(Member::hasAuthority).toList();
     if (!others.isEmpty() && operators.isEmpty() && node.authority().isHere()) {
       throw new AgentException(
           Exit.DENIED,

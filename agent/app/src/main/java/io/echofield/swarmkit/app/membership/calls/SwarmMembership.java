@@ -68,6 +68,7 @@ public final class SwarmMembership {
       Row row =
           new Row().with("node", member.name().text()).with("key", member.author().toString());
       row.put("role", member.may(Capability.OPERATOR) ? "operator" : "member");
+      row.put("authority", member.hasAuthority());
       row.put(
           "state",
           self ? ownState(node.report(), live) : view.map(v -> v.state().word()).orElse("silent"));
@@ -154,6 +155,20 @@ public final class SwarmMembership {
     document.put("tasks_moved", moved.size());
     document.put("withdrawn", removal.withdrawn());
     return document;
+  }
+
+  /** Makes a member an operator. */
+  public Map<String, Object> operator(Arguments arguments) throws AgentException, KeyException {
+    AgentNode node = agent.node();
+    Preconditions.closed(node);
+    Ed25519Signer unused = node.authority().signer();
+    Member member = member(node, arguments.text("node"));
+    node.authority().appoint(member);
+    return Documents.of("swarm.operator")
+        .with("node", member.name().text())
+        .with("key", member.author().toString())
+        .with("operator_already", member.may(Capability.OPERATOR))
+        .with("scripts_here", node.settings().remediation().sharing().scripts());
   }
 
   public Map<String, Object> rotate(Arguments unused) throws AgentException, KeyException {

@@ -26,6 +26,29 @@ public final class SwarmCommands {
   }
 
   @Command(
+      customSynopsis = "echofield swarm operator NODE [-o json]",
+      description = {
+        "Makes a member an operator, so that the swarm does not depend on one machine.",
+        "It can then give orders, share settings and move files. It cannot invite or remove",
+        "machines, pause the swarm or let it forget tasks: that needs the authority key. To undo",
+        "this, remove the machine and invite it again."
+      },
+      footer = "  echofield swarm operator laptop")
+  public static final class Operator extends Subcommand {
+    @Parameters(paramLabel = "NODE", description = "a name or key from swarm members")
+    private String node;
+
+    @Override
+    public Integer call() {
+      return request("swarm.operator")
+          .with("node", node)
+          .effort(AgentRequirement.RESTART)
+          .intent("make " + node + " an operator")
+          .print((doc, colours, now) -> SwarmFormatter.appointed(doc));
+    }
+  }
+
+  @Command(
       customSynopsis = "echofield swarm remove NODE [-o json]",
       description = {
         "Removes a machine from the swarm.",

@@ -106,6 +106,7 @@ final class CommandTree {
               CommandEntry.of("invite", InviteCommands.Invite::new),
               CommandEntry.of("withdraw", InviteCommands.Withdraw::new),
               CommandEntry.of("members", SwarmCommands.Members::new),
+              CommandEntry.of("operator", SwarmCommands.Operator::new),
               CommandEntry.of("remove", SwarmCommands.Remove::new),
               CommandEntry.of("replace", InviteCommands.Replace::new),
               CommandEntry.of("leave", SwarmLeaveCommand::new),
