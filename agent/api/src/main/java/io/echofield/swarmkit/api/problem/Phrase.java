@@ -18,6 +18,7 @@ public enum Phrase implements Reason.Code {
   START_UNKNOWN,
   LAST_LINK,
   UNWATCHED,
+  LAST_REPORT,
   KNOWN,
 
   // advice in place of a problem's own
