@@ -1,9 +1,11 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.Courier.Way;
+import io.echofield.swarmkit.feature.transfer.StoredPuts.Stamp;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
 import io.echofield.swarmkit.wire.TransferMessage.Offer;
@@ -13,66 +15,83 @@ import io.echofield.swarmkit.wire.TransferMessage.Refusal;
 import io.echofield.swarmkit.wire.TransferMessage.Request;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Reads the bytes of one attempt of a transfer, in their order. After a gap or a silence it
- * requests everything from the first missing byte again. One thread.
+ * Reads the bytes of one attempt of a transfer, in their order. After a loss it requests everything
+ * from the first missing byte again. One thread.
  */
 final class Download {
+  /** Begins the result of a put that a later one has made needless. */
+  static final String REPLACED = "replaced by the later put ";
+
+  /** The shortest goes first, unless its source keeps ignoring it. */
+  static final Comparator<Download> FIRST =
+      Comparator.comparingInt((Download one) -> Math.max(0, one.losses - (one.isOpen() ? 2 : 0)))
+          .thenComparingLong(Download::missing)
+          .thenComparingLong(one -> one.stamp.time());
+
   /** A piece that is wrong this often has changed at its source. */
   private static final int WRONG_MAX = 3;
 
-  /** Pause while the source is not reachable, or a link of this node is metered. */
-  private static final long LOOK_MILLIS = 1_000;
+  /** Some brokers do not keep the order. One more early part means that another is lost. */
+  private static final int EARLY_MAX = 3;
 
-  /** The longer nothing arrives, the rarer are requests, because each may cost money. */
-  private static final int PATIENCE_PARTS = 4;
-
-  private static final long PAUSE_MILLIS_MAX = 600_000;
+  /** A file up to this size comes with its hashes, which saves a request and a round trip. */
+  private static final int TINY_BYTES_MAX = 4_096;
 
   /** How it ended. {@code text}: the result, or the reason of a failure. */
   record End(boolean done, String text) {}
 
   // fixed
   private final Transfer transfer;
+  private final TaskKey key;
+  private final Stamp stamp;
   private final Courier courier;
   private final Destinations destinations;
+  private final StoredPuts stored;
   private final Predicate<Offer> isSigned;
-  private final RequestWindow window = new RequestWindow();
 
   // of the file; the ID is empty until it is known
   private Bytes id = Bytes.EMPTY;
   private long size;
   private Bytes hashes = Bytes.EMPTY;
   private Optional<PartialFile> file = Optional.empty();
+  private boolean checked;
   private int wrong;
+  private long movedMillis;
 
   // of the requests
+  private final TreeMap<Long, Bytes> early = new TreeMap<>();
   private long requested;
   private int round;
-  private long heardMillis;
-  private long againMillis;
+  private int losses;
   private boolean asked;
   private Optional<Refusal> ownRefusal = Optional.empty();
   private Optional<Refusal> refusal = Optional.empty();
+  private long refusedMillis;
+  private long againMillis;
 
   private Optional<End> end = Optional.empty();
 
   /** {@code isSigned}: whether the source has signed an offer. */
   Download(
       Transfer transfer,
+      Stamp stamp,
       Courier courier,
       Destinations destinations,
-      Predicate<Offer> isSigned,
-      long nowMillis) {
+      StoredPuts stored,
+      Predicate<Offer> isSigned) {
     this.transfer = transfer;
+    this.key = transfer.key();
+    this.stamp = stamp;
     this.courier = courier;
     this.destinations = destinations;
+    this.stored = stored;
     this.isSigned = isSigned;
-    this.heardMillis = nowMillis;
-    this.againMillis = nowMillis;
     guarded(this::begin);
   }
 
@@ -81,7 +100,6 @@ final class Download {
     if (transfer.kind() == TransferKind.PUT) {
       id = transfer.file().orElseThrow(() -> new IOException("the task names no file"));
       size = transfer.number(Transfer.SIZE, 0, TransferMessage.FILE_BYTES_MAX);
-      takeHashes(Bytes.EMPTY);
     } else if (destinations.has(transfer)) {
       destinations.completed(transfer);
       end = Optional.of(new End(true, ""));
@@ -92,82 +110,162 @@ final class Download {
     return transfer;
   }
 
+  TaskKey key() {
+    return key;
+  }
+
+  /** Returns where a put stores its file; empty for a fetch. */
+  Optional<String> path() {
+    return Optional.of(transfer.text(Transfer.PATH))
+        .filter(any -> transfer.kind() == TransferKind.PUT);
+  }
+
+  boolean isAfter(Download other) {
+    return stamp.isAfter(other.stamp);
+  }
+
   Optional<End> end() {
     return end;
   }
 
+  boolean isOpen() {
+    return file.isPresent();
+  }
+
+  boolean isChecking() {
+    return isOpen() && !checked;
+  }
+
+  /** Whether its next step opens its file. */
+  boolean needsFile() {
+    return !isOpen() && !id.isEmpty() && hashes.size() == Manifest.hashesBytes(size);
+  }
+
+  /** Returns how many bytes it lacks, or a guess. */
+  long missing() {
+    return id.isEmpty() ? Transfer.UNASKED_BYTES_MAX : Manifest.hashesBytes(size) + size - next();
+  }
+
+  long movedMillis() {
+    return movedMillis;
+  }
+
   void report(ProgressBoard board) {
-    board.update(transfer.key(), written(), size, ownRefusal.or(() -> refusal));
+    board.update(key, written(), size, ownRefusal.or(() -> refusal));
+  }
+
+  /** Ends a put if a later one is stored at its path. */
+  void endIfReplaced() {
+    guarded(
+        () -> {
+          Optional<Stamp> later =
+              path().isPresent() ? stored.later(path().get(), stamp) : Optional.empty();
+          if (later.isPresent()) {
+            end = Optional.of(new End(true, REPLACED + later.get().task() + " of " + path().get()));
+            close();
+          }
+        });
   }
 
   /** Takes a message of the source. */
-  void take(Content content, long nowMillis) {
+  void take(Content content, RequestWindow window, long nowMillis) {
+    window.expect(nowMillis);
+    losses = 0;
     guarded(
         () -> {
           if (content instanceof Part part) {
+            window.arrived(key, part.round(), part.offset(), part.bytes().size(), nowMillis);
             take(part, nowMillis);
           } else if (content instanceof Offer offer) {
-            take(offer, nowMillis);
+            take(offer, window);
           } else if (content == Refusal.GONE) {
             throw new IOException(
                 transfer.kind() == TransferKind.PUT
                     ? "the sender no longer has the file; put it again"
                     : "it was removed or cut while it was sent; ask again");
           } else if (content instanceof Refusal why) {
+            refusedMillis = refusal.isEmpty() ? nowMillis : refusedMillis;
+            againMillis = nowMillis + RequestWindow.pauseMillis(nowMillis - refusedMillis);
             refusal = Optional.of(why);
+            window.forget(key);
+            restart();
           }
         });
   }
 
   /** A source that has restarted may offer a longer file. The pieces that both have stay. */
-  private void take(Offer offer, long nowMillis) throws IOException {
+  private void take(Offer offer, RequestWindow window) {
     if (transfer.kind() != TransferKind.PUT && !offer.file().equals(id) && isSigned.test(offer)) {
-      close();
       id = offer.file();
       size = offer.size();
       hashes = Bytes.EMPTY;
-      refusal = Optional.empty();
-      heardMillis = nowMillis;
-      takeHashes(Bytes.EMPTY);
-      restart();
+      forgetRefusal();
+      window.forget(key);
+      close();
     }
   }
 
   private void take(Part part, long nowMillis) throws IOException {
-    if (id.isEmpty() || part.offset() != next() || !isChecked()) {
-      if (part.offset() > next() && part.round() == round) {
-        restart();
+    if (id.isEmpty() || isChecking() || needsFile()) {
+      return;
+    } else if (part.offset() > next()) {
+      if (part.round() == round && early.size() < EARLY_MAX) {
+        early.put(part.offset(), part.bytes());
+      } else {
+        lost(part.round());
       }
       return;
     }
-    refusal = Optional.empty();
-    heardMillis = nowMillis;
-    window.arrived(part.offset(), part.bytes().size(), nowMillis);
-    againMillis = nowMillis + window.silenceMillisMax();
-    if (file.isEmpty()) {
-      takeHashes(part.bytes());
-    } else if (!file.get().append(part.bytes())) {
-      wrong();
+    forgetRefusal();
+    movedMillis = nowMillis;
+    append(part.offset(), part.bytes());
+    while (!early.isEmpty() && early.firstKey() <= next()) {
+      append(early.firstKey(), early.pollFirstEntry().getValue());
     }
-    requested = Math.max(requested, next());
   }
 
-  private boolean isChecked() throws IOException {
-    return file.isEmpty() || file.get().check();
-  }
-
-  private void takeHashes(Bytes more) throws IOException {
+  /** Takes bytes of the stream that begin at or before the first missing one. */
+  private void append(long offset, Bytes bytes) throws IOException {
     int all = Manifest.hashesBytes(size);
-    hashes = hashes.concat(more.slice(0, Math.min(more.size(), all - hashes.size())));
-    if (hashes.size() == all) {
-      Manifest manifest = new Manifest(size, hashes);
-      if (manifest.id().equals(id)) {
-        file = Optional.of(destinations.open(transfer, manifest));
-      } else {
-        hashes = Bytes.EMPTY;
-        wrong();
+    if (hashes.size() < all && offset + bytes.size() > next()) {
+      int end = (int) Math.min(bytes.size(), all - offset);
+      hashes = hashes.concat(bytes.slice((int) (next() - offset), end));
+      if (hashes.size() == all && size <= TINY_BYTES_MAX) {
+        open();
       }
     }
+    if (isOpen() && offset + bytes.size() > next()) {
+      if (!file.get().append(bytes.slice((int) (next() - offset), bytes.size()))) {
+        wrong();
+      }
+      completeIfWhole();
+    }
+  }
+
+  private void open() throws IOException {
+    Manifest manifest = new Manifest(size, hashes);
+    if (!manifest.id().equals(id)) {
+      hashes = Bytes.EMPTY;
+      wrong();
+      return;
+    }
+    file = Optional.of(destinations.open(transfer, manifest));
+    do {
+      checked = file.get().check();
+    } while (!checked && manifest.hashes().size() <= Manifest.hashesBytes(1));
+    completeIfWhole();
+  }
+
+  /** Checks one more piece of what is on the disk. */
+  void check(long nowMillis) {
+    guarded(
+        () -> {
+          if (isChecking()) {
+            movedMillis = nowMillis;
+            checked = file.get().check();
+            completeIfWhole();
+          }
+        });
   }
 
   private void wrong() throws IOException {
@@ -183,78 +281,88 @@ final class Download {
   }
 
   private long written() {
-    return file.map(PartialFile::written).orElse(0L);
+    return file.isPresent() ? file.get().written() : 0;
+  }
+
+  /** Takes note that a request of this round was not answered. */
+  void lost(int lostRound) {
+    if (lostRound == round) {
+      losses++;
+      restart();
+    }
+  }
+
+  int losses() {
+    return losses;
   }
 
   private void restart() {
-    window.restart();
     round++;
     requested = next();
     asked = false;
+    early.clear();
   }
 
-  /** Does what is due; returns when to call again. */
-  long step(long nowMillis) {
-    long[] wakeMillis = {Long.MAX_VALUE};
-    guarded(
-        () -> {
-          if (!isChecked()) {
-            wakeMillis[0] = nowMillis;
-          } else if (file.filter(PartialFile::isComplete).isPresent()) {
-            complete(file.get());
-          } else {
-            wakeMillis[0] = request(nowMillis);
-          }
-        });
-    return wakeMillis[0];
-  }
-
-  private void complete(PartialFile whole) throws IOException {
-    whole.publish();
-    destinations.completed(transfer);
-    String path = transfer.text(Transfer.PATH);
-    String text = whole.isUnchanged() ? path + " was there already" : "stored " + path;
-    end = Optional.of(new End(true, text + " (" + Texts.size(size) + ")"));
-    close();
-  }
-
-  private long request(long nowMillis) {
-    if (asked && nowMillis >= againMillis) {
-      restart();
+  private void completeIfWhole() throws IOException {
+    if (!checked || !file.orElseThrow().isComplete()) {
+      return;
     }
-    Optional<Way> way = courier.to(transfer.source());
-    Optional<Refusal> before = ownRefusal;
-    ownRefusal = way.flatMap(first -> courier.cost(first, request(id.isEmpty() ? 0 : 1, first)));
-    if (ownRefusal.isPresent() && !ownRefusal.equals(before)) {
-      courier.send(way, transfer.toSource(ownRefusal.get())); // so that people there see it
-    }
-    if (way.isEmpty() || ownRefusal.isPresent()) {
-      refusal = Optional.empty();
-      heardMillis = nowMillis;
-      return nowMillis + LOOK_MILLIS;
-    }
-    if (!asked) {
-      long patience = Math.min(PAUSE_MILLIS_MAX, (nowMillis - heardMillis) / PATIENCE_PARTS);
-      againMillis = nowMillis + Math.max(window.silenceMillisMax(), patience);
-      if (id.isEmpty()) {
-        courier.send(way, transfer.toSource(request(0, way.get())));
+    endIfReplaced();
+    if (end.isEmpty()) {
+      PartialFile whole = file.get();
+      whole.publish();
+      destinations.completed(transfer);
+      String path = transfer.text(Transfer.PATH);
+      if (path().isPresent()) {
+        stored.add(path, stamp);
       }
-      asked = true;
+      String text = whole.isUnchanged() ? path + " was there already" : "stored " + path;
+      end = Optional.of(new End(true, text + " (" + Texts.size(size) + ")" + whole.remark()));
+      close();
     }
-    fill(way.get(), nowMillis);
-    return Math.min(againMillis, nowMillis + LOOK_MILLIS);
   }
 
-  /** The content is requested only when the hashes have shown what is there already. */
-  private void fill(Way way, long nowMillis) {
-    long streamEnd = id.isEmpty() ? 0 : Manifest.hashesBytes(size) + (file.isEmpty() ? 0 : size);
-    requested = Math.max(requested, next());
-    while (requested < streamEnd && window.next(requested - next()) > 0) {
-      int length = (int) Math.min(window.next(requested - next()), streamEnd - requested);
-      courier.send(Optional.of(way), transfer.toSource(request(length, way)));
-      window.requested(requested, length, nowMillis);
-      requested += length;
+  void forgetRefusal() {
+    refusal = Optional.empty();
+  }
+
+  /** Whether a node on the way, or this one, does not let its bytes pass now. */
+  boolean isRefused(Way way, long nowMillis) {
+    Optional<Refusal> before = ownRefusal;
+    ownRefusal = courier.cost(way, request(id.isEmpty() ? 0 : 1, way));
+    if (ownRefusal.isPresent() && !ownRefusal.equals(before)) {
+      courier.send(Optional.of(way), transfer.toSource(ownRefusal.get())); // so that people see it
     }
+    return ownRefusal.isPresent() || (refusal.isPresent() && nowMillis < againMillis);
+  }
+
+  /**
+   * Requests what the window has room for; returns whether that was anything. The content of all
+   * but tiny files is requested only when the hashes have shown what is there already.
+   */
+  boolean request(Way way, RequestWindow window, RequestWindow.Limit link, long nowMillis) {
+    if (needsFile()) {
+      movedMillis = nowMillis;
+      guarded(this::open);
+    }
+    if (end.isPresent() || isChecking()) {
+      return false;
+    }
+    long content = isOpen() || size <= TINY_BYTES_MAX ? size : 0;
+    long streamEnd = Manifest.hashesBytes(size) + content;
+    requested = Math.max(requested, next());
+    boolean any = false;
+    while ((id.isEmpty() ? !asked : requested < streamEnd) && window.next(link) > 0) {
+      int length = (int) Math.min(window.next(link), streamEnd - requested);
+      courier.send(Optional.of(way), transfer.toSource(request(length, way)));
+      window.requested(link, key, round, requested, length, nowMillis);
+      requested += length;
+      asked = true;
+      any = true;
+      streamEnd = refusal.isPresent() ? 0 : streamEnd; // one is enough to ask again
+      againMillis = nowMillis + RequestWindow.pauseMillis(nowMillis - refusedMillis);
+    }
+    return any;
   }
 
   private Request request(int length, Way way) {
@@ -302,5 +410,6 @@ final class Download {
       // Each complete piece is durable.
     }
     file = Optional.empty();
+    restart();
   }
 }

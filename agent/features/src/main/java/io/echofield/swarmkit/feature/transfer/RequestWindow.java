@@ -1,69 +1,225 @@
 package io.echofield.swarmkit.feature.transfer;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.wire.TransferMessage;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
- * Decides how much a reader may have requested and not received: what the line carries in its round
- * trip and {@value #QUEUE_MILLIS} ms. So a file fills the line, but other messages wait only that
- * long behind it. The idea is that of LEDBAT (RFC 6817). Pure; one thread.
+ * Decides how much a reader may have requested from one source and not received: what the line
+ * carries in its round trip and {@value #QUEUE_MILLIS} ms. So files fill the line, but other
+ * messages wait only that long behind them. The idea is that of LEDBAT (RFC 6817).
+ *
+ * <p>All sources on a link share a second {@link Limit}, because the slow part of the way may be at
+ * either end. Pure; one thread.
  */
 final class RequestWindow {
-  static final int BYTES_MIN = 2_048;
-  static final int BYTES_MAX = 1 << 20;
-  static final long QUEUE_MILLIS = 300;
+  private static final long QUEUE_MILLIS = 300;
+  private static final int BYTES_MIN = 2_048;
+  private static final int BYTES_FIRST = 8_192;
+  private static final int BYTES_MAX = 1 << 20;
+  private static final int REQUESTS_MIN = 2;
+  private static final int REQUESTS_MAX = 16;
 
-  private static final int BYTES_FIRST = 16_384;
+  /** So many requests fill any window. */
+  private static final int LONG_REQUESTS = 12;
 
-  /** The window holds this many requests. */
-  private static final int REQUESTS = 6;
+  /** Longest wait that is put down to a rate limit. */
+  private static final long PACED_MILLIS_MAX = 1_000;
 
   private static final long SILENCE_MILLIS_MIN = 2_000;
+  private static final long LATE_MILLIS_MAX = 20_000;
 
-  /** A request, and how many bytes had arrived when it was sent. */
-  private record Sent(long offset, long end, long monoMillis, long arrived) {}
+  /** The longer nothing arrives, the rarer are requests, because each may cost money. */
+  private static final int PATIENCE_PARTS = 4;
 
-  private final Deque<Sent> sent = new ArrayDeque<>();
-  private int bytes = BYTES_FIRST;
-  private long arrived;
+  private static final long PAUSE_MILLIS_MAX = 600_000;
+
+  private final Limit own = new Limit();
+
+  /** Oldest first, which is the order of the answers. */
+  private final List<Sent> sent = new ArrayList<>();
+
   private long roundTripMillis = Long.MAX_VALUE;
+
+  /** The round trip, or longer behind a rate limit. */
+  private long baseMillis = Long.MAX_VALUE;
+
   private long answerMillis;
+  private boolean silent;
+
+  // monotonic times: of the last message, of the last for the oldest request, of a lost request
+  private long heardMillis;
+  private long movedMillis;
+  private long lostMillis = Long.MAX_VALUE;
+
+  /** How many bytes and requests may be unanswered. */
+  static final class Limit {
+    private int bytes = BYTES_FIRST;
+    private double requests = 2 * REQUESTS_MIN;
+    private long openBytes;
+    private int openRequests;
+    private long arrived;
+    private long answers;
+
+    private boolean hasRoom() {
+      return openRequests < requests && openBytes < bytes;
+    }
+  }
+
+  /** The part of a limit that a request uses, and the limit's totals when it was sent. */
+  private record Share(Limit limit, int length, long arrived, long answers) {
+    static Share take(Limit limit, int length) {
+      limit.openBytes += length;
+      limit.openRequests++;
+      return new Share(limit, length, limit.arrived, limit.answers);
+    }
+
+    void release(int missing) {
+      limit.openBytes -= missing;
+      limit.openRequests--;
+    }
+
+    /**
+     * Adapts the limit to an answer; {@code ratio} is below 1 if that was late. The number of
+     * requests falls before their size does, because some brokers limit messages and not bytes.
+     */
+    void answered(double ratio) {
+      double requests = (++limit.answers - answers) * ratio;
+      double bytes = (limit.arrived - arrived) * ratio;
+      double floor = ratio < 1 ? 0.75 : 1;
+      // At most what the answer brought is added, which doubles the window in each round trip.
+      requests = Math.min(Math.min(REQUESTS_MAX, limit.requests + 1), requests);
+      bytes = Math.max(bytes, limit.bytes * (requests < REQUESTS_MIN ? floor : 1));
+      limit.requests = Math.max(REQUESTS_MIN, Math.max(requests, limit.requests * floor));
+      limit.bytes =
+          (int) Math.max(BYTES_MIN, Math.min(Math.min(BYTES_MAX, limit.bytes + length), bytes));
+    }
+  }
+
+  /** A request that is not answered in full. */
+  static final class Sent {
+    final TaskKey task;
+    final int round;
+    private final long offset;
+    private final int length;
+    private final long millis;
+    private final List<Share> shares = new ArrayList<>();
+    private int missing;
+
+    private Sent(TaskKey task, int round, long offset, int length, long millis) {
+      this.task = task;
+      this.round = round;
+      this.offset = offset;
+      this.length = length;
+      this.millis = millis;
+      this.missing = length;
+    }
+  }
+
+  static long pauseMillis(long waitedMillis) {
+    return Math.max(SILENCE_MILLIS_MIN, Math.min(PAUSE_MILLIS_MAX, waitedMillis / PATIENCE_PARTS));
+  }
 
   /** Returns the length of the next request; 0 if there is no room for one. */
-  int next(long outstanding) {
-    return outstanding < bytes ? Math.max(BYTES_MIN / 2, bytes / REQUESTS) : 0;
-  }
-
-  void requested(long offset, int length, long nowMillis) {
-    sent.add(new Sent(offset, offset + length, nowMillis, arrived));
-  }
-
-  /** Takes the next bytes of the stream. */
-  void arrived(long offset, int length, long nowMillis) {
-    arrived += length;
-    if (!sent.isEmpty() && sent.getFirst().offset() == offset) {
-      roundTripMillis = Math.min(roundTripMillis, nowMillis - sent.getFirst().monoMillis());
+  int next(Limit link) {
+    if (silent || !own.hasRoom() || !link.hasRoom()) {
+      return silent && sent.isEmpty() ? BYTES_MIN / 2 : 0;
     }
-    while (!sent.isEmpty() && sent.getFirst().end() <= offset + length) {
-      Sent answered = sent.removeFirst();
-      answerMillis = Math.max(1, nowMillis - answered.monoMillis());
-      long delay = Math.min(roundTripMillis, answerMillis) + QUEUE_MILLIS;
-      long fitting = (arrived - answered.arrived()) * delay / answerMillis;
-      // At most what the answer brought is added, which doubles the window in each round trip.
-      long most = Math.min(BYTES_MAX, bytes + answered.end() - answered.offset());
-      bytes = (int) Math.max(BYTES_MIN, Math.min(most, Math.max(fitting, bytes * 3L / 4)));
+    // What the line carries in half of the queue's time, within the usual size of a part.
+    int bytes = Math.min(own.bytes, link.bytes);
+    boolean paced = baseMillis - roundTripMillis > QUEUE_MILLIS / 2;
+    double half = bytes * QUEUE_MILLIS / 2.0 / ((paced ? 0.0 : roundTripMillis) + QUEUE_MILLIS);
+    int least = Math.max(BYTES_MIN / 2, bytes / LONG_REQUESTS);
+    return Math.max(least, Math.min(TransferMessage.PART_BYTES_MAX, (int) half));
+  }
+
+  /** Notes a request. The one for a silent source takes no room from others. */
+  void requested(Limit link, TaskKey task, int round, long offset, int length, long nowMillis) {
+    heardMillis = sent.isEmpty() && !silent ? nowMillis : heardMillis;
+    Sent request = new Sent(task, round, offset, length, nowMillis);
+    request.shares.add(Share.take(own, length));
+    request.shares.add(Share.take(silent ? new Limit() : link, length));
+    sent.add(request);
+  }
+
+  /** Takes a part, also one that its reader has already. Call {@link #expect} too. */
+  void arrived(TaskKey task, int round, long offset, int length, long nowMillis) {
+    for (Sent one : sent) {
+      long within = offset - one.offset;
+      if (one.task.equals(task) && one.round == round && within >= 0 && within < one.length) {
+        movedMillis = sent.indexOf(one) == 0 ? nowMillis : movedMillis;
+        arrived(one, Math.min(length, one.missing), Math.max(1, nowMillis - one.millis));
+        return;
+      }
+    }
+    // Its request was late and not lost.
+    movedMillis = nowMillis;
+    answerMillis = Math.max(answerMillis, Math.min(LATE_MILLIS_MAX, nowMillis - lostMillis));
+  }
+
+  private void arrived(Sent request, int length, long millis) {
+    roundTripMillis = Math.min(roundTripMillis, millis);
+    baseMillis = Math.min(baseMillis, millis);
+    request.missing -= length;
+    for (Share share : request.shares) {
+      share.limit().openBytes -= length;
+      share.limit().arrived += length;
+    }
+    if (request.missing == 0) {
+      remove(request);
+      answerMillis = millis;
+      lostMillis = Long.MAX_VALUE;
+      boolean least = request.shares.stream().allMatch(one -> one.limit().bytes == BYTES_MIN);
+      if (least && millis > baseMillis + QUEUE_MILLIS) {
+        // Small parts have not helped, so the wait is not for their bytes.
+        baseMillis = Math.max(baseMillis, Math.min(millis, PACED_MILLIS_MAX));
+      }
+      double ratio = (double) (baseMillis + QUEUE_MILLIS) / millis;
+      request.shares.forEach(share -> share.answered(ratio));
     }
   }
 
-  /** Forgets the requests, which are made again, and begins carefully: the line may be another. */
-  void restart() {
-    sent.clear();
-    bytes = Math.max(BYTES_MIN, Math.min(BYTES_FIRST, bytes / 2));
-    roundTripMillis = Long.MAX_VALUE;
+  private void remove(Sent request) {
+    sent.remove(request);
+    request.shares.forEach(share -> share.release(request.missing));
   }
 
-  /** Returns after how long a silence the requests count as lost. */
-  long silenceMillisMax() {
-    return Math.max(SILENCE_MILLIS_MIN, 3 * answerMillis);
+  /** Forgets the requests of a task. */
+  void forget(TaskKey task) {
+    sent.stream().filter(one -> one.task.equals(task)).toList().forEach(this::remove);
+  }
+
+  /** Ends a silence: the source was heard, or there is a reason to try it again soon. */
+  void expect(long nowMillis) {
+    silent = false;
+    heardMillis = nowMillis;
+  }
+
+  /** Keeps the pauses short: the source may have ignored only that task. */
+  void hurry(long nowMillis) {
+    heardMillis = nowMillis;
+  }
+
+  /** Forgets and returns the requests that count as lost. */
+  List<Sent> expire(long nowMillis) {
+    List<Sent> lost = new ArrayList<>();
+    while (!sent.isEmpty()) {
+      Sent oldest = sent.get(0);
+      long timeout = Math.max(3 * answerMillis, pauseMillis(oldest.millis - heardMillis));
+      if (nowMillis < Math.max(oldest.millis, movedMillis) + timeout) {
+        break;
+      } else if (nowMillis >= heardMillis + timeout && !silent) {
+        // It begins carefully again: the line may be another.
+        silent = true;
+        own.bytes = Math.max(BYTES_MIN, Math.min(BYTES_FIRST, own.bytes / 2));
+        roundTripMillis = Long.MAX_VALUE;
+        baseMillis = Long.MAX_VALUE;
+      }
+      lostMillis = oldest.millis;
+      remove(oldest);
+      lost.add(oldest);
+    }
+    return lost;
   }
 }

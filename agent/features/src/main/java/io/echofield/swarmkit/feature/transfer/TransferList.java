@@ -71,7 +71,8 @@ record TransferList(FeatureContext node, TransferParts parts) {
             .with("bytes", progress.map(ProgressBoard.Progress::bytes))
             .with("seconds_left", progress.flatMap(ProgressBoard.Progress::secondsLeft))
             .with("waits", open ? waits(transfer, core) : Optional.empty());
-    return row.with("text", text(row, 1));
+    boolean replaced = task.result().orElse("").startsWith(Download.REPLACED);
+    return row.with("text", replaced ? "replaced" : text(row, 1));
   }
 
   /** Returns {@code away}, {@code narrow}, {@code metered} or {@code budget}, if it cannot move. */

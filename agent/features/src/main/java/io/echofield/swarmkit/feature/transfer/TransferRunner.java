@@ -5,12 +5,12 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
-import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.link.LinkThread;
@@ -22,7 +22,9 @@ import io.echofield.swarmkit.wire.TransferMessage.Part;
 import io.echofield.swarmkit.wire.TransferMessage.Receipt;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +48,9 @@ final class TransferRunner implements AutoCloseable {
 
   /** Running transfers are judged again this often: a pause begins, or they expire. */
   private static final long JUDGE_MILLIS = 2_000;
+
+  /** Each change costs a pass over all open transfers, so passes are 1 ms apart for so many. */
+  private static final int TRANSFERS_PER_MILLI = 4;
 
   private static final long RECEIPT_MILLIS_MAX = 600_000;
   private static final long TIDY_MILLIS = 600_000;
@@ -73,10 +78,14 @@ final class TransferRunner implements AutoCloseable {
   private volatile boolean followed;
 
   // guarded by this
-  private final Map<TaskKey, Download> downloads = new HashMap<>();
+  private final Downloads downloads;
+  private final StoredPuts stored;
+  private final Map<TaskView, ExecutionGate.Verdict> verdicts = new IdentityHashMap<>();
   private final Map<TaskKey, Integer> receipts = new HashMap<>();
   private Set<Bytes> needed = Set.of();
   private long judgeMillis;
+  private long gateMillis = Long.MIN_VALUE;
+  private long newsMillis = Long.MIN_VALUE;
   private long tidyMillis = LinkThread.monoMillis() + TIDY_MILLIS;
   private boolean closed;
 
@@ -94,6 +103,8 @@ final class TransferRunner implements AutoCloseable {
     this.destinations = destinations;
     this.spool = spool;
     this.board = board;
+    this.downloads = new Downloads(courier::to, this::moved);
+    this.stored = new StoredPuts(node.dataDir());
   }
 
   /** Sets the open transfers. Never blocks. */
@@ -141,63 +152,84 @@ final class TransferRunner implements AutoCloseable {
     if (closed) {
       return;
     }
-    boolean news = changed.getAndSet(false);
-    if (news || LinkThread.monoMillis() >= judgeMillis) {
-      judge();
+    long now = LinkThread.monoMillis();
+    boolean news = now >= newsMillis && changed.getAndSet(false);
+    if (news || now >= judgeMillis) {
+      news |= judge();
+      newsMillis = LinkThread.monoMillis() + open.size() / TRANSFERS_PER_MILLI;
     }
     for (int left = inbox.size(); left > 0; left--) {
       TransferMessage message = inbox.remove();
       room.release(bytes(message));
       deliver(message);
     }
-    long wakeMillis = judgeMillis;
-    for (Download download : downloads.values()) {
-      wakeMillis = Math.min(wakeMillis, step(download));
-    }
+    long wakeMillis = Math.min(judgeMillis, downloads.step(LinkThread.monoMillis()));
     if (news || LinkThread.monoMillis() >= tidyMillis) {
       tidy();
     }
+    wakeMillis = changed.get() ? Math.min(wakeMillis, newsMillis) : wakeMillis;
     wakeMillis = spool.exists() ? Math.min(wakeMillis, tidyMillis) : wakeMillis;
     if (wakeMillis != Long.MAX_VALUE) {
       timer.plan(Math.max(0, wakeMillis - LinkThread.monoMillis()));
     }
   }
 
-  /** Begins what may run, and stops all else. */
-  private void judge() {
+  /** Begins what may run, and stops all else. Returns whether it has stopped a download. */
+  private boolean judge() {
     long wallMillis = System.currentTimeMillis();
     List<Transfer> all = open;
+    askGate(all);
     List<Transfer> allowed = all.stream().filter(one -> isAllowed(one, wallMillis)).toList();
     offers.keep(allowed.stream().filter(one -> one.source().equals(self)).toList());
     board.keep(all.stream().map(Transfer::key).collect(Collectors.toSet()));
-    Map<TaskKey, Download> before = new HashMap<>(downloads);
-    downloads.clear();
+    List<Download> reading = new ArrayList<>();
     for (Transfer transfer : allowed.stream().filter(Transfer::runs).toList()) {
       if (transfer.source().equals(self) && transfer.kind() != TransferKind.PUT) {
         prepare(transfer);
       }
       if (transfer.reader().equals(self)) {
-        Download old = before.get(transfer.key());
-        boolean continues = old != null && old.transfer().attempt() == transfer.attempt();
-        downloads.put(transfer.key(), continues ? before.remove(transfer.key()) : begin(transfer));
+        reading.add(
+            downloads
+                .of(transfer.key())
+                .filter(old -> old.transfer().attempt() == transfer.attempt())
+                .orElseGet(() -> begin(transfer)));
       }
     }
-    before.values().forEach(Download::close);
-    receipts.keySet().removeAll(before.keySet());
-    downloads.values().stream().filter(one -> one.end().isPresent()).forEach(this::finish);
+    List<Download> stopped = downloads.keep(reading, LinkThread.monoMillis());
+    stopped.forEach(one -> receipts.remove(one.key()));
+    reading.stream().filter(one -> one.end().isPresent()).forEach(this::finish);
+    if (reading.isEmpty()) {
+      stored.unload();
+    }
     boolean runs = all.stream().anyMatch(one -> one.runs() && !one.isExpired(wallMillis));
     boolean mustEnd = all.stream().anyMatch(one -> one.runs() && one.target().equals(self));
     judgeMillis = runs || mustEnd ? LinkThread.monoMillis() + JUDGE_MILLIS : Long.MAX_VALUE;
+    return !stopped.isEmpty();
   }
 
   /** Any member can write RUNNING in another's name, so the target asks its gate itself. */
+  private void askGate(List<Transfer> all) {
+    if (LinkThread.monoMillis() >= gateMillis || all.size() <= NodeClient.SLICE_TASKS) {
+      gateMillis = LinkThread.monoMillis() + JUDGE_MILLIS;
+      verdicts.clear();
+    }
+    client()
+        .inSlices(
+            all.stream()
+                .filter(one -> one.runs() && one.target().equals(self))
+                .map(Transfer::task)
+                .filter(task -> !verdicts.containsKey(task))
+                .toList(),
+            (core, slice) -> slice.forEach(task -> verdicts.put(task, core.judge(task))));
+  }
+
   private boolean isAllowed(Transfer transfer, long wallMillis) {
     if (!transfer.target().equals(self)) {
       return !transfer.isExpired(wallMillis);
     } else if (!transfer.runs()) {
       return transfer.kind() == TransferKind.PUT;
     }
-    ExecutionGate.Verdict verdict = client().ask(core -> core.judge(transfer.task()));
+    ExecutionGate.Verdict verdict = verdicts.get(transfer.task());
     if (verdict instanceof ExecutionGate.Refuse refusal) {
       end(transfer, new Download.End(false, refusal.reason()));
     }
@@ -238,12 +270,23 @@ final class TransferRunner implements AutoCloseable {
                           .verify(source.publicKey(), statement, offer.signature()))
               .isPresent();
         };
-    return new Download(transfer, courier, destinations, isSigned, LinkThread.monoMillis());
+    // The tasks of a group may be added much later than the group itself.
+    TaskView task = transfer.task();
+    TaskView first =
+        GroupTasks.headOf(task)
+            .flatMap(any -> client().ask(core -> GroupTasks.head(task, core.ledger()::task)))
+            .orElse(task);
+    StoredPuts.Stamp stamp = StoredPuts.Stamp.of(first.create(), first.id().key().brief());
+    return new Download(transfer, stamp, courier, destinations, stored, isSigned);
   }
 
   private void deliver(TransferMessage message) {
     TaskKey task = message.task().key();
-    Download download = downloads.get(task);
+    Optional<Download> download =
+        downloads
+            .of(task)
+            .filter(one -> one.transfer().attempt() == message.attempt())
+            .filter(one -> one.transfer().source().equals(message.from()));
     if (message.content() instanceof Receipt receipt) {
       // Without a prepared source as well: the reader may have all from an earlier process.
       open.stream()
@@ -251,10 +294,8 @@ final class TransferRunner implements AutoCloseable {
           .filter(one -> one.kind() != TransferKind.PUT && one.reader().equals(message.from()))
           .filter(one -> one.target().equals(self))
           .forEach(one -> end(one, received(one, receipt)));
-    } else if (download != null
-        && download.transfer().attempt() == message.attempt()
-        && download.transfer().source().equals(message.from())) {
-      download.take(message.content(), LinkThread.monoMillis());
+    } else if (download.isPresent()) {
+      downloads.take(download.get(), message.content(), LinkThread.monoMillis());
     } else if (message.content() instanceof TransferMessage.Refusal why
         && open.stream()
             .anyMatch(one -> one.key().equals(task) && one.reader().equals(message.from()))) {
@@ -272,24 +313,25 @@ final class TransferRunner implements AutoCloseable {
       return new Download.End(false, "its reader gave up: " + receipt.fault());
     }
     Optional<Offers.Source> source = offers.fetched(transfer.key());
-    String size = source.map(sent -> " (" + Texts.size(sent.manifest().size()) + ")").orElse("");
+    String size = source.map(Offers.Source::summary).orElse("");
     return new Download.End(
         true, (transfer.isText() ? "sent the " : "sent ") + transfer.subject() + size);
   }
 
-  private long step(Download download) {
-    long wakeMillis = download.step(LinkThread.monoMillis());
+  private void moved(Download download) {
     if (download.end().isEmpty()) {
       download.report(board);
     } else if (!receipts.containsKey(download.transfer().key())) {
       finish(download);
     }
-    return wakeMillis;
   }
 
   /** Reports the end of a download; again at each judgement until its task has ended. */
   private void finish(Download download) {
     Transfer transfer = download.transfer();
+    if (!download.end().orElseThrow().done() && !receipts.containsKey(transfer.key())) {
+      drop(transfer.task().id(), Optional.of(transfer)); // the task may stay open for long
+    }
     if (transfer.kind() == TransferKind.PUT) {
       receipts.put(transfer.key(), 1);
       end(transfer, download.end().orElseThrow());
@@ -326,8 +368,10 @@ final class TransferRunner implements AutoCloseable {
     for (TaskId id : spool.tasks()) {
       Optional<Transfer> task =
           client().ask(core -> core.ledger().task(id.key())).flatMap(Transfer::of);
-      if (task.filter(one -> !one.task().settled() && !one.isExpired(wallMillis)).isEmpty()) {
-        destinations.drop(id, task);
+      if (task.filter(one -> one.task().counts() && !one.task().settled())
+          .filter(one -> !one.isExpired(wallMillis))
+          .isEmpty()) {
+        drop(id, task);
       }
     }
     Set<Bytes> now = neededFiles();
@@ -336,9 +380,15 @@ final class TransferRunner implements AutoCloseable {
     // Not soon after a start, when the node may not have found all open transfers yet.
     if (LinkThread.monoMillis() >= tidyMillis) {
       tidyMillis = LinkThread.monoMillis() + TIDY_MILLIS;
-      if (downloads.isEmpty()) {
-        spool.tidy(now);
-      }
+      spool.tidy(now);
+    }
+  }
+
+  private void drop(TaskId id, Optional<Transfer> task) {
+    try {
+      destinations.drop(id, task);
+    } catch (IOException e) {
+      LOG.debug("task={} files=kept reason=\"{}\"", id, reason(e)); // the next tidy tries again
     }
   }
 
@@ -359,7 +409,7 @@ final class TransferRunner implements AutoCloseable {
     offers.close();
     synchronized (this) {
       closed = true;
-      downloads.values().forEach(Download::close);
+      List<Download> unused = downloads.keep(List.of(), 0);
     }
   }
 }

@@ -1,0 +1,191 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.feature.transfer.Courier.Way;
+import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.wire.TransferMessage.Content;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Decides which downloads request bytes. The sources on a link take turns, and of each source the
+ * shortest download goes first. So few files are open, and a log does not wait for a large file.
+ * One thread.
+ */
+final class Downloads {
+  /** Most open files. Half of them are left to those of up to {@link #SHORT_BYTES_MAX}. */
+  static final int OPEN_MAX = 16;
+
+  private static final long SHORT_BYTES_MAX = 1 << 20;
+
+  /** A file that has not moved for this long is closed if another needs its place. */
+  private static final long IDLE_MILLIS = 10_000;
+
+  private static final long LOOK_MILLIS = 500;
+
+  // fixed
+  private final Function<Author, Optional<Way>> ways;
+  private final Consumer<Download> changed;
+
+  private Map<TaskKey, Download> all = Map.of();
+  private final Set<Download> open = new HashSet<>();
+  private final Map<Optional<Link>, RequestWindow.Limit> links = new HashMap<>();
+
+  /** The one whose turn is next comes first. */
+  private final Map<Author, Source> sources = new LinkedHashMap<>();
+
+  private record Source(Author author, RequestWindow window, List<Download> queue) {}
+
+  /** {@code changed} is told each download that may have moved or ended. */
+  Downloads(Function<Author, Optional<Way>> ways, Consumer<Download> changed) {
+    this.ways = ways;
+    this.changed = changed;
+  }
+
+  Optional<Download> of(TaskKey task) {
+    return Optional.ofNullable(all.get(task));
+  }
+
+  /** Sets the downloads; closes and returns all others. */
+  List<Download> keep(List<Download> downloads, long nowMillis) {
+    Map<TaskKey, Download> before = new HashMap<>(all);
+    all = new HashMap<>();
+    sources.values().forEach(source -> source.queue().clear());
+    Map<String, List<Download>> puts = new HashMap<>();
+    for (Download download : downloads) {
+      all.put(download.key(), download);
+      Source source =
+          sources.computeIfAbsent(
+              download.transfer().source(),
+              author -> new Source(author, new RequestWindow(), new ArrayList<>()));
+      if (!before.remove(download.key(), download)) {
+        source.window().expect(nowMillis);
+      }
+      download.endIfReplaced();
+      if (download.end().isEmpty() && download.path().isPresent()) {
+        puts.computeIfAbsent(download.path().get(), any -> new ArrayList<>()).add(download);
+      } else {
+        source.queue().add(download);
+      }
+    }
+    puts.values().stream().map(this::choose).forEach(one -> sourceOf(one).queue().add(one));
+    for (Download gone : before.values()) {
+      gone.close();
+      open.remove(gone);
+      sourceOf(gone).window().forget(gone.key());
+    }
+    sources
+        .keySet()
+        .retainAll(downloads.stream().map(one -> one.transfer().source()).distinct().toList());
+    links.keySet().removeIf(any -> downloads.isEmpty());
+    return List.copyOf(before.values());
+  }
+
+  /**
+   * Of the puts to one path, returns the last whose source is reachable. The others wait until it
+   * has ended. If an earlier one has the same bytes, that continues instead.
+   */
+  private Download choose(Collection<Download> puts) {
+    List<Download> reachable =
+        puts.stream().filter(one -> ways.apply(one.transfer().source()).isPresent()).toList();
+    Download last =
+        (reachable.isEmpty() ? puts : reachable)
+            .stream().reduce((one, other) -> one.isAfter(other) ? one : other).orElseThrow();
+    return reachable.stream()
+        .filter(one -> one.transfer().file().equals(last.transfer().file()))
+        .filter(one -> one.transfer().isPaid() == last.transfer().isPaid())
+        .reduce(last, (one, other) -> one.isAfter(other) ? other : one);
+  }
+
+  private Source sourceOf(Download download) {
+    return sources.get(download.transfer().source());
+  }
+
+  /** Takes a message from the source of a download. */
+  void take(Download download, Content content, long nowMillis) {
+    download.take(content, sourceOf(download).window(), nowMillis);
+    touch(download);
+  }
+
+  /** Does what is due; returns when to call again. */
+  long step(long nowMillis) {
+    for (Download download : List.copyOf(open)) {
+      download.check(nowMillis);
+      touch(download);
+    }
+    boolean waits = false;
+    for (Source source : List.copyOf(sources.values())) {
+      for (RequestWindow.Sent lost : source.window().expire(nowMillis)) {
+        if (all.get(lost.task).losses() == 0) {
+          source.window().hurry(nowMillis);
+        }
+        all.get(lost.task).lost(lost.round);
+      }
+      source.queue().removeIf(one -> one.end().isPresent());
+      Optional<Way> way = source.queue().isEmpty() ? Optional.empty() : ways.apply(source.author());
+      if (way.isPresent()) {
+        request(source, way.get(), nowMillis);
+      } else {
+        source.window().expect(nowMillis);
+        source.queue().forEach(Download::forgetRefusal);
+      }
+      waits |= !source.queue().isEmpty();
+    }
+    if (open.stream().anyMatch(Download::isChecking)) {
+      return nowMillis;
+    }
+    return waits ? nowMillis + LOOK_MILLIS : Long.MAX_VALUE;
+  }
+
+  private void request(Source source, Way way, long nowMillis) {
+    RequestWindow.Limit link = links.computeIfAbsent(way.link(), any -> new RequestWindow.Limit());
+    if (source.window().next(link) == 0) {
+      return;
+    }
+    source.queue().sort(Download.FIRST);
+    for (Download download : source.queue()) {
+      if (source.window().next(link) == 0) {
+        break;
+      } else if (!download.isRefused(way, nowMillis)) {
+        if (download.needsFile() && !makeRoom(download, nowMillis)) {
+          break;
+        } else if (download.request(way, source.window(), link, nowMillis)) {
+          sources.put(source.author(), sources.remove(source.author()));
+        }
+      }
+      touch(download);
+    }
+  }
+
+  private boolean makeRoom(Download download, long nowMillis) {
+    int max = download.missing() <= SHORT_BYTES_MAX ? OPEN_MAX : OPEN_MAX / 2;
+    if (open.size() >= max) {
+      Download idle =
+          open.stream().min(Comparator.comparingLong(Download::movedMillis)).orElseThrow();
+      if (nowMillis - idle.movedMillis() >= IDLE_MILLIS) {
+        idle.close();
+        open.remove(idle);
+      }
+    }
+    return open.size() < max;
+  }
+
+  private void touch(Download download) {
+    boolean unused = download.isOpen() ? open.add(download) : open.remove(download);
+    if (download.end().isPresent()) {
+      sourceOf(download).window().forget(download.key());
+    }
+    changed.accept(download);
+  }
+}

@@ -1,0 +1,126 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.security.PrivateText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Remembers which put was last stored at each path, so that no earlier one overwrites it (Y-7). The
+ * ledger cannot say that, because it forgets finished tasks. One thread.
+ */
+final class StoredPuts {
+  /** Beyond this, the path that was written longest ago is forgotten. */
+  private static final int PATHS_MAX = 10_000;
+
+  /** A time that is further ahead comes from a wrong clock (H-2). */
+  private static final long AHEAD_MILLIS_MAX = 600_000;
+
+  private static final Pattern LINE =
+      Pattern.compile("([0-9]{1,15}) (\\w+) ([0-9]{1,18}) (\\w+) (/[^\t]*)\t");
+
+  private final Path file;
+  private Map<String, Stamp> paths = new LinkedHashMap<>();
+
+  /** Of the file; -1 while it is not read. */
+  private int lines = -1;
+
+  /** When a put was ordered: the time and place of an entry. {@code task}: its ID for people. */
+  record Stamp(long time, String log, long seq, String task) {
+    static Stamp of(Entry create, String task) {
+      String log = create.author() + "_" + Integer.toHexString(create.log().epoch());
+      return new Stamp(create.hlc().bits(), log, create.seq(), task);
+    }
+
+    /** Clocks decide only between logs. */
+    boolean isAfter(Stamp other) {
+      if (log.equals(other.log)) {
+        return seq > other.seq;
+      }
+      return time == other.time ? log.compareTo(other.log) > 0 : time > other.time;
+    }
+
+    private boolean isAhead() {
+      return time > HybridTime.ofWall(System.currentTimeMillis() + AHEAD_MILLIS_MAX).bits();
+    }
+  }
+
+  StoredPuts(Path dataDir) {
+    this.file = dataDir.resolve("stored-puts");
+  }
+
+  /** Returns the later put that is stored at a path. One from a wrong clock blocks no others. */
+  Optional<Stamp> later(String path, Stamp put) throws IOException {
+    read();
+    return Optional.ofNullable(paths.get(path))
+        .filter(stored -> stored.isAfter(put))
+        .filter(stored -> stored.log.equals(put.log) || !stored.isAhead() || put.isAhead());
+  }
+
+  /** Returns when the record is durable. */
+  void add(String path, Stamp put) throws IOException {
+    read();
+    remember(path, put);
+    if (lines++ == 0 || lines > 2 * paths.size()) {
+      PrivateText.write(
+          file,
+          paths.keySet().stream()
+              .map(one -> line(one, paths.get(one)))
+              .collect(Collectors.joining()));
+      lines = paths.size();
+    } else {
+      Files.writeString(
+          file,
+          line(path, put),
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND,
+          StandardOpenOption.DSYNC);
+    }
+  }
+
+  /** A line that a power cut has torn lacks its tab, and does not run into the next. */
+  private static String line(String path, Stamp put) {
+    return "\n" + put.time + " " + put.log + " " + put.seq + " " + put.task + " " + path + "\t";
+  }
+
+  private void read() throws IOException {
+    if (lines < 0) {
+      byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+      lines = 0;
+      new String(bytes, StandardCharsets.UTF_8).lines().map(LINE::matcher).forEach(this::take);
+    }
+  }
+
+  private void take(Matcher line) {
+    if (line.matches()) {
+      lines++;
+      long time = Long.parseLong(line.group(1));
+      long seq = Long.parseLong(line.group(3));
+      remember(line.group(5), new Stamp(time, line.group(2), seq, line.group(4)));
+    }
+  }
+
+  private void remember(String path, Stamp put) {
+    paths.remove(path);
+    paths.put(path, put);
+    if (paths.size() > PATHS_MAX) {
+      paths.remove(paths.keySet().iterator().next());
+    }
+  }
+
+  /** Frees the memory until the next put. */
+  void unload() {
+    paths = new LinkedHashMap<>();
+    lines = -1;
+  }
+}

@@ -1,0 +1,288 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.wire.TransferMessage;
+import io.echofield.swarmkit.wire.TransferMessage.Content;
+import io.echofield.swarmkit.wire.TransferMessage.Part;
+import io.echofield.swarmkit.wire.TransferMessage.Refusal;
+import io.echofield.swarmkit.wire.TransferMessage.Request;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Downloads into real files, over a simulated line of 50 kB/s. */
+class DownloadTest {
+  private static final Author BASE = new Author(TestNode.random(1, Author.BYTES));
+  private static final Author OFFICE = new Author(TestNode.random(2, Author.BYTES));
+  private static final int BYTES_PER_MILLI = 50;
+
+  /** Of a packet and its MQTT message. */
+  private static final int OVERHEAD_BYTES = 130;
+
+  @TempDir Path folder;
+  private Path maps;
+  private TestNode node;
+  private Courier courier;
+  private Destinations destinations;
+  private StoredPuts stored;
+  private Downloads downloads;
+  private final List<Download> running = new ArrayList<>();
+  private final Map<TaskKey, Bytes> streams = new HashMap<>();
+
+  // the line
+  private final Queue<Arrival> line = new PriorityQueue<>(Comparator.comparing(Arrival::millis));
+  private final SplittableRandom random = new SplittableRandom(1);
+  private final Set<Author> away = new HashSet<>();
+  private final Set<TaskKey> ignored = new HashSet<>();
+  private final Set<TaskKey> refused = new HashSet<>();
+  private UnaryOperator<Bytes> damage = bytes -> bytes;
+  private int roundTripMillis = 50;
+  private int jitterMillis;
+  private int lossPercent;
+  private long now;
+  private long freeMillis;
+
+  // measured
+  private final Map<TaskKey, Integer> requests = new HashMap<>();
+  private long bytes;
+  private long queueMillis;
+  private long openMax;
+
+  private record Arrival(long millis, TaskKey task, Content content) {}
+
+  @BeforeEach
+  void start() throws IOException {
+    maps = Files.createDirectory(folder.resolve("maps"));
+    node = new TestNode(Files.createDirectory(folder.resolve("data")));
+    AcceptedFolders folders = new AcceptedFolders(List.of(maps.toString()), List.of());
+    destinations =
+        new Destinations(folders, new Spool(node.dataDir()), new OutputTexts(node, null, folders));
+    stored = new StoredPuts(node.dataDir());
+    courier = node.courier();
+    courier.deliverTo(this::answer, message -> {});
+    Optional<Courier.Way> way = courier.to(node.signer().author());
+    downloads = new Downloads(source -> way.filter(any -> !away.contains(source)), any -> {});
+  }
+
+  @AfterEach
+  void stop() {
+    running.forEach(Download::close);
+  }
+
+  private void answer(TransferMessage message) {
+    TaskKey task = message.task().key();
+    Request request = (Request) message.content();
+    requests.merge(task, 1, Integer::sum);
+    bytes += OVERHEAD_BYTES;
+    if (refused.contains(task)) {
+      line.add(new Arrival(now + roundTripMillis, task, Refusal.BUDGET));
+    } else if (!ignored.contains(task)) {
+      int end = (int) request.offset() + request.length();
+      for (int at = (int) request.offset(); at < end; at += request.partBytes()) {
+        Bytes part = streams.get(task).slice(at, Math.min(end, at + request.partBytes()));
+        bytes += OVERHEAD_BYTES + part.size();
+        freeMillis = Math.max(freeMillis, now) + (OVERHEAD_BYTES + part.size()) / BYTES_PER_MILLI;
+        queueMillis = Math.max(queueMillis, freeMillis - now);
+        if (random.nextInt(100) >= lossPercent) {
+          long millis = freeMillis + roundTripMillis + random.nextInt(jitterMillis + 1);
+          line.add(new Arrival(millis, task, new Part(request.round(), at, damage.apply(part))));
+        }
+      }
+    }
+  }
+
+  @CanIgnoreReturnValue
+  private Download put(int number, Author source, String name, Bytes content) throws IOException {
+    Manifest manifest =
+        Manifest.of(content.size(), (at, length) -> content.slice((int) at, (int) at + length));
+    Transfer put = node.put(number, source, maps.resolve(name), manifest.id(), content.size());
+    streams.put(put.key(), manifest.hashes().concat(content));
+    StoredPuts.Stamp stamp = StoredPuts.Stamp.of(put.task().create(), "n" + number);
+    Download download = new Download(put, stamp, courier, destinations, stored, offer -> false);
+    running.add(download);
+    return download;
+  }
+
+  /** Does the part of {@link TransferRunner}. */
+  private void runUntil(BooleanSupplier condition) {
+    List<Download> unused = downloads.keep(running, now);
+    while (!condition.getAsBoolean()) {
+      assertThat(now).as("simulated time").isLessThan(7_200_000);
+      long wakeMillis = downloads.step(now);
+      openMax = Math.max(openMax, running.stream().filter(Download::isOpen).count());
+      if (running.removeIf(one -> one.end().isPresent())) {
+        unused = downloads.keep(running, now);
+      } else if (line.isEmpty() || line.element().millis() > wakeMillis) {
+        now = wakeMillis;
+      } else {
+        Arrival arrival = line.remove();
+        now = arrival.millis();
+        downloads.of(arrival.task()).ifPresent(one -> downloads.take(one, arrival.content(), now));
+      }
+    }
+  }
+
+  private void runUntilEnd(Download download) {
+    runUntil(() -> download.end().isPresent());
+  }
+
+  private void assertStored(String name, Bytes content) {
+    assertThat(maps.resolve(name)).hasBinaryContent(content.toArray());
+  }
+
+  @ParameterizedTest(name = "{0} files of {1} bytes")
+  @CsvSource({"1, 500000", "60, 20000", "60, 2000"})
+  void manyFilesCostTheirSize(int files, int size) throws IOException {
+    for (int i = 0; i < files; i++) {
+      put(i, i % 2 == 0 ? BASE : OFFICE, "tile" + i, TestNode.random(i, size));
+    }
+    runUntil(running::isEmpty);
+    for (int i = 0; i < files; i++) {
+      assertStored("tile" + i, TestNode.random(i, size));
+    }
+    assertThat((double) bytes / files / size).isLessThan(1.2);
+    assertThat((double) now * BYTES_PER_MILLI / files / size).isLessThan(1.25);
+    assertThat(queueMillis).isLessThan(1_000);
+    assertThat(openMax).isLessThanOrEqualTo(Downloads.OPEN_MAX);
+  }
+
+  @ParameterizedTest(name = "round trip of {0} ms, up to {1} ms more, {2} % lost")
+  @CsvSource({"5000, 0, 0, 1.15", "50, 400, 0, 1.3", "50, 0, 5, 1.5"})
+  void aBadLineCostsLittleMore(int roundTrip, int jitter, int loss, double timesMax)
+      throws IOException {
+    roundTripMillis = roundTrip;
+    jitterMillis = jitter;
+    lossPercent = loss;
+    Bytes content = TestNode.random(1, 1_000_000);
+    runUntilEnd(put(1, BASE, "a", content));
+    assertStored("a", content);
+    assertThat((double) bytes / content.size()).isLessThan(timesMax);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"away", "silent", "refused", "unknown to the same source"})
+  void transfersThatCannotMoveHoldUpNoOther(String why) throws IOException {
+    for (int i = 1; i <= 20; i++) {
+      Author source = why.startsWith("unknown") ? BASE : OFFICE;
+      TaskKey task = put(i, source, "stuck" + i, TestNode.random(i, 3_000)).key();
+      (why.equals("refused") ? refused : ignored).add(task);
+    }
+    if (why.equals("away")) {
+      away.add(OFFICE);
+    }
+    runUntilEnd(put(99, BASE, "a", TestNode.random(1, 200_000)));
+    assertStored("a", TestNode.random(1, 200_000));
+    assertThat(now).isLessThan(why.startsWith("unknown") ? 120_000 : 10_000);
+
+    runUntil(() -> now > 3_000_000);
+    assertThat(requests.values().stream().mapToInt(count -> count).sum()).isLessThan(800);
+    List.of(away, ignored, refused).forEach(Set::clear);
+    runUntil(running::isEmpty);
+    assertStored("stuck20", TestNode.random(20, 3_000));
+  }
+
+  @Test
+  void aShortFileOvertakesLongOnesOfWhichFewAreOpen() throws IOException {
+    for (int i = 1; i <= 12; i++) {
+      put(i, BASE, "long" + i, TestNode.random(i, 2_000_000 - 70_000 * i));
+      long until = now + 1_000;
+      runUntil(() -> now >= until);
+    }
+    long before = now;
+    runUntilEnd(put(99, BASE, "short", TestNode.random(1, 10_000)));
+    assertThat(now - before).isLessThan(2_000);
+    assertThat(openMax).isLessThanOrEqualTo(Downloads.OPEN_MAX / 2 + 1);
+    runUntil(running::isEmpty);
+    assertStored("long1", TestNode.random(1, 1_930_000));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 100, 300_000})
+  void ofAFileThatIsThereOnlyTheHashesTravel(int size) throws IOException {
+    Files.write(maps.resolve("a"), TestNode.random(1, size).toArray());
+    Download download = put(1, BASE, "a", TestNode.random(1, size));
+    runUntilEnd(download);
+    assertThat(download.end().orElseThrow().text()).contains("was there already");
+    assertThat(bytes).isLessThan(500);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 100})
+  void wrongHashesOrPiecesNeverBecomeAFile(int damagedFromSize) throws IOException {
+    damage = part -> part.size() > damagedFromSize ? TestNode.random(0, part.size()) : part;
+    Download download = put(1, BASE, "a", TestNode.random(1, 50_000));
+    runUntilEnd(download);
+    assertThat(download.end().orElseThrow().text()).contains("changed while it was sent");
+    assertThat(maps.resolve("a")).doesNotExist();
+  }
+
+  @Test
+  void theLastPutWinsAndTheOthersNeedNotTravel() throws IOException {
+    Download first = put(1, BASE, "a", TestNode.random(1, 10));
+    put(3, OFFICE, "a", TestNode.random(3, 100_000));
+    runUntil(running::isEmpty);
+    stored.unload();
+    Download late = put(2, BASE, "a", TestNode.random(2, 10));
+    runUntilEnd(late);
+    assertStored("a", TestNode.random(3, 100_000));
+    for (Download replaced : List.of(first, late)) {
+      assertThat(replaced.end())
+          .contains(new Download.End(true, "replaced by the later put n3 of " + maps + "/a"));
+      assertThat(requests).doesNotContainKey(replaced.key());
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"cancelled", "failed", "away"})
+  void anEarlierPutArrivesIfTheLastOneDoesNot(String why) throws IOException {
+    Download earlier = put(1, BASE, "a", TestNode.random(1, 10));
+    Download last = put(2, OFFICE, "a", TestNode.random(2, 500_000));
+    runUntil(() -> now > 1_000);
+    assertThat(earlier.end()).isEmpty();
+    switch (why) {
+      case "cancelled" -> running.remove(last);
+      case "failed" -> downloads.take(last, Refusal.GONE, now);
+      default -> away.add(OFFICE);
+    }
+    runUntilEnd(earlier);
+    assertStored("a", TestNode.random(1, 10));
+    away.clear();
+    runUntil(running::isEmpty);
+    assertStored("a", why.equals("away") ? TestNode.random(2, 500_000) : TestNode.random(1, 10));
+  }
+
+  @Test
+  void aFileThatIsPutAgainDoesNotBeginAgain() throws IOException {
+    Bytes content = TestNode.random(1, 500_000);
+    put(1, BASE, "a", content);
+    runUntil(() -> bytes > 400_000);
+    runUntilEnd(put(2, BASE, "a", content));
+    assertStored("a", content);
+    assertThat(bytes).isLessThan(550_000);
+  }
+}
