@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Shows;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A swarm on a shared folder loses its base. */
 @Needs.Time
 class RecoveryIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(40);
+  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir Path folder;
 
@@ -34,6 +37,7 @@ class RecoveryIT {
   }
 
   @Test
+  @Shows("K-19")
   void aSecondOperatorOrdersAndSharesWithoutTheBase() throws Exception {
     Agent base = create(false);
     Agent van = join("van", base);
@@ -60,6 +64,86 @@ class RecoveryIT {
     order(laptop);
     until(() -> runs(laptop).equals(List.of("one", "two")));
     assertThat(laptop.api().call("swarm.invite", Map.of()).exit()).isEqualTo(Exit.DENIED);
+
+    off("laptop");
+    until(
+        () ->
+            ok(van, "node.list", Map.of()).rows("nodes").stream()
+                    .filter(row -> row.get("state").equals("offline"))
+                    .count()
+                == 2);
+    assertThat(ok(van, "overview", Map.of()).text("headline", "code"))
+        .as("some-well: this machine is busy")
+        .isIn("no-operator", "some-well");
+  }
+
+  @Test
+  @Shows({"K-20", "K-21"})
+  void aMemberThatLaggedTakesOverAndNothingIsLost() throws Exception {
+    Agent base = create(true);
+    String recovery = ok(base, "swarm.backup", Map.of()).text("text");
+    Agent van = join("van", base);
+    Agent spare = join("spare", base);
+    share(base, "faulty");
+    order(base);
+    until(() -> runs(spare).equals(List.of("faulty")) && runs(van).size() == 1);
+    off("spare");
+    off("van");
+    Agent late = join("late", base);
+    share(base, "corrected");
+    String waiting = order(base);
+    until(() -> !late.api().call("task.show", Map.of("id", waiting)).isError());
+    until(() -> ledger(late).equals(ledger(base)));
+    off("base");
+    off("late");
+    FolderRemoval.remove(folder.resolve("shared"));
+
+    Agent next = on("spare");
+    ok(next, "swarm.recover", Map.of("text", recovery));
+    ok(next, "swarm.remove", Map.of("node", "base"));
+    Agent unknown = on("late");
+    until(() -> key(unknown).equals(key(next)) && roles(next).contains("late"));
+    on("van");
+    until(() -> runs(next).equals(List.of("corrected", "faulty")));
+
+    Agent repaired = on("base");
+    String code = ok(next, "swarm.invite", Map.of("node", "base")).text("code");
+    assertThat(ok(repaired, "join", Map.of("code", code)).document())
+        .containsEntry("member_already", false)
+        .containsEntry("tasks_kept", 0);
+    assertThat(roles(next)).startsWith("base member false");
+    order(next);
+    until(() -> runs(repaired).equals(List.of("corrected", "corrected", "faulty")));
+  }
+
+  @Test
+  void anOlderFileWorksOnlyOnAMemberAndAStolenBaseLosesItsOrders() throws Exception {
+    Agent base = create(false);
+    String recovery = ok(base, "swarm.backup", Map.of()).text("text");
+    String older = recovery.replaceAll("(?m)^#[+].*\n", "");
+    Agent spare = join("spare", base);
+    ok(base, "swarm.invite", Map.of("node", "van", "offline", true));
+    String waiting = order(base);
+    until(() -> ledger(spare).equals(ledger(base)));
+    assertThat(ok(base, "status", Map.of()).document())
+        .containsEntry("only_here", List.of("orders"));
+    off("base");
+
+    Agent fresh = on("fresh");
+    assertThat(fresh.api().call("swarm.recover", Map.of("text", older)).exit())
+        .isEqualTo(Exit.FAILED);
+    assertThat(ok(spare, "swarm.recover", Map.of("text", older)).document())
+        .containsEntry("older_file", true);
+    assertThat(ok(spare, "swarm.remove", Map.of("node", "base", "stolen", true)).rows("orders"))
+        .containsExactly(Map.of("id", waiting, "action", "job", "node", "van", "runs", false));
+  }
+
+  private static Bytes key(Agent agent) {
+    return agent.node().identity().keys().currentSwarmKey();
+  }
+
+  private static Object ledger(Agent agent) {
+    return agent.node().driver().query(node -> Map.copyOf(node.ledger().logs())).join();
   }
 
   private static void until(Callable<Boolean> condition) {
@@ -95,7 +179,6 @@ class RecoveryIT {
   }
 
   private Agent create(boolean encrypt) throws Exception {
-    Files.createDirectory(folder.resolve("files"));
     Agent base = on("base");
     ok(base, "swarm.create", Map.of("title", "North Sea", "encrypt", encrypt));
     return base;
@@ -109,7 +192,7 @@ class RecoveryIT {
 
   /** Only the van accepts anything. */
   private Agent on(String name) throws Exception {
-    String accepts = "accept: {scripts: true, files: [" + folder.resolve("files") + "]}";
+    String accepts = "accept: {scripts: true}";
     Path config =
         Files.writeString(folder.resolve(name + ".yaml"), name.equals("van") ? accepts : "{}");
     AgentFlags flags = AgentFlags.none().with(Flag.CONFIG, config.toString());

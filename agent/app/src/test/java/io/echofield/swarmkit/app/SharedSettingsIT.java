@@ -164,7 +164,7 @@ class SharedSettingsIT {
 
     // What an operator shared stays after its removal; what it writes then does not count.
     Agent removed = agents.remove("base-2");
-    ok(base, "swarm.remove", Map.of("node", "base-2"));
+    ok(base, "swarm.remove", Map.of("node", "base-2", "stolen", true));
     announce(removed, 7, part(removed, says("late")));
     List<Entry> late =
         removed

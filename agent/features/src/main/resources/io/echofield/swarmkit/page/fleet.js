@@ -17,7 +17,8 @@ export function show(page) {
   if (overview.nodes.length === 1) {
     return firstSteps(page);
   }
-  const needsNobody = overview.problems.every((problem) => problem.by_itself);
+  const needsNobody =
+    overview.problems.every((problem) => problem.by_itself) && overview.headline?.code !== 'no-operator';
   const over = events.filter((event) => event.over).slice(0, OVER_MAX);
   const sections = troubles(page).filter(Boolean);
   const aside = over.length > 0 || repairs(overview.repairs);

@@ -64,7 +64,8 @@ public record BrokerAccess(
    * future node name and the {@link BrokerAccounts} password for that name.
    *
    * @param node its name; empty for any name that no member has
-   * @param accountKey the secret of this invitation, never that of the swarm
+   * @param accountKey the secret of this invitation, never that of the swarm; if it is empty, any
+   *     password passes over TLS, for a node that does not know its swarm's members yet
    * @param over why it may not log in any more, which the broker tells it; empty if it may
    */
   public record Invited(Optional<NodeId> node, Bytes accountKey, String over) {

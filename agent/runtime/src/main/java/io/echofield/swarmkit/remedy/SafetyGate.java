@@ -306,7 +306,10 @@ public final class SafetyGate implements ExecutionGate {
     TaskView task = asked.task();
     boolean stranger =
         Stream.of(task.creator(), task.specEntry().author())
-            .anyMatch(author -> forbidden(author, RiskClass.R2, self, roster, now).isPresent());
+            .anyMatch(
+                author ->
+                    roster.lost(author).isPresent() // it is the other end of the transfer
+                        || forbidden(author, RiskClass.R2, self, roster, now).isPresent());
     if (stranger) {
       return new Refuse("only operators of a closed swarm may ask for logs and files");
     }
@@ -350,7 +353,7 @@ public final class SafetyGate implements ExecutionGate {
       // The owner decided by configuration or command line.
       return Optional.empty();
     }
-    Optional<Member> member = roster.member(author);
+    Optional<Member> member = roster.member(author).or(() -> roster.lost(author));
     if (member.isEmpty()) {
       return Optional.of("key " + author.brief() + ".." + NO_MEMBER);
     }

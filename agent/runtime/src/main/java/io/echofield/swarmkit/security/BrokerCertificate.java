@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
@@ -18,6 +19,8 @@ import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
+import java.security.spec.PKCS8EncodedKeySpec;
+import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.List;
@@ -125,6 +128,36 @@ public final class BrokerCertificate {
     }
     names = wanted;
     return true;
+  }
+
+  /** Returns the key as one line of text, for {@link #install}. It is a secret. */
+  public String export() {
+    Base64.Encoder text = Base64.getEncoder();
+    return text.encodeToString(key.getPublic().getEncoded())
+        + " "
+        + text.encodeToString(key.getPrivate().getEncoded());
+  }
+
+  /**
+   * Replaces the key in a keys folder by that of a lost node, which its members have pinned.
+   *
+   * @throws KeyException if the text is damaged, or the key cannot be written
+   */
+  public static void install(Path keysFolder, String exported) throws KeyException {
+    try {
+      String[] parts = exported.split(" ", 2);
+      Base64.Decoder bytes = Base64.getDecoder();
+      KeyFactory keys = KeyFactory.getInstance("EC");
+      KeyPair key =
+          new KeyPair(
+              keys.generatePublic(new X509EncodedKeySpec(bytes.decode(parts[0]))),
+              keys.generatePrivate(new PKCS8EncodedKeySpec(bytes.decode(parts[parts.length - 1]))));
+      BrokerCertificate old = loadOrCreate(keysFolder);
+      new BrokerCertificate(old.keyStore, old.password, key, pem(key), new TreeSet<>())
+          .renew(old.names());
+    } catch (GeneralSecurityException | IllegalArgumentException e) {
+      throw new KeyException("recovery file: damaged: copy it again", e);
+    }
   }
 
   /** Absolute path of the PKCS12 file. */

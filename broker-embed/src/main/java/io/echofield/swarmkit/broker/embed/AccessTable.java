@@ -22,6 +22,9 @@ import java.util.Optional;
 
 /** Finds the accounts in a {@link BrokerAccess} by their credentials. Immutable. */
 final class AccessTable {
+  /** The credential of a client that has proven nothing. It never passes for a member. */
+  private static final String UNPROVEN = digest(new Invited(Optional.empty(), Bytes.EMPTY));
+
   private final BrokerAccess access;
   private final Optional<Bytes> ownPin;
 
@@ -100,8 +103,16 @@ final class AccessTable {
         ? Optional.empty()
         : invited.get(open).stream()
             .filter(one -> isFor(one, node))
-            .filter(one -> isDerived(one.accountKey(), node, password))
+            .filter(
+                one ->
+                    one.accountKey().isEmpty()
+                        ? origin == Origin.TLS && !wasRemoved(node)
+                        : isDerived(one.accountKey(), node, password))
             .findFirst();
+  }
+
+  private boolean wasRemoved(NodeId node) {
+    return access.removed().stream().anyMatch(former -> former.node().equals(node));
   }
 
   /** Whether an account that was admitted under this or an earlier table is still valid. */
@@ -116,7 +127,10 @@ final class AccessTable {
           hasMember(account.name())
               && credentialOf(new NodeId(account.name())).equals(account.credential());
       // Joining ends the invitation, but the answer must still arrive over this connection.
-      case INVITED -> hasMember(account.name()) || isInvited(account);
+      case INVITED ->
+          account.credential().equals(UNPROVEN)
+              ? isInvited(account) && !wasRemoved(new NodeId(account.name()))
+              : hasMember(account.name()) || isInvited(account);
     };
   }
 

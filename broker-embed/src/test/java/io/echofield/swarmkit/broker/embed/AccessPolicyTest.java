@@ -19,6 +19,7 @@ import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.MemberPassword;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -169,6 +170,29 @@ class AccessPolicyTest {
         .isEqualTo(new Refused(Refusal.CREDENTIALS, "this code was withdrawn"));
     assertThat(refusal(policy.admit(node("join-1", "join-1", PASSWORD, null))))
         .isEqualTo(Refusal.CREDENTIALS);
+  }
+
+  @Test
+  void aNodeThatHasTakenOverAdmitsUnknownNamesOnlyUntilItKnowsThem() {
+    NodeId van = new NodeId("van");
+    NodeId gone = new NodeId("gone");
+    List<BrokerAccess.Invited> any =
+        List.of(new BrokerAccess.Invited(Optional.empty(), Bytes.EMPTY));
+    List<BrokerAccess.Removed> removed = List.of(new BrokerAccess.Removed(gone, KEY));
+    AccessTable open =
+        new AccessTable(
+            new BrokerAccess(KEY, new TreeMap<>(), false, any, List.of(), removed),
+            Optional.empty());
+    Account guest = open.node(van, KEY, Origin.TLS).orElseThrow();
+    assertThat(open.keeps(guest)).isTrue();
+    assertThat(open.node(van, KEY, Origin.PLAIN_LOOPBACK)).isEmpty();
+    assertThat(open.node(gone, KEY, Origin.TLS)).isEmpty();
+
+    BrokerAccess known =
+        new BrokerAccess(KEY, new TreeMap<>(Map.of(van, KEY)), false, any, List.of());
+    AccessTable later = new AccessTable(known, Optional.empty());
+    assertThat(later.keeps(guest)).as("it must log in as that member").isFalse();
+    assertThat(later.node(van, KEY, Origin.TLS)).isEmpty();
   }
 
   @Test

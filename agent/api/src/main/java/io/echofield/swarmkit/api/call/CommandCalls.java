@@ -57,13 +57,16 @@ final class CommandCalls {
               .changing("invite a machine"),
           CallSignature.of("swarm.withdraw", text("which")).changing("withdraw invitations"),
           CallSignature.of("swarm.leave").changing("leave the swarm"),
-          CallSignature.of("swarm.remove", NODE).changing("remove the member"),
+          CallSignature.of("swarm.remove", NODE, flag("stolen")).changing("remove the member"),
           CallSignature.of("swarm.replace", text("old"), text("new"))
               .changing("replace the member"),
           CallSignature.of("swarm.operator", NODE).changing("make the member an operator"),
           CallSignature.of("swarm.rotate").changing("change the swarm's key"),
           CallSignature.of("swarm.backup", flag("written")).changing("make a recovery file"),
-          CallSignature.of("swarm.recover", text("text").upTo(CallSignature.LONG_CHARACTERS_MAX))
+          CallSignature.of(
+                  "swarm.recover",
+                  text("text").upTo(CallSignature.LONG_CHARACTERS_MAX),
+                  list("links"))
               .changing("take over the authority"),
           CallSignature.of(
                   "join",

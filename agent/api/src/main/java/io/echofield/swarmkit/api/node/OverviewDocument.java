@@ -50,6 +50,9 @@ final class OverviewDocument {
     long needs = problems.stream().filter(Problem::needsPerson).count();
     Reason summary =
         summary(problems, counts.get("ok"), snapshot.peers().size() + 1, ageMillis(snapshot));
+    if (summary.is(Phrase.NOTHING_NEEDS_YOU) && lacksOperator(snapshot)) {
+      summary = new Reason(Phrase.NO_OPERATOR, summary.fields());
+    }
     document.put("headline", headline(needs, summary.with("node", info.node().text())));
     document.put("counts", counts);
     document.put("needs", needs);
@@ -81,6 +84,17 @@ final class OverviewDocument {
         .with("text", MessageCatalog.of(summary))
         .with("short_needs", needs == 0 ? "" : MessageCatalog.of(needed, "short"))
         .with("short_text", ReasonParts.brief(summary));
+  }
+
+  /** Whether this member of a closed swarm reaches no machine that can give it orders. */
+  private static boolean lacksOperator(NodeSnapshot snapshot) {
+    SwarmNode node = snapshot.node();
+    return !node.roster().open()
+        && !node.ledger().operator(node.self())
+        && snapshot.peers().stream()
+            .filter(view -> view.state().isThere())
+            .flatMap(view -> view.author().stream())
+            .noneMatch(node.ledger()::operator);
   }
 
   /** Returns the age of the oldest news of a peer, if this node does not hear of changes. */

@@ -35,6 +35,9 @@ final class OwnProblems {
     if (node.roster().paused()) {
       add(pauseOfSwarm());
     }
+    if (node.roster().keyHolders(node.ledger().reader()).leftOut().contains(node.self())) {
+      add(ProblemCode.KEY_MISSING.reason().with("type_on", NodeNames.authorities(node)));
+    }
     if (node.alarms() > 0) {
       add(ProblemCode.FORGED_ENTRIES.reason().with("count", node.alarms()));
     }

@@ -46,5 +46,6 @@ public enum Phrase implements Reason.Code {
   WERE_WELL,
   SOME_WELL,
   NOTHING_NEEDS_YOU,
+  NO_OPERATOR,
   NO_ANSWERS
 }

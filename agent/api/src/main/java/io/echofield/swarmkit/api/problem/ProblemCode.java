@@ -74,6 +74,7 @@ public enum ProblemCode implements ProblemKind {
   // this node
   NOT_RUNNING(YOU, "offline"),
   REMOVED(OPERATOR, "critical"),
+  KEY_MISSING(OPERATOR, "critical"),
   BROKER_PORT_TAKEN(YOU, "critical"),
   BROKER_PORT_OF_SERVICE(YOU, "critical"),
   BROKER_PORT_HIDDEN(YOU, "critical"),

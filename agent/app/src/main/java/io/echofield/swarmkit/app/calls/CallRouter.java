@@ -16,6 +16,7 @@ import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.calls.MembershipFile;
 import io.echofield.swarmkit.app.membership.calls.OwnerAdvice;
+import io.echofield.swarmkit.app.membership.calls.SoleDuties;
 import io.echofield.swarmkit.app.membership.calls.SwarmCreation;
 import io.echofield.swarmkit.app.membership.calls.SwarmInvite;
 import io.echofield.swarmkit.app.membership.calls.SwarmJoin;
@@ -230,6 +231,7 @@ public final class CallRouter implements AgentCalls {
     status.put("closed", node.closed().isPresent());
     node.closed().ifPresent(swarm -> status.put("title", swarm.title()));
     status.put("next_steps", OwnerAdvice.of(node));
+    node.closed().ifPresent(swarm -> status.put("only_here", SoleDuties.of(node, status)));
   }
 
   /** Adds the intervals from which a reader sees how old the data may be. */

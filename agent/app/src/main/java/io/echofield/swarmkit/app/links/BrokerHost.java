@@ -9,6 +9,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.Admissions;
+import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.app.membership.ToolAccounts;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
@@ -66,6 +67,7 @@ public final class BrokerHost implements AutoCloseable {
   private final Optional<BrokerCertificate> certificate;
   private final Optional<Integer> network;
   private final List<Integer> ports;
+  private final TakeoverWindow takeover;
   private final ScheduledExecutorService watch;
 
   // by the watching thread
@@ -86,6 +88,7 @@ public final class BrokerHost implements AutoCloseable {
     this.tools = admissions.tools();
     this.ownTools = clients.stream().map(LocalClient::account).toList();
     this.certificate = certificate;
+    this.takeover = TakeoverWindow.read(new NodeFolders(settings.dataDir()).keys());
     BrokerSetting wanted = settings.broker();
     this.network = wanted.tls().map(HostPort::port);
     this.ports =
@@ -290,6 +293,9 @@ public final class BrokerHost implements AutoCloseable {
     for (Invitation each : invitations.turnedAway(now)) {
       String over = each.end(now).map(Invitation.End::text).orElse("");
       invited.add(new BrokerAccess.Invited(Optional.empty(), each.accountKey(), over));
+    }
+    if (takeover.isOpen(driver, now)) {
+      invited.add(new BrokerAccess.Invited(Optional.empty(), Bytes.EMPTY));
     }
     List<ToolAccount> accounts = new ArrayList<>(tools.all());
     accounts.addAll(ownTools);

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.ledger.Body.RosterItem;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.RemovalCut;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.security.Ed25519Signer;
@@ -63,10 +64,11 @@ public final class Authority {
    * broker said so when it refused this node, which then gets no newer roster.
    */
   public boolean hasLeft() {
-    refused |=
-        driver.links().stream()
-            .flatMap(link -> link.denial().stream())
-            .anyMatch(BrokerAccess.REMOVED::equals);
+    if (driver.links().stream()
+        .flatMap(link -> link.denial().stream())
+        .anyMatch(BrokerAccess.REMOVED::equals)) {
+      toldRemoved();
+    }
     return refused || driver.query(node -> node.roster().revoked().containsKey(node.self())).join();
   }
 
@@ -129,6 +131,20 @@ public final class Authority {
     return find(each -> each.author().equals(author));
   }
 
+  /** Whether this key belongs to an operator that was removed. */
+  boolean wasOperator(Author author) {
+    return driver
+        .query(
+            node -> node.roster().formerMember(author).filter(one -> one.may(Capability.OPERATOR)))
+        .join()
+        .isPresent();
+  }
+
+  /** Records that a member has said that this node was removed. */
+  public void toldRemoved() {
+    refused = true;
+  }
+
   /** Returns the key of another machine that already has this name. */
   public Optional<String> takenBy(NodeId name, Author author) {
     return named(name)
@@ -175,17 +191,30 @@ public final class Authority {
       return;
     }
     RosterItem.Member item = new RosterItem.Member(name, publicKey, capabilities, List.of(), 0);
-    long unused = change(node -> RosterChange.add(item));
+    // A node that lacks the newest key cannot pass it on.
+    long unused =
+        change(
+            node ->
+                new RosterChange(
+                    List.of(item),
+                    List.of(),
+                    Optional.empty(),
+                    node.roster().keyVersion() > identity.keys().keyVersion()));
   }
 
   /**
    * Removes a member and changes the swarm's key. Entries that the member wrote before stay valid.
    *
+   * @param lost whether its entries stay valid also if this node does not have them yet
    * @return the version of the roster
    */
-  public long remove(Author author) throws AgentException, KeyException {
+  public long remove(Author author, boolean lost) throws AgentException, KeyException {
     return change(
-        node -> RosterChange.remove(new RosterItem.Revoke(author, node.ledger().headsOf(author))));
+        node ->
+            RosterChange.remove(
+                lost
+                    ? RemovalCut.open(node.ledger(), author)
+                    : RemovalCut.now(node.ledger(), author)));
   }
 
   /** Changes the swarm's key and returns the new version of the roster. */

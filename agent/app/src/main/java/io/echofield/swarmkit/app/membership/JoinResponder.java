@@ -30,6 +30,10 @@ import org.slf4j.LoggerFactory;
  * an answer arrives, so a lost message does no harm.
  */
 public final class JoinResponder implements AutoCloseable {
+  /** The refusal after which a machine asks again with a new key. */
+  public static final String NEEDS_NEW_KEY =
+      "this machine was an operator and was removed, so it needs a new key";
+
   private static final Logger LOG = LoggerFactory.getLogger(JoinResponder.class);
   private static final int WAITING_MAX = 64;
 
@@ -139,6 +143,11 @@ public final class JoinResponder implements AutoCloseable {
       return EnrolMessage.Grant.refused(
           "\"%s\" forgets old tasks, and this version of EchoField cannot".formatted(here.title()),
           "upgrade this machine, then join with the same code");
+    }
+    if (authority.wasOperator(author)) {
+      // As a plain member, its key would make all nodes drop what it shared and cancelled.
+      return EnrolMessage.Grant.refused(
+          NEEDS_NEW_KEY, "upgrade this machine, then join with the same code");
     }
     Optional<NodeId> known = invitation.node().or(() -> authority.member(author).map(Member::name));
     if (known.isEmpty() && !NodeId.isLegal(wish.name())) {

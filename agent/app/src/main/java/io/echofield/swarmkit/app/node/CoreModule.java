@@ -2,15 +2,19 @@ package io.echofield.swarmkit.app.node;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
+import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.app.ProcessMark;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.folder.ProgramVersion;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.keys.KeyRequests;
+import io.echofield.swarmkit.app.membership.keys.NewSwarm;
+import io.echofield.swarmkit.app.membership.keys.RosterComposer;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
 import io.echofield.swarmkit.app.membership.roster.EnrolmentDispatcher;
+import io.echofield.swarmkit.app.membership.roster.RosterMender;
 import io.echofield.swarmkit.app.membership.roster.RosterResender;
 import io.echofield.swarmkit.app.membership.roster.RosterWatch;
 import io.echofield.swarmkit.app.settings.links.BrokerSelection;
@@ -49,6 +53,7 @@ import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.wire.EntryWire;
 import io.echofield.swarmkit.wire.FrameWire;
 import jakarta.inject.Singleton;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
@@ -225,6 +230,19 @@ public final class CoreModule extends AbstractModule {
     enrolment.handleKeys(courier::received);
     enrolment.awaitWhile(courier::awaitsAnswer);
     return Optional.of(new RosterWatch(identity.keys(), courier));
+  }
+
+  @ProvidesIntoSet
+  AfterCommitHook rosterMender(Settings settings, Identity identity, EntryCodec entries) {
+    Path keys = new NodeFolders(settings.dataDir()).keys();
+    SwarmCredentials swarm = identity.swarm();
+    return new RosterMender(
+        () ->
+            NewSwarm.authority(keys)
+                .filter(key -> swarm.authorityPublicKey().equals(Optional.of(key.publicKey())))
+                .map(key -> new RosterComposer(swarm.swarmId(), key, entries, new SecureRandom())),
+        identity.keys(),
+        new SecureRandom());
   }
 
   @Provides

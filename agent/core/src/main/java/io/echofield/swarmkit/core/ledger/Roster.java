@@ -32,6 +32,11 @@ public interface Roster {
 
   Optional<Member> member(Author author);
 
+  /** Returns a member that was removed as lost: its entries and its orders stay valid (K-20). */
+  default Optional<Member> lost(Author author) {
+    return Optional.empty();
+  }
+
   /**
    * Returns the 32-byte public key of an author, if known from the roster, the authority or this
    * node itself, and in an open swarm also from a peer. Includes revoked members: a key shows who

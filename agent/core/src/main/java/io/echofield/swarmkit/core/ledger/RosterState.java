@@ -44,9 +44,12 @@ public final class RosterState implements Roster {
   private final SortedMap<Integer, RosterVersion> versions = new TreeMap<>();
   private int items;
   private boolean outdated;
+  private boolean forked;
+  private Optional<KeyHolders> keyHolders = Optional.empty();
   // in force
   private int version;
   private int keyVersion;
+  private int ownVersion;
   private final SortedMap<Author, Member> members = new TreeMap<>();
   private final SortedMap<Author, Long> since = new TreeMap<>();
   private final SortedMap<Author, Bytes> named = new TreeMap<>();
@@ -201,6 +204,36 @@ public final class RosterState implements Roster {
     return Optional.ofNullable(former.get(author));
   }
 
+  @Override
+  public Optional<Member> lost(Author author) {
+    return formerMember(author)
+        .filter(any -> revoked.get(author).stream().anyMatch(RemovalCut::isOpen));
+  }
+
+  /** Returns the entries that make this node a member; none if it never was one. */
+  public List<Entry> ownAdmission(LedgerReader reader) {
+    return ownVersion == 0
+        ? List.of()
+        : read(reader, ownVersion, 1).stream()
+            .filter(
+                entry ->
+                    ((Body.RosterItem) entry.body()).item() instanceof Body.RosterItem.Member member
+                        && member.publicKey().equals(own.get(self)))
+            .toList();
+  }
+
+  /** Returns who has the newest key. Reads entries only if two authorities wrote one version. */
+  public KeyHolders keyHolders(LedgerReader reader) {
+    if (keyHolders.isEmpty()) {
+      keyHolders =
+          Optional.of(
+              forked && keyVersion > 0
+                  ? KeyHolders.of(read(reader, versionOfNewestKey(), Integer.MAX_VALUE), this)
+                  : KeyHolders.EXACT);
+    }
+    return keyHolders.get();
+  }
+
   /** Learns a key that a peer sent, only in an open swarm; returns whether it is new. */
   public boolean learn(Bytes publicKey) {
     if (!open() || publicKey.size() != 32 || hearsay.size() >= HEARSAY_KEYS_MAX) {
@@ -225,6 +258,8 @@ public final class RosterState implements Roster {
       RosterVersion its = versions.computeIfAbsent(number, any -> new RosterVersion());
       boolean changes = its.add(stored, self);
       items++;
+      forked |= its.isForked();
+      keyHolders = Optional.empty();
       if (number <= version) {
         outdated |= changes || !its.isComplete();
         keyVersion = Math.max(keyVersion, its.keyVersion());
@@ -262,6 +297,7 @@ public final class RosterState implements Roster {
     outdated = false;
     version = 0;
     keyVersion = 0;
+    ownVersion = 0;
     members.clear();
     since.clear();
     named.clear();
@@ -365,6 +401,7 @@ public final class RosterState implements Roster {
       named.put(author, member.publicKey());
       revoked.remove(author);
       former.remove(author);
+      ownVersion = author.equals(self) ? version : ownVersion;
       since.putIfAbsent(author, change.wallMillis());
       members.put(
           author, new Member(member.name(), author, member.publicKey(), member.capabilities()));

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.ledger;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.EntryId;
+import io.echofield.swarmkit.core.id.LogId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -28,12 +29,16 @@ final class RosterVersion {
   // Two authorities may write the same version: the entry with the lowest ID states its size.
   private Optional<EntryId> lowest = Optional.empty();
   private int announcedItems;
+  private Optional<LogId> log = Optional.empty();
+  private boolean forked;
 
   /** Takes a new item; returns whether it is one of the {@link #changes} for this node. */
   boolean add(StoredEntry stored, Author self) {
     Entry entry = stored.entry();
     Body.RosterItem body = (Body.RosterItem) entry.body();
     items++;
+    forked |= log.filter(other -> !other.equals(entry.log())).isPresent();
+    log = Optional.of(entry.log());
     firstArrival = Math.min(firstArrival, stored.arrival());
     if (lowest.isEmpty() || entry.id().compareTo(lowest.get()) < 0) {
       lowest = Optional.of(entry.id());
@@ -48,6 +53,11 @@ final class RosterVersion {
     long epoch = Integer.toUnsignedLong(entry.log().epoch());
     changes.add(new Change(entry.id(), body.item(), entry.hlc().wallMillis(), epoch));
     return true;
+  }
+
+  /** Whether two authorities wrote it. */
+  boolean isForked() {
+    return forked;
   }
 
   boolean isComplete() {

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Cancels the tasks that no node can finish because a member was removed (C-20). Only operators do
@@ -124,8 +125,8 @@ public final class OrphanedTasks {
   }
 
   private boolean isOfRemoved(TaskView task) {
-    return node.roster.revoked().containsKey(task.creator())
-        || node.roster.revoked().containsKey(task.specEntry().author());
+    return Stream.of(task.creator(), task.specEntry().author())
+        .anyMatch(key -> node.roster.revoked().containsKey(key) && node.roster.lost(key).isEmpty());
   }
 
   private boolean isRemoved(Optional<Author> author) {

@@ -60,6 +60,17 @@ class RevokedLogsTest {
 
   @Test
   @Shows("K-4")
+  void aRemovalKeepsResultsWhoseSignatureHasNotArrived() {
+    sign(log, done.subList(0, 30));
+    List<Body.RosterItem.Revoke> cut = RemovalCut.now(ledger, gone.author());
+    cut.forEach(revoke -> ledger.merge(swarm.rosterItem(2, cut.size(), revoke)));
+    assertThat(roster.member(gone.author())).isEmpty();
+    assertThat(statuses()).containsOnly(TaskStatus.DONE);
+    assertThat(ledger.counts(life(log, TASKS + 1, 1, Phase.FAILED, "later", MORNING))).isFalse();
+  }
+
+  @Test
+  @Shows("K-4")
   void laterEntriesAtOldNumbersAreNotAcceptedAndDisplaceNone() {
     sign(log, done);
     revoke(2, ledger.headsOf(gone.author()));

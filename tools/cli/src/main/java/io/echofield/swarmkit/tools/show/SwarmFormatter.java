@@ -281,8 +281,29 @@ public final class SwarmFormatter {
     return new Lines()
         .add(answer.fill("{node} is no longer a member, and the swarm has a new key."))
         .add("The other members apply this as soon as a link reaches them.")
+        .addIf(
+            answer.flag("authority") && !answer.flag("stolen"),
+            "What it shared and ordered stays valid, also what has not arrived here yet.")
+        .addIf(
+            answer.flag("authority"),
+            "It has the authority key, which cannot be revoked. If it was stolen, only a new",
+            "swarm is safe: move every machine there with echofield join --leave CODE.")
+        .all(failingOrders(answer))
         .all(ended(answer))
         .list();
+  }
+
+  private static List<String> failingOrders(AnswerFields answer) {
+    List<AnswerFields> failing =
+        answer.docs("orders").stream().filter(order -> !order.flag("runs")).toList();
+    Lines lines =
+        new Lines()
+            .addIf(!failing.isEmpty(), "These tasks of it will not run; add them again if needed:");
+    for (AnswerFields order : failing) {
+      String id = order.text("id").substring(0, 8);
+      lines.add("  " + id + order.fill("  {action} on ") + order.shown("node", "any machine"));
+    }
+    return lines.list();
   }
 
   /** Explains that a line that others may still use is no longer valid, and how to replace it. */
@@ -406,19 +427,43 @@ public final class SwarmFormatter {
     return answer.lines(
         "The recovery file of \"{title}\" is {file}.",
         "Keep it on another machine: whoever has it decides who is a member.",
-        "When this machine is lost, type on another member:",
+        "When this machine is lost, type on a member or a new machine:",
         "  echofield swarm recover FILE");
   }
 
-  /** Reports that this node now manages the members. */
-  public static List<String> recovered(AnswerFields answer) {
-    List<String> next =
-        List.of(
-            "echofield swarm remove NODE#the machine that is lost",
-            "echofield swarm invite NAME#a line to paste on the machine NAME",
-            "echofield swarm invite --uses 20#for members that had a link to the lost machine only");
-    String done = answer.fill("{node} can invite and remove members of \"{title}\" now.");
-    return new Lines().add(done).section(next(next)).list();
+  /**
+   * Reports that this node now manages the members, and how they reach it.
+   *
+   * @param start the command that starts the node, if it is not running
+   */
+  public static List<String> recovered(AnswerFields answer, Optional<String> start) {
+    Lines lines =
+        new Lines().add(answer.fill("{node} can invite and remove members of \"{title}\" now."));
+    if (answer.has("addresses")) {
+      lines.add(
+          "Its broker has the key of the lost machine's. Members reconnect automatically",
+          "once their DNS name for that machine, or its address, leads here:");
+      answer.texts("addresses").forEach(address -> lines.add("  " + address));
+    }
+    lines
+        .addIf(
+            answer.flag("admits_unknown"),
+            "Until the first member is back, the broker admits any machine, for one hour at",
+            "most. To get another hour, repeat this command.")
+        .addIf(
+            answer.flag("older_file"),
+            "An earlier release wrote this file. It lacks the key of the lost broker, and",
+            "what a new machine needs. Write a complete one: echofield swarm backup FILE")
+        .addIf(
+            answer.has("broker_problem"),
+            "Other machines do not reach its broker:",
+            answer.fill("  {broker_problem}"));
+    List<String> next = new ArrayList<>();
+    start.ifPresent(command -> next.add(command + "#start this node"));
+    next.add("echofield node list#see which members are back");
+    next.add("echofield swarm invite --uses 20#a line for those that have no link here");
+    next.add("echofield swarm remove NODE#the machine that is lost");
+    return lines.all(past(answer)).section(next(next)).list();
   }
 
   /** Lists commands and their purposes, which follow a {@code #}. */

@@ -65,6 +65,7 @@ final class JoinClient {
 
   private final Invitation invitation;
   private final Signer self;
+  private Signer applicant;
   private final List<Link> links;
   private final Set<LinkName> preferred;
   private final Predicate<Link> foreign;
@@ -105,11 +106,17 @@ final class JoinClient {
       Predicate<Map<LinkName, LinkStatus>> settled) {
     this.invitation = invitation;
     this.self = self;
+    this.applicant = self;
     this.links = new CopyOnWriteArrayList<>(links);
     this.preferred = Set.copyOf(preferred);
     this.foreign = foreign;
     this.more = more;
     this.settled = settled;
+  }
+
+  /** Asks for another key than the one with which its links log in. */
+  void applyAs(Signer key) {
+    applicant = key;
   }
 
   /** Returns the states of the links that are tried. Any thread. */
@@ -137,7 +144,7 @@ final class JoinClient {
     LinkHello hello =
         new LinkHello(guest, 1, HealthJson.offline(guest, 1, System.currentTimeMillis()));
     EnrolMessage.JoinRequest request =
-        JoinMessages.request(invitation, name, swarm, self, new SecureRandom());
+        JoinMessages.request(invitation, name, swarm, applicant, new SecureRandom());
     Bytes message = EnrolWire.encode(request);
     Consumer<Link> starter = link -> link.start(hello, new Listener(link.name(), request));
     links.forEach(starter);
@@ -312,7 +319,8 @@ final class JoinClient {
       if (EnrolWire.isEnrolment(incoming.payload())
           && EnrolWire.decode(incoming.payload()) instanceof Decoded.Accepted<EnrolMessage> message
           && message.value() instanceof EnrolMessage.JoinAnswer answer) {
-        Optional<EnrolMessage.Grant> grant = JoinMessages.grant(invitation, request, self, answer);
+        Optional<EnrolMessage.Grant> grant =
+            JoinMessages.grant(invitation, request, applicant, answer);
         grant.ifPresent(given -> answers.add(new Answer(link, given, Map.of(), Set.of())));
       }
       return true;

@@ -107,7 +107,7 @@ final class OpenTasks {
     return task.counts() && !task.settled() && !(task.body().exclusive() && begun);
   }
 
-  private static List<TaskView> find(SwarmNode node, Predicate<TaskView> which) {
+  static List<TaskView> find(SwarmNode node, Predicate<TaskView> which) {
     List<TaskView> open = new ArrayList<>();
     Optional<TaskKey> after = Optional.empty();
     List<TaskKey> page;

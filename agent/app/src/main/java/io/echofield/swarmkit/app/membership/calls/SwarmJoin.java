@@ -9,9 +9,11 @@ import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.jobs.StartHold;
+import io.echofield.swarmkit.app.membership.JoinResponder;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.InviteCode;
+import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.RosterFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
 import io.echofield.swarmkit.app.node.AgentNode;
@@ -24,9 +26,11 @@ import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import io.echofield.swarmkit.wire.EntryWire;
+import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -113,7 +117,19 @@ public final class SwarmJoin {
     Optional<SwarmId> member =
         belongs ? Optional.of(before.identity().swarm().swarmId()) : Optional.empty();
     JoinRoutes routes = JoinRoutes.of(code, invitation, before, agent.configured(), typed);
-    JoinClient.Answer answer = ask(before, member, invitation, routes);
+    Ed25519Signer key = before.identity().signer();
+    JoinClient.Answer answer = ask(before, key, member, invitation, routes);
+    if (answer.grant().error().equals(JoinResponder.NEEDS_NEW_KEY)) {
+      if (belongs) {
+        before.authority().toldRemoved();
+      }
+      member = Optional.empty();
+      key = Ed25519Signer.generate(new SecureRandom());
+      routes = JoinRoutes.of(code, invitation, before, agent.configured(), typed);
+      answer = ask(before, key, member, invitation, routes);
+    }
+    Optional<Ed25519Signer> newKey =
+        Optional.of(key).filter(its -> !its.author().equals(before.identity().signer().author()));
     EnrolMessage.Grant grant = answer.grant();
     if (!grant.error().isEmpty()) {
       throw new AgentException(Exit.DENIED, grant.error(), grant.next());
@@ -156,6 +172,9 @@ public final class SwarmJoin {
           agent,
           before,
           fresh -> {
+            if (newKey.isPresent()) {
+              NodeKeyFile.write(fresh.keys(), newKey.get());
+            }
             SwarmKeyFile.write(fresh.keys(), swarm(grant));
             if (!grant.roster().isEmpty()) {
               RosterFile.write(fresh.keys(), firstEntries(grant));
@@ -198,7 +217,11 @@ public final class SwarmJoin {
   }
 
   private JoinClient.Answer ask(
-      AgentNode node, Optional<SwarmId> member, Invitation invitation, JoinRoutes routes)
+      AgentNode node,
+      Ed25519Signer key,
+      Optional<SwarmId> member,
+      Invitation invitation,
+      JoinRoutes routes)
       throws AgentException {
     JoinClient client =
         new JoinClient(
@@ -209,6 +232,7 @@ public final class SwarmJoin {
             routes::isForeign,
             () -> routes.announced(node),
             states -> routes.toKeep(states, Set.of(), member.isPresent()).isSettled());
+    client.applyAs(key);
     asking = Optional.of(client);
     try {
       return client.ask(node.settings().nodeId(), member, ANSWER_MILLIS_MAX, agent::isClosed);

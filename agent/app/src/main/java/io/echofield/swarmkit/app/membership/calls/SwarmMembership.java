@@ -17,8 +17,11 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.security.Ed25519Signer;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Lists, removes and replaces the members of this node's closed swarm. */
@@ -90,12 +94,43 @@ public final class SwarmMembership {
     AgentNode node = agent.node();
     Preconditions.closed(node);
     Member member = member(node, arguments.text("node"));
-    Removal removal = remove(node, member);
+    Removal removal = remove(node, member, arguments.flag("stolen"));
     return Documents.of("swarm.remove")
         .with("node", member.name().text())
         .with("key", member.author().toString())
         .with("roster_version", removal.rosterVersion())
-        .with("withdrawn", removal.withdrawn());
+        .with("withdrawn", removal.withdrawn())
+        .with("authority", member.hasAuthority())
+        .with("stolen", arguments.flag("stolen"))
+        .with("orders", node.driver().query(n -> orders(n, member)).join());
+  }
+
+  /** Lists the tasks that a removed operator left waiting for others, and whether each can run. */
+  private static List<Row> orders(SwarmNode node, Member gone) {
+    List<Row> rows = new ArrayList<>();
+    Predicate<TaskView> waits =
+        task ->
+            task.creator().equals(gone.author())
+                && task.status() != TaskStatus.RUNNING
+                && !task.target().equals(Optional.of(gone.author()))
+                && !InternalTasks.has(task);
+    for (TaskView task :
+        gone.may(Capability.OPERATOR) ? OpenTasks.find(node, waits) : List.<TaskView>of()) {
+      boolean refused =
+          node.roster().lost(gone.author()).isEmpty()
+              || TransferKind.of(task).isPresent()
+              || task.target()
+                  .flatMap(node.board()::peer)
+                  .filter(Peer::hasFirstVersion)
+                  .isPresent();
+      rows.add(
+          new Row()
+              .with("id", task.id().toString())
+              .with("action", task.body().action().text())
+              .with("node", task.target().map(node::nameOf).orElse(""))
+              .with("runs", !refused));
+    }
+    return rows;
   }
 
   /**
@@ -109,7 +144,8 @@ public final class SwarmMembership {
    * Removes a member, and withdraws the invitations that it has used or could use: it may know
    * their secret.
    */
-  private static Removal remove(AgentNode node, Member member) throws AgentException, KeyException {
+  private static Removal remove(AgentNode node, Member member, boolean stolen)
+      throws AgentException, KeyException {
     boolean self =
         member.author().equals(node.identity().signer().author())
             || member.name().equals(node.settings().nodeId());
@@ -120,7 +156,17 @@ public final class SwarmMembership {
           "let another member take over first: echofield swarm backup FILE, then there: echofield"
               + " swarm recover FILE");
     }
-    long version = node.authority().remove(member.author());
+    // A strict cut would not stop a thief who has the authority's key.
+    boolean lost = member.hasAuthority() && !stolen;
+    Ed25519Signer unused = node.authority().signer();
+    if (lost && node.driver().query(n -> knowsNothingOf(n, member)).join()) {
+      throw new AgentException(
+          Exit.UNAVAILABLE,
+          "this node has reached no member yet, so it cannot keep what %s shared and ordered"
+              .formatted(member.name()),
+          "wait until echofield node list shows one; to drop all that, add --stolen");
+    }
+    long version = node.authority().remove(member.author(), lost);
     List<Invitation> withdrawn =
         node.admissions()
             .invitations()
@@ -133,6 +179,10 @@ public final class SwarmMembership {
     return new Removal(version, SwarmInvite.rows(withdrawn));
   }
 
+  private static boolean knowsNothingOf(SwarmNode node, Member member) {
+    return node.board().peers().isEmpty() && !node.ledger().hasLogOf(member.author());
+  }
+
   public Map<String, Object> replace(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
     Preconditions.closed(node);
@@ -143,7 +193,7 @@ public final class SwarmMembership {
       throw new IllegalArgumentException(name + " is a member already; choose another name");
     }
     node.admissions().invitations().requireRoom(System.currentTimeMillis());
-    Removal removal = remove(node, old);
+    Removal removal = remove(node, old, false);
     List<TaskView> tasks = node.driver().query(n -> OpenTasks.of(n, old)).join();
     Map<TaskId, TaskId> moved = OpenTasks.add(node.driver(), tasks, Optional.of(name));
     for (TaskId gone : moved.keySet()) {

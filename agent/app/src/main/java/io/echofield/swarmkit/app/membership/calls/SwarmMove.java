@@ -5,6 +5,7 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.ledger.FoldedTasksFile;
 import io.echofield.swarmkit.app.membership.RecoveryMarker;
+import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
@@ -48,7 +49,8 @@ public final class SwarmMove {
           RosterFile.NAME,
           NewSwarm.AUTHORITY_FILE,
           Invitations.NAME,
-          RecoveryMarker.NAME);
+          RecoveryMarker.NAME,
+          TakeoverWindow.NAME);
 
   private static final String PAST = "past";
 

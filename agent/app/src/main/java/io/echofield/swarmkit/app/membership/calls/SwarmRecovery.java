@@ -7,23 +7,39 @@ import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.BrokerSetting;
 import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
+import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.app.membership.RecoveryMarker;
+import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
+import io.echofield.swarmkit.app.membership.keys.MembershipText;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.RecoveryText;
+import io.echofield.swarmkit.app.membership.keys.TakeoverText;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
- * Lets another member take over the authority of a closed swarm, by a recovery file that people
- * keep.
+ * Lets a member or a new machine take over the authority of a closed swarm, by a recovery file that
+ * people keep.
  */
 public final class SwarmRecovery {
   private final NodeHost agent;
@@ -46,7 +62,7 @@ public final class SwarmRecovery {
     } else {
       RecoveryText recovery =
           new RecoveryText(swarm.title(), swarm.credentials().swarmId(), authority);
-      document.put("text", recovery.text());
+      document.put("text", recovery.text() + takeover(node, swarm).text());
     }
     return document;
   }
@@ -55,39 +71,176 @@ public final class SwarmRecovery {
     return new NodeFolders(node.settings().dataDir()).keys();
   }
 
+  private static TakeoverText takeover(AgentNode node, ClosedSwarm swarm) throws KeyException {
+    Optional<HostPort> broker = node.settings().broker().tls();
+    List<String> links = new ArrayList<>();
+    for (LinkSetting link : node.settings().links()) {
+      if (link instanceof MqttLinkSetting mqtt && !mqtt.swarm() && mqtt.userName().isEmpty()) {
+        links.add(mqtt.address());
+      }
+    }
+    return new TakeoverText(
+        swarm.withKey(node.identity().keys()),
+        node.settings().cell(),
+        node.driver()
+            .query(n -> n.roster().read(n.ledger().reader(), 1, TakeoverText.ROSTER_ENTRIES))
+            .join(),
+        links,
+        broker.isPresent() ? BrokerCertificate.loadOrCreate(keys(node)).export() : "",
+        broker.map(HostPort::port).orElse(MqttLinkSetting.TLS_PORT_DEFAULT),
+        broker.isPresent() ? OwnAddresses.all() : List.of());
+  }
+
+  /** Takes over. After an interruption, the same call completes it. */
   public Map<String, Object> recover(Arguments arguments) throws AgentException, KeyException {
+    RecoveryText recovery = RecoveryText.parse(arguments.text("text"));
+    Optional<TakeoverText> more = TakeoverText.parse(arguments.text("text"));
+    List<String> links = arguments.list("links");
+    Map<String, Object> document = Documents.of("swarm.recover");
+    boolean isNew = agent.node().closed().isEmpty();
+    if (isNew) {
+      enter(recovery, more.orElseThrow(SwarmRecovery::tooOld), links, document);
+    }
     AgentNode node = agent.node();
     ClosedSwarm swarm = Preconditions.closed(node);
     node.authority().requireMember();
-    RecoveryText recovery = RecoveryText.parse(arguments.text("text"));
     if (!recovery.swarmId().equals(swarm.credentials().swarmId())) {
       throw new AgentException(
           Exit.DENIED,
           "this recovery file is for \"%s\", but this node belongs to \"%s\""
               .formatted(recovery.title(), swarm.title()),
-          "type it on a member of that swarm");
+          "type it on a member of that swarm, or on a new machine");
     }
     if (!node.authority().isHere()) {
       NewSwarm.keepAuthority(keys(node), recovery.authority());
     }
     node.authority().promote(node.settings().nodeId(), node.identity().signer().publicKey());
     RecoveryMarker.set(keys(node));
-    long version = node.driver().query(n -> n.roster().version()).join();
-    if (agent.brokers().isPresent() && node.settings().broker().tls().isEmpty()) {
-      // The lost node may have been the only broker of the other members.
-      agent.change(node, () -> openBroker(new NodeFolders(node.settings().dataDir())));
-    }
-    Map<String, Object> document = Documents.of("swarm.recover");
     document.put("title", swarm.title());
     document.put("node", node.settings().nodeId().text());
-    document.put("roster_version", version);
-    BrokerAnswer.add(document, agent.node());
+    document.put("roster_version", node.driver().query(n -> n.roster().version()).join());
+    document.put("new_machine", isNew);
+    document.put("older_file", more.isEmpty());
+    if (!isNew) {
+      reconnect(node, more, links);
+    }
+    node = agent.node();
+    if (more.isPresent() && hasBrokerKey(node, more.get())) {
+      int port = more.get().brokerPort();
+      document.put(
+          "addresses",
+          more.get().addresses().stream().map(host -> new HostPort(host, port).text()).toList());
+      document.put(
+          "admits_unknown",
+          TakeoverWindow.read(keys(node)).isOpen(node.driver(), System.currentTimeMillis()));
+    }
+    BrokerAnswer.add(document, node);
     return document;
   }
 
-  private static Void openBroker(NodeFolders folders) throws AgentException {
-    HostPort address = BrokerSetting.everywhere(MqttLinkSetting.TLS_PORT_DEFAULT);
-    StoredSettings.read(folders).withBroker(address).write(folders);
-    return null;
+  private static AgentException tooOld() {
+    return new AgentException(
+        Exit.FAILED,
+        "an earlier release wrote this recovery file: it lacks the swarm's key, the members and the"
+            + " broker's key, so a new machine cannot use it",
+        "type the command on a member; echofield swarm backup FILE there writes a complete file");
+  }
+
+  private static boolean hasBrokerKey(AgentNode node, TakeoverText file) throws KeyException {
+    return node.settings().broker().tls().isPresent()
+        && BrokerCertificate.loadOrCreate(keys(node)).export().equals(file.brokerKey());
+  }
+
+  /**
+   * Moves this node into the swarm, with a new key: its present one may have been removed there.
+   */
+  private void enter(
+      RecoveryText recovery, TakeoverText file, List<String> links, Map<String, Object> document)
+      throws AgentException {
+    AgentNode before = agent.node();
+    Settings configured = agent.configured();
+    String root = file.swarm().credentials().name();
+    JoinRoutes.refuseOther("topic_root", configured.topicRoot(), Settings.TOPIC_ROOT_DEFAULT, root);
+    JoinRoutes.refuseOther("cell", configured.cell(), Settings.CELL_DEFAULT, file.cell());
+    NodeId name = freeName(before.settings().nodeId(), file.roster());
+    StoredSettings linked =
+        StoredSettings.read(new NodeFolders(configured.dataDir()))
+            .withNames(configured)
+            .withName(name)
+            .withTopics(root, file.cell())
+            .withLinks(links.isEmpty() ? file.links() : links);
+    boolean opens = !file.brokerKey().isEmpty() && (agent.brokers().isPresent() || !agent.isLive());
+    StoredSettings kept =
+        opens ? linked.withBroker(BrokerSetting.everywhere(file.brokerPort())) : linked;
+    Settings unused = kept.over(configured); // fails now rather than at the next start
+    Ed25519Signer key = Ed25519Signer.generate(new SecureRandom());
+    SwarmMove.enter(
+        agent,
+        before,
+        fresh -> {
+          new MembershipText(name, key, file.swarm(), file.cell(), file.roster())
+              .install(fresh.keys());
+          NewSwarm.keepAuthority(fresh.keys(), recovery.authority());
+          kept.write(fresh);
+          if (opens) {
+            TakeoverWindow.begin(fresh.keys());
+            BrokerCertificate.install(keys(before), file.brokerKey());
+          }
+        },
+        document);
+  }
+
+  /** A new machine often has the host name of the lost one, which is still a member. */
+  private static NodeId freeName(NodeId wanted, List<Entry> roster) {
+    Set<NodeId> taken = new HashSet<>();
+    for (Entry entry : roster) {
+      if (entry.body() instanceof Body.RosterItem body
+          && body.item() instanceof Body.RosterItem.Member member) {
+        taken.add(member.name());
+      }
+    }
+    String stem =
+        wanted.text().substring(0, Math.min(wanted.text().length(), NodeId.CHARACTERS_MAX - 4));
+    NodeId name = wanted;
+    for (int number = 2; taken.contains(name); number++) {
+      name = new NodeId(stem + "-" + number);
+    }
+    return name;
+  }
+
+  /** Opens the broker of a member: the lost node may have been the only one that others had. */
+  private void reconnect(AgentNode node, Optional<TakeoverText> file, List<String> links)
+      throws AgentException {
+    boolean opens = agent.brokers().isPresent() && node.settings().broker().tls().isEmpty();
+    boolean again = TakeoverWindow.read(keys(node)).beginMillis() > 0;
+    if (!opens && !again && links.isEmpty()) {
+      return;
+    }
+    // Members may have pinned the key that this node has for its hub.
+    Optional<TakeoverText> lost =
+        file.filter(
+            its ->
+                opens && !its.brokerKey().isEmpty() && node.settings().hub().address().isEmpty());
+    int port = lost.map(TakeoverText::brokerPort).orElse(MqttLinkSetting.TLS_PORT_DEFAULT);
+    NodeFolders folders = new NodeFolders(node.settings().dataDir());
+    StoredSettings linked = StoredSettings.read(folders).withLinks(links);
+    StoredSettings kept = opens ? linked.withBroker(BrokerSetting.everywhere(port)) : linked;
+    Settings unused = kept.over(agent.configured());
+    agent.change(
+        node,
+        () -> {
+          try {
+            if (lost.isPresent()) {
+              BrokerCertificate.install(folders.keys(), lost.get().brokerKey());
+            }
+            if (again) {
+              TakeoverWindow.begin(folders.keys());
+            }
+          } catch (KeyException e) {
+            throw new AgentException(Exit.CANNOT_CREATE, e.getMessage(), "", e);
+          }
+          kept.write(folders);
+          return null;
+        });
   }
 }

@@ -41,7 +41,7 @@ public final class NodeKeyFile {
   }
 
   /** Writes the key of a node that has none yet. */
-  static void write(Path keysFolder, Ed25519Signer signer) throws KeyException {
+  public static void write(Path keysFolder, Ed25519Signer signer) throws KeyException {
     SignerFile.write(keysFolder.resolve(NAME), KIND, signer);
   }
 }

@@ -26,7 +26,7 @@ public record RecoveryText(String title, SwarmId swarmId, Ed25519Signer authorit
             KeyText.line(SWARM_ID, swarmId.bytes().hex()),
             KeyText.line(SEED, authority.seed().hex()))
         + "# Whoever has this file decides who is a member of the swarm. Keep it in a safe place.\n"
-        + "# If the node that made it is lost, type on another member:\n"
+        + "# If the node that made it is lost, type on a member or a new machine:\n"
         + "#   echofield swarm recover FILE\n";
   }
 

@@ -48,7 +48,12 @@ public record RosterChange(
   }
 
   public static RosterChange remove(Revoke revoke) {
-    return new RosterChange(List.of(), List.of(revoke), Optional.empty(), true);
+    return remove(List.of(revoke));
+  }
+
+  /** Changes the key, also if there is no revoke. */
+  public static RosterChange remove(List<Revoke> revokes) {
+    return new RosterChange(List.of(), revokes, Optional.empty(), true);
   }
 
   /** Pauses or resumes the swarm. */

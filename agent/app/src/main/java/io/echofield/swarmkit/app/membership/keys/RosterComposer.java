@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.RemovalCut;
 import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.security.Ed25519Signer;
@@ -141,7 +142,10 @@ public final class RosterComposer {
           new Recipient(member.name().text(), member.author(), member.publicKey()));
     }
     for (RosterItem.Revoke revoke : change.removed()) {
-      if (members.remove(revoke.author()) == null) {
+      members.remove(revoke.author());
+      // A lost member is revoked again when a further log of it appears.
+      if (base.members().stream().noneMatch(member -> member.author().equals(revoke.author()))
+          && revoke.heads().stream().noneMatch(RemovalCut::isOpen)) {
         throw new KeyException(revoke.author() + " is no member of the swarm");
       }
     }

@@ -273,6 +273,9 @@ public final class RosterResender {
         boolean quiet = mono - askedMono > 2 * pauseMillis;
         pauseMillis = quiet ? PAUSE_MILLIS : pauseMillis;
         askMono = Math.max(mono + FIRST_PAUSE_MILLIS, askedMono + pauseMillis);
+        if (!removed && (pauseMillis > PAUSE_MILLIS || node.ledger().operator(node.self()))) {
+          introduce(port, node);
+        }
       }
     }
     if (removed) {
@@ -289,6 +292,19 @@ public final class RosterResender {
       int version = (int) node.roster().version();
       LOG.info("frames=unreadable action=ask-for-roster after_version={}", version);
       port.postAll(EnrolWire.encode(requests.make(version, node.roster().items(), random)));
+    }
+  }
+
+  /**
+   * Proves that this node is a member, because peers answer only members that they know. They do
+   * not know one that another authority admitted, or that has taken over with the recovery file.
+   */
+  private static void introduce(RosterPort port, SwarmNode node) {
+    List<Bytes> own =
+        node.roster().ownAdmission(node.ledger().reader()).stream().map(Entry::canonical).toList();
+    if (!own.isEmpty()) {
+      // With the lowest version, no peer takes it for the answer that it was about to send.
+      port.postAll(EnrolWire.encode(new EnrolMessage.KeyAnswer(1, own)));
     }
   }
 

@@ -26,6 +26,7 @@ import io.echofield.swarmkit.tools.doctor.ProgramDiagnoses;
 import io.echofield.swarmkit.tools.doctor.ProxyDiagnosis;
 import io.echofield.swarmkit.tools.doctor.RootCauses;
 import io.echofield.swarmkit.tools.doctor.SecretRemover;
+import io.echofield.swarmkit.tools.doctor.SoleDiagnoses;
 import io.echofield.swarmkit.tools.doctor.SupportBundle;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.DoctorFormatter;
@@ -204,6 +205,7 @@ public final class DoctorCommand extends Subcommand {
       }
     }
     exams.addAll(AgentDiagnoses.of(answers, System.currentTimeMillis()));
+    exams.addAll(SoleDiagnoses.of(answers.get("status")));
   }
 
   private void stopped(Optional<SettingsResult.Loaded> loaded, Optional<Path> folder) {

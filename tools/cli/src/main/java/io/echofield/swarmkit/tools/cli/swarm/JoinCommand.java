@@ -155,7 +155,7 @@ public final class JoinCommand extends Subcommand {
    * Returns the links with absolute paths, since the agent may run in another folder than this
    * command.
    */
-  private List<String> links() {
+  static List<String> absolute(List<String> links) {
     List<String> all = new ArrayList<>();
     for (String link : links) {
       String path = link.startsWith(FOLDER) ? link.substring(FOLDER.length()) : "";
@@ -164,6 +164,11 @@ public final class JoinCommand extends Subcommand {
               ? withFilesHere(link)
               : folder(PathArgument.parse(path)));
     }
+    return all;
+  }
+
+  private List<String> links() {
+    List<String> all = absolute(links);
     if (folder != null) {
       all.add(folder(folder));
     }

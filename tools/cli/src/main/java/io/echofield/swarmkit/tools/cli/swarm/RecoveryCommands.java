@@ -3,18 +3,21 @@ package io.echofield.swarmkit.tools.cli.swarm;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.NewFile;
-import io.echofield.swarmkit.tools.cli.ProgressDisplay;
 import io.echofield.swarmkit.tools.cli.SecretText;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.SwarmFormatter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Commands that prepare for and handle the loss of the machine that manages the members. */
@@ -25,13 +28,13 @@ public final class RecoveryCommands {
       customSynopsis = "echofield swarm backup FILE [-o json]",
       description = {
         "Writes the recovery file of this closed swarm.",
-        "If this machine is lost, any member can use the file to invite and remove machines. Keep",
+        "If this machine is lost, a member or a new machine takes over with the file. Keep",
         "the file on another machine, and treat it like a master key: whoever has it decides who",
         "is a member. Only its owner can read it."
       },
       footer = {
         "  echofield swarm backup /media/usb/north-sea.recovery",
-        "  echofield swarm recover /media/usb/north-sea.recovery   on another member"
+        "  echofield swarm recover /media/usb/north-sea.recovery   on another machine"
       })
   public static final class Backup extends Subcommand {
 
@@ -59,10 +62,12 @@ public final class RecoveryCommands {
   }
 
   @Command(
-      customSynopsis = "echofield swarm recover FILE [-o json]",
+      customSynopsis = "echofield swarm recover FILE [--link URI] [-o json]",
       description = {
-        "Lets this member invite and remove machines, with the recovery file.",
-        "Use it on a member when the machine that managed the members is lost."
+        "Takes over a swarm whose base is lost, with the recovery file.",
+        "Use it on a member, or on a new machine, which becomes one. This machine can then give",
+        "orders, and invite and remove machines. Its broker gets the key of the lost one, so",
+        "members reconnect automatically once the old address or DNS name leads here."
       },
       footer = {
         "  echofield swarm recover /media/usb/north-sea.recovery",
@@ -75,17 +80,27 @@ public final class RecoveryCommands {
         description = "a file from swarm backup, or - for standard input")
     private String file;
 
+    @Option(
+        names = "--link",
+        paramLabel = "URI",
+        description = "a link to the members, as for agent run; may be repeated")
+    private List<String> links = new ArrayList<>();
+
     @Override
     public Integer call() {
       if (globals.isDryRun()) {
         return DryRun.say(globals, "take over the swarm with " + file);
       }
-      try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {
+      try (AgentCalls agent = globals.agent(SwarmClosing.EFFORT)) {
         String text = SecretText.file(globals, file, "recovery file");
         ApiAnswer answer =
-            ProgressDisplay.call(
-                globals, agent, "swarm.recover", Map.of("text", text), "recovering");
-        return print(answer, (doc, colours, now) -> SwarmFormatter.recovered(doc));
+            request("swarm.recover")
+                .with("text", text)
+                .withIf(!links.isEmpty(), "links", JoinCommand.absolute(links))
+                .doing("recovering")
+                .send(agent);
+        Optional<String> start = AgentChoice.startCommand(agent);
+        return print(answer, (doc, colours, now) -> SwarmFormatter.recovered(doc, start));
       }
     }
   }

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.SwarmFormatter;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Commands that manage the members of a closed swarm. */
@@ -49,22 +50,30 @@ public final class SwarmCommands {
   }
 
   @Command(
-      customSynopsis = "echofield swarm remove NODE [-o json]",
+      customSynopsis = "echofield swarm remove NODE [--stolen] [-o json]",
       description = {
         "Removes a machine from the swarm.",
         "The swarm gets a new key, the machine's broker account is deleted, and members ignore",
         "what it writes from now on. Each member applies this as soon as it reaches it over a",
-        "link."
+        "link. If the machine has the authority key, all that it shared and ordered stays valid,",
+        "also what has not arrived here yet."
       },
-      footer = "  echofield swarm remove van-1")
+      footer = {"  echofield swarm remove van-1", "  echofield swarm remove base --stolen"})
   public static final class Remove extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "a name or key from swarm members")
     private String node;
+
+    @Option(
+        names = "--stolen",
+        description =
+            "also for a machine with the authority key: keep only what has arrived here, and let its waiting orders fail")
+    private boolean stolen;
 
     @Override
     public Integer call() {
       return request("swarm.remove")
           .with("node", node)
+          .withIf(stolen, "stolen", true)
           .effort(AgentRequirement.RESTART)
           .doing("removing " + node)
           .intent("remove " + node + " and change the swarm's key")

@@ -1,0 +1,45 @@
+package io.echofield.swarmkit.app.membership.calls;
+
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.node.AgentNode;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.Member;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Finds what the swarm would lose with this machine, as far as this machine knows. */
+public final class SoleDuties {
+  private SoleDuties() {}
+
+  /**
+   * Returns some of {@code orders}, {@code alerts} and {@code meeting}.
+   *
+   * @param status has the other machines that send alerts
+   */
+  public static List<String> of(AgentNode node, Map<String, Object> status) {
+    List<Member> members = node.driver().query(n -> n.roster().members()).join();
+    List<String> duties = new ArrayList<>();
+    if (members.size() < 2) {
+      return duties;
+    }
+    List<Author> operators =
+        members.stream().filter(one -> one.may(Capability.OPERATOR)).map(Member::author).toList();
+    if (operators.equals(List.of(node.identity().signer().author()))) {
+      duties.add("orders");
+    }
+    Settings settings = node.settings();
+    if (!settings.notices().to().isEmpty()
+        && settings.notices().alive().isEmpty()
+        && List.of().equals(status.get("speakers"))
+        && List.of().equals(status.get("speakers_unreachable"))) {
+      duties.add("alerts");
+    }
+    boolean serves = settings.broker().tls().isPresent() || settings.hub().address().isPresent();
+    if (serves && settings.links().isEmpty()) {
+      duties.add("meeting");
+    }
+    return duties;
+  }
+}

@@ -1,0 +1,101 @@
+package io.echofield.swarmkit.app.membership.keys;
+
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.wire.EntryWire;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The part of a recovery file that lets a new machine take over. Its lines are comments, because
+ * earlier releases refuse unknown ones.
+ *
+ * @param roster its first versions, up to about {@value #ROSTER_ENTRIES} entries
+ * @param links to brokers that need no account of their own
+ * @param brokerKey of the lost node's broker, which members have pinned; empty if it had none
+ * @param addresses at which members reached that broker
+ */
+public record TakeoverText(
+    ClosedSwarm swarm,
+    String cell,
+    List<Entry> roster,
+    List<String> links,
+    String brokerKey,
+    int brokerPort,
+    List<String> addresses) {
+  /** Keeps the file below the 64 KiB that every release reads. */
+  public static final int ROSTER_ENTRIES = 96;
+
+  private static final String MARK = "#+ ";
+  private static final String KIND = "echofield-takeover";
+  private static final String CELL = "cell";
+  private static final String ROSTER = "roster";
+  private static final String LINKS = "links";
+  private static final String BROKER_KEY = "broker-key";
+  private static final String BROKER_PORT = "broker-port";
+  private static final String ADDRESSES = "addresses";
+
+  /** Formats the lines that follow a {@link RecoveryText}. */
+  public String text() throws KeyException {
+    return KeyText.format(
+            KIND,
+            SwarmKeyFile.lines(swarm),
+            KeyText.line(CELL, cell),
+            KeyText.line(LINKS, String.join(" ", links)),
+            KeyText.line(ADDRESSES, String.join(" ", addresses)),
+            KeyText.line(BROKER_PORT, Integer.toString(brokerPort)),
+            KeyText.line(BROKER_KEY, brokerKey),
+            KeyText.line(ROSTER, RosterFile.text(roster)))
+        .replaceAll("(?m)^(?=.)", MARK);
+  }
+
+  /**
+   * Finds that part in a recovery file; empty if an earlier release wrote the file.
+   *
+   * @throws KeyException if it is damaged
+   */
+  public static Optional<TakeoverText> parse(String file) throws KeyException {
+    String text =
+        file.lines()
+            .filter(line -> line.startsWith(MARK))
+            .map(line -> line.substring(MARK.length()))
+            .collect(Collectors.joining("\n"));
+    if (text.isEmpty()) {
+      return Optional.empty();
+    }
+    Path source = Path.of("recovery file");
+    List<String> names = new ArrayList<>(SwarmKeyFile.NAMES);
+    names.addAll(List.of(CELL, LINKS, ADDRESSES, BROKER_PORT, BROKER_KEY, ROSTER));
+    KeyText fields = KeyText.parse(source, text, KIND, names, SwarmKeyFile.ENCRYPTED);
+    try {
+      ClosedSwarm swarm = SwarmKeyFile.swarm(fields);
+      EntryWire codec = new EntryWire(new SwarmHash(swarm.credentials().swarmId()));
+      return Optional.of(
+          new TakeoverText(
+              swarm,
+              fields.text(CELL),
+              RosterFile.parse(source, fields.text(ROSTER), codec),
+              words(fields.text(LINKS)),
+              fields.text(BROKER_KEY),
+              Integer.parseInt(fields.text(BROKER_PORT)),
+              words(fields.text(ADDRESSES))));
+    } catch (IllegalArgumentException e) {
+      // Leave out the original message: it may quote a secret.
+      throw new KeyException(source + ": damaged: copy it again", e);
+    }
+  }
+
+  private static List<String> words(String line) {
+    return line.isEmpty() ? List.of() : List.of(line.split(" ", -1));
+  }
+
+  /** Leaves out the secrets: this text may end in a log. */
+  @Override
+  public String toString() {
+    return "takeover of " + swarm.title();
+  }
+}

@@ -1,0 +1,104 @@
+package io.echofield.swarmkit.app.membership.roster;
+
+import io.echofield.swarmkit.app.membership.keys.RosterChange;
+import io.echofield.swarmkit.app.membership.keys.RosterComposer;
+import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
+import io.echofield.swarmkit.core.ledger.Body.RosterItem.Revoke;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.RemovalCut;
+import io.echofield.swarmkit.core.ledger.RosterState;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.driver.AfterCommitHook;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.security.KeyException;
+import java.util.List;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Corrects what an authority decided without knowing the whole ledger: it changes the key until
+ * exactly the members have it (K-21), and accepts further logs of a lost member (K-20). Does
+ * nothing on a node without the authority's key. The node's thread.
+ */
+public final class RosterMender implements AfterCommitHook {
+  /** Shortest wait, in which the rest of a roster arrives. */
+  private static final long WAIT_MILLIS = 2_000;
+
+  /** The longest wait doubles with each change, up to 68 minutes, so two authorities take turns. */
+  private static final int DOUBLINGS_MAX = 10;
+
+  private static final long BACKOFF_ENDS_MILLIS = 86_400_000;
+  private static final long NEVER = Long.MAX_VALUE;
+  private static final Logger LOG = LoggerFactory.getLogger(RosterMender.class);
+
+  /** Reads the authority's key. */
+  public interface Composers {
+    Optional<RosterComposer> create() throws KeyException;
+  }
+
+  // fixed
+  private final Composers composers;
+  private final SwarmKeys keys;
+  private final RandomGenerator random;
+
+  // while the process runs
+  private Optional<RosterComposer> composer = Optional.empty();
+  private int items;
+  private int logs;
+  private long dueMono = NEVER;
+  private long changedMono;
+  private int doublings;
+
+  public RosterMender(Composers composers, SwarmKeys keys, RandomGenerator random) {
+    this.composers = composers;
+    this.keys = keys;
+    this.random = random;
+  }
+
+  @Override
+  public long attend(NodeDriver driver, SwarmNode node, Now now) {
+    return attend(RosterPort.of(driver), node, now);
+  }
+
+  /** As for a driver; returns when to call again. */
+  public long attend(RosterPort port, SwarmNode node, Now now) {
+    RosterState roster = node.roster();
+    if (roster.member(node.self()).filter(Member::hasAuthority).isEmpty()) {
+      return NEVER;
+    }
+    long mono = now.monoMillis();
+    if (roster.items() != items || node.ledger().logs().size() != logs) {
+      items = roster.items();
+      logs = node.ledger().logs().size();
+      doublings = mono - changedMono > BACKOFF_ENDS_MILLIS ? 0 : doublings;
+      dueMono = mono + WAIT_MILLIS + random.nextLong(2 * WAIT_MILLIS << doublings);
+    } else if (mono >= dueMono) {
+      dueMono = NEVER;
+      List<Revoke> more = RemovalCut.missing(node.ledger(), roster);
+      if (!more.isEmpty() || !roster.keyHolders(node.ledger().reader()).exact()) {
+        changedMono = mono;
+        doublings = Math.min(DOUBLINGS_MAX, doublings + 1);
+        write(RosterChange.remove(more), port, node, now);
+      }
+    }
+    return dueMono;
+  }
+
+  private void write(RosterChange change, RosterPort port, SwarmNode node, Now now) {
+    try {
+      composer = composer.isPresent() ? composer : composers.create();
+      if (composer.isPresent()) {
+        RosterComposer.Base base = composer.get().base(node.roster(), node.ledger(), keys);
+        port.importEntries(
+            composer.get().compose(base, change, HybridTime.ofWall(now.wallMillis())));
+        LOG.info("roster={} action=change-key reason=changed-while-apart", base.version() + 1);
+      }
+    } catch (KeyException e) {
+      LOG.warn("swarm_key=unchanged reason=\"{}\" next=\"echofield swarm rotate\"", e.getMessage());
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package io.echofield.swarmkit.core.ledger;
+
+import io.echofield.swarmkit.core.id.Author;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Compares the recipients of the newest swarm key with the members (K-21). They differ if an
+ * authority changed the roster without knowing all of it.
+ *
+ * @param leftOut members that do not have the key
+ * @param exact whether there is one newest key, which all members have and no other machine
+ */
+public record KeyHolders(List<Author> leftOut, boolean exact) {
+  static final KeyHolders EXACT = new KeyHolders(List.of(), true);
+
+  /** What one authority wrote in one version. */
+  private record Change(int version, long epoch) {}
+
+  /** {@code items}: all from the first version that has the newest key. */
+  static KeyHolders of(List<Entry> items, RosterState roster) {
+    Comparator<Change> byEpoch = Comparator.comparingLong(Change::epoch);
+    TreeMap<Change, Set<Author>> given = new TreeMap<>(byEpoch.thenComparingInt(Change::version));
+    Set<Change> admissions = new TreeSet<>(given.comparator());
+    for (Entry entry : items) {
+      Body.RosterItem body = (Body.RosterItem) entry.body();
+      Change change = new Change(body.version(), Integer.toUnsignedLong(entry.log().epoch()));
+      if (body.item() instanceof Body.RosterItem.Member && body.items() == 2) {
+        admissions.add(change); // it passes on a key that exists
+      } else if (body.item() instanceof Body.RosterItem.WrappedKey key
+          && key.keyVersion() == roster.keyVersion()
+          && body.version() <= roster.version()
+          && !roster.isAuthority(key.member())) {
+        given.computeIfAbsent(change, any -> new TreeSet<>()).add(key.member());
+      }
+    }
+    List<Change> made = given.keySet().stream().filter(one -> !admissions.contains(one)).toList();
+    if (made.isEmpty()) {
+      return EXACT; // it is the first key, or the version that brought it is still to come
+    }
+    Set<Author> holders = new TreeSet<>(given.get(made.get(made.size() - 1)));
+    if (made.size() == 1) {
+      given.values().forEach(holders::addAll);
+    }
+    List<Author> members = roster.members().stream().map(Member::author).toList();
+    List<Author> leftOut = members.stream().filter(member -> !holders.contains(member)).toList();
+    return new KeyHolders(
+        leftOut, made.size() == 1 && leftOut.isEmpty() && holders.size() == members.size());
+  }
+}

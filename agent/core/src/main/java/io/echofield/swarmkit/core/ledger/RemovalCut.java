@@ -1,0 +1,72 @@
+package io.echofield.swarmkit.core.ledger;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.Body.RosterItem.Head;
+import io.echofield.swarmkit.core.ledger.Body.RosterItem.Revoke;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Chooses which entries of a member stay accepted after its removal (K-4, K-20). */
+public final class RemovalCut {
+  /** For a head that no signature covers. It selects no branch of a fork. */
+  private static final Bytes NO_CHAIN = Bytes.copyOf(new byte[SwarmHash.CHAIN_BYTES]);
+
+  private RemovalCut() {}
+
+  /** Returns the revokes that keep what this node has of the member, up to the first gap. */
+  public static List<Revoke> now(Ledger ledger, Author member) {
+    List<Head> unsigned = new ArrayList<>();
+    for (LogState log : logsOf(ledger, member)) {
+      long end = log.held().runAfter(log.provenSeq(), log.maxSeq());
+      if (end > log.provenSeq()) {
+        unsigned.add(new Head(log.log().epoch(), end, NO_CHAIN));
+      }
+    }
+    return with(new Revoke(member, ledger.headsOf(member)), unsigned);
+  }
+
+  /** Returns the revokes that keep all entries of the member, also those that arrive later. */
+  public static List<Revoke> open(Ledger ledger, Author member) {
+    // No log has the epoch 0: this head marks the member as lost even if no log of it is known.
+    List<Head> heads = new ArrayList<>(List.of(open(0)));
+    logsOf(ledger, member).forEach(log -> heads.add(open(log.log().epoch())));
+    return with(new Revoke(member, ledger.headsOf(member)), heads);
+  }
+
+  private static Head open(int epoch) {
+    return new Head(epoch, Entry.SEQ_MAX, NO_CHAIN);
+  }
+
+  /** Returns revokes for the logs of lost members that their removal did not know. */
+  public static List<Revoke> missing(Ledger ledger, RosterState roster) {
+    List<Revoke> revokes = new ArrayList<>();
+    for (Author member : roster.revoked().keySet()) {
+      if (roster.lost(member).isPresent()) {
+        for (LogState log : logsOf(ledger, member)) {
+          Head head = open(log.log().epoch());
+          if (!roster.revoked().get(member).contains(head)) {
+            revokes.add(new Revoke(member, List.of(head)));
+          }
+        }
+      }
+    }
+    return revokes;
+  }
+
+  /** Whether a head accepts its whole log. */
+  public static boolean isOpen(Head head) {
+    return head.seq() == Entry.SEQ_MAX;
+  }
+
+  private static List<LogState> logsOf(Ledger ledger, Author member) {
+    return ledger.logs().values().stream()
+        .filter(log -> log.log().author().equals(member))
+        .toList();
+  }
+
+  private static List<Revoke> with(Revoke signed, List<Head> more) {
+    List<Head> heads = more.stream().limit(Ledger.HEADS_MAX).toList();
+    return heads.isEmpty() ? List.of(signed) : List.of(signed, new Revoke(signed.author(), heads));
+  }
+}
