@@ -62,7 +62,10 @@ record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
         .filter(one -> AcceptedFolders.isPlain(one.text(Transfer.PATH)))
         .map(Destinations::partPath)
         .or(() -> marked)
-        .ifPresent(part -> new File(part).delete());
+        .ifPresent(
+            part -> {
+              boolean unused = new File(part).delete();
+            });
     spool.drop(
         id,
         file ->

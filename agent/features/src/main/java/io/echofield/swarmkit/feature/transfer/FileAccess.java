@@ -135,17 +135,15 @@ public final class FileAccess {
     if ((before & ~after & 06) != 0) {
       losers.add("all other users");
     }
+    // The old owner may still read it as a member of the group.
+    String what =
+        (after & 04) != 0 ? "write access" : (after & 040) != 0 ? "the owner's rights" : "access";
     String runs = (before & ~after & 0111) == 0 ? "" : "; it is no longer executable";
     return losers.isEmpty()
         ? runs
         : Texts.format(
             "; %s lost %s: it is now %s:%s, mode %03o%s",
-            Texts.joined(losers),
-            (after & 04) == 0 ? "access" : "write access",
-            now.owner().getName(),
-            now.group().getName(),
-            after,
-            runs);
+            Texts.joined(losers), what, now.owner().getName(), now.group().getName(), after, runs);
   }
 
   /** Java cannot read ACLs; ls marks them with a plus after the mode. */

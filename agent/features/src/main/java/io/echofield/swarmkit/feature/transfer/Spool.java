@@ -93,7 +93,8 @@ final class Spool {
   /** Creates an empty {@link #snapshot}; throws if the disk has no room for so many bytes. */
   synchronized FileChannel createSnapshot(Transfer transfer, long size) throws IOException {
     try (OpenFolder here = open()) {
-      OpenFolder.requireRoom(folder, size, size);
+      // Unlike a log that must arrive, the copy is optional, so it always leaves the reserve.
+      OpenFolder.requireRoom(folder, Offers.SNAPSHOT_BYTES_MAX, size);
       return here.write(snapshot(transfer).getFileName().toString()).truncate(0);
     }
   }

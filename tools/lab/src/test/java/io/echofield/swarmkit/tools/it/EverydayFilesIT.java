@@ -102,7 +102,10 @@ class EverydayFilesIT {
 
     String get = "file get van " + deep + "/Main$Inner.conf --to ";
     assertThat(ok(get + "-").out()).isEqualTo("secret");
-    ok(get + here + "/$copy");
+    assertThat(ok(get + here + "/$copy").out()).doesNotContain("unknown");
+    ok("file get van " + conf + " --to " + folder);
+    assertThat(mode(folder.resolve("app.conf")))
+        .isEqualTo(mode(Files.copy(conf, folder.resolve("by-cp"))));
     assertThat(mode(here.resolve("$copy"))).isEqualTo("rw-------");
     Path link = Files.createSymbolicLink(here.resolve("link"), write(odd, "", "rw-rw----"));
     ok(get + link + " --yes");
