@@ -121,7 +121,7 @@ public final class FileAccess {
   }
 
   /** Returns the clause that names who could use the old file in a way that the new one denies. */
-  private static String loss(PosixFileAttributes old, PosixFileAttributes now, boolean acl) {
+  static String loss(PosixFileAttributes old, PosixFileAttributes now, boolean acl) {
     int before = modeOf(old.permissions());
     int after = modeOf(now.permissions());
     List<String> losers = new ArrayList<>();

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.testing.AlsoAsRoot;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFileAttributes;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@AlsoAsRoot
 class FileAccessTest {
   /** Lets the user 4711 read, and the group do nothing; prints the ACL of a file. */
   private static final String ACL =
@@ -96,6 +99,24 @@ class FileAccessTest {
 
     assertThat(Integer.parseInt(mode(copy), 8) & ~(Integer.parseInt(source, 8) & 0664)).isZero();
     assertThat(copy).hasContent("x");
+  }
+
+  @Test
+  void theResultNamesWhoLostAccess() throws IOException {
+    Path file = file("640");
+    if (ThisUser.isRoot()) {
+      Files.setAttribute(file, "unix:uid", 4711);
+    }
+    PosixFileAttributes old = Files.readAttributes(file, PosixFileAttributes.class);
+    Files.delete(file);
+    PosixFileAttributes now = Files.readAttributes(file("600"), PosixFileAttributes.class);
+
+    assertThat(FileAccess.loss(old, now, false))
+        .startsWith(
+            (ThisUser.isRoot() ? "; user 4711 and group " : "; group ")
+                + old.group().getName()
+                + " lost access")
+        .endsWith("mode 600");
   }
 
   @Test
