@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.driver;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -162,7 +163,12 @@ public final class NodeDriver {
 
   /** Adds a link to the running node and starts it. Any thread. */
   public void addLink(Link link) {
-    inbox.put(l -> l.apply(now -> new Event.LinkAdded(now, link.name())));
+    addLink(link, false);
+  }
+
+  /** As {@link #addLink(Link)}; {@code spare}: see {@link Event.LinkAdded}. */
+  public void addLink(Link link, boolean spare) {
+    inbox.put(l -> l.apply(now -> new Event.LinkAdded(now, link.name(), spare)));
     inbox.put(l -> l.afterwards(() -> links.add(link, loop.session())));
   }
 
@@ -174,8 +180,14 @@ public final class NodeDriver {
     inbox.put(l -> l.apply(now -> new Event.LinkSlowed(now, link, times)));
   }
 
+  /** Sets the members whose last reports the node passes on. Any thread; returns immediately. */
+  public void carry(List<Author> members) {
+    inbox.put(l -> l.apply(now -> new Event.Carries(now, members)));
+  }
+
   /**
-   * Stops a link that {@link #addLink} added, and forgets it. Any thread; returns immediately.
+   * Stops a link that {@link #addLink(Link)} added, and forgets it. Any thread; returns
+   * immediately.
    *
    * @return completes when another link may have its name
    */

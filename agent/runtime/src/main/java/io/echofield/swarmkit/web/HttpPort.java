@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -42,6 +43,16 @@ public final class HttpPort {
    */
   public static HttpPort bind(
       InetSocketAddress address, Optional<SSLContext> tls, CallThreads threads) throws IOException {
+    return bind(address, tls, threads, any -> true);
+  }
+
+  /** Binds a port that closes TLS connections from other addresses than {@code callers}. */
+  public static HttpPort bind(
+      InetSocketAddress address,
+      Optional<SSLContext> tls,
+      CallThreads threads,
+      Predicate<InetAddress> callers)
+      throws IOException {
     limitServers();
     if (tls.isEmpty()) {
       HttpServer plain = HttpServer.create(address, 0);
@@ -57,7 +68,9 @@ public final class HttpPort {
     try {
       return new HttpPort(
           secure,
-          direct ? Optional.empty() : Optional.of(Relay.bind(address, secure.getAddress())));
+          direct
+              ? Optional.empty()
+              : Optional.of(Relay.bind(address, secure.getAddress()).only(callers)));
     } catch (IOException | RuntimeException e) {
       secure.stop(0);
       throw e;

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.web;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /**
  * Passes connections of other machines on to a server on loopback, byte by byte.
@@ -49,6 +51,7 @@ final class Relay {
   private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES);
   private final Set<Pair> pairs = new HashSet<>();
 
+  private volatile Predicate<InetAddress> callers = any -> true;
   private volatile boolean closing;
 
   private Relay(ServerSocketChannel listener, Selector selector, InetSocketAddress server) {
@@ -75,6 +78,12 @@ final class Relay {
       listener.close();
       throw e;
     }
+  }
+
+  /** Closes connections from all other addresses immediately. */
+  Relay only(Predicate<InetAddress> accepted) {
+    callers = accepted;
+    return this;
   }
 
   void start() {
@@ -143,8 +152,10 @@ final class Relay {
   private void accept() {
     try {
       SocketChannel caller = listener.accept();
-      if (caller != null) {
+      if (caller != null && callers.test(caller.socket().getInetAddress())) {
         pairs.add(new Pair(caller));
+      } else if (caller != null) {
+        caller.close();
       }
     } catch (IOException e) {
       LockSupport.parkNanos(PAUSE_NANOS);

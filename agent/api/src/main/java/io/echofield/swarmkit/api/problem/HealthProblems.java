@@ -83,6 +83,17 @@ final class HealthProblems {
             .get()
             .readings()
             .forEach(reading -> pause(machine, view, reading).ifPresent(found::add));
+      } else if (report.filter(last -> last.state() == HealthState.CRITICAL).isPresent()
+          && isVisited(view)) {
+        long reported = view.reportedWallMillis();
+        unwell(snapshot.machine(view), report.get(), reported)
+            .map(
+                problem ->
+                    problem.and(
+                        Phrase.LAST_REPORT
+                            .reason()
+                            .withSpan("span", snapshot.nowMillis() - reported)))
+            .ifPresent(found::add);
       }
     }
     for (TaskView job : jobs.notStopped()) {
@@ -91,6 +102,13 @@ final class HealthProblems {
     }
     stalledTasks.forEach(stalled -> found.add(waiting(stalled)));
     return found;
+  }
+
+  /** Whether silence is usual for a machine, so that its last report is all there is to go by. */
+  private boolean isVisited(PeerView view) {
+    return view.peer().filter(Peer::hasLeft).isEmpty()
+        && (view.via().isPresent()
+            || view.author().filter(snapshot.alarmIndex()::comesAndGoes).isPresent());
   }
 
   private Problem notStopped(TaskView job) {

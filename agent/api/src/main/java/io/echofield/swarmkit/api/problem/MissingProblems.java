@@ -33,13 +33,19 @@ final class MissingProblems {
 
   private final NodeSnapshot snapshot;
   private final Presence presence;
+  private final List<LinkStatus> links;
   private final Map<LinkName, LinkStatus> broken = new TreeMap<>();
   private final List<Problem> found = new ArrayList<>();
 
   MissingProblems(NodeSnapshot snapshot) {
     this.snapshot = snapshot;
     this.presence = new Presence(snapshot.alarmIndex(), snapshot.nowMillis());
-    for (LinkStatus link : snapshot.links()) {
+    // Neighbours come and go, and a shared address may be meant for later.
+    this.links =
+        snapshot.links().stream()
+            .filter(link -> !(link.found() && OwnLinks.isFallback(link.name())))
+            .toList();
+    for (LinkStatus link : links) {
       // A link that was down, also before a restart, is no better because it connects again.
       boolean stillDown =
           link.state() == LinkStatus.State.CONNECTING
@@ -170,7 +176,7 @@ final class MissingProblems {
   }
 
   private Problem down(LinkStatus link) {
-    boolean alone = broken.size() == snapshot.links().size();
+    boolean alone = broken.size() == links.size();
     return new Problem(
             reason(alone ? ProblemCode.LINK_DOWN : ProblemCode.SPARE_LINK_DOWN, link),
             List.of(snapshot.self()))

@@ -69,6 +69,8 @@ final class StoredTexts {
                   ? "shared settings" + after(" ", facts, "number") + after(" from ", facts, "file")
                   : "no more shared settings")
               + after(" for ", facts, "label");
+      case "swarm-links" ->
+          facts.containsKey("a") ? "shared addresses" : "no more shared addresses";
       default -> "a part of the shared settings";
     };
   }

@@ -519,6 +519,34 @@ class ProblemsTest {
   }
 
   @Test
+  void aCarriedReportShowsItsAgeAndItsCriticalReading() {
+    VirtualNode station = huts.get(0);
+    VirtualCell visit = swarm.cell("visit");
+    station.cut(ridge);
+    van.cut(near);
+    reads(station, FULL);
+    run(20);
+    for (VirtualNode node : List.of(van, station)) {
+      node.attach(visit);
+      node.heal(visit);
+    }
+    run(2);
+    long left = base.wallMillis();
+    van.detach(visit);
+    run(120);
+    van.restart();
+    van.carry(List.of(station.author()));
+    van.heal(near);
+    run(1);
+
+    assertThat(brief()).contains("disk-low [hut-1] on-site");
+    assertThat(rows())
+        .anyMatch(row -> row.get("details") instanceof List<?> all && all.contains("last-report"));
+    assertThat(base.core().board().peer(station.author()).orElseThrow().heardWallMillis())
+        .isBetween(left - 5 * MINUTE, left + 1_000);
+  }
+
+  @Test
   void aProblemThatEndedAfterARestartBeginsAgain() {
     reads(van, HOT);
     run(3);

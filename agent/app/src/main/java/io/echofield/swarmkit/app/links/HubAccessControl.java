@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -22,16 +23,17 @@ import java.util.function.Supplier;
  * <p>A member proves that it knows the newest key of the swarm, or that its own key is in the
  * roster: either node may have missed the newest key.
  */
-final class HubAccessControl implements HubAuthenticator {
+public final class HubAccessControl implements HubAuthenticator {
   private final Verifier verifier = new Ed25519Verifier();
   private final Bytes swarmId;
   private final Supplier<Bytes> swarmKey;
   private final Supplier<List<Bytes>> guestKeys;
+  private final BiPredicate<Bytes, Bytes> enrols;
   private volatile Fellows fellows;
 
   /** Members and former members of the swarm, from the roster. */
-  record Fellows(Set<Author> members, Set<Author> removed) {
-    static Fellows of(SwarmNode node) {
+  public record Fellows(Set<Author> members, Set<Author> removed) {
+    public static Fellows of(SwarmNode node) {
       Set<Author> members = new HashSet<>();
       node.roster().members().stream().map(Member::author).forEach(members::add);
       return new Fellows(members, new HashSet<>(node.roster().revoked().keySet()));
@@ -46,13 +48,28 @@ final class HubAccessControl implements HubAuthenticator {
    */
   HubAccessControl(
       Bytes swarmId, Supplier<Bytes> swarmKey, Supplier<List<Bytes>> guestKeys, Fellows fellows) {
+    this(swarmId, swarmKey, guestKeys, fellows, (entry, key) -> false);
+  }
+
+  /**
+   * Guards a hub that also admits members who joined after its roster.
+   *
+   * @param enrols whether an entry is the authority's, and makes a public key a member
+   */
+  public HubAccessControl(
+      Bytes swarmId,
+      Supplier<Bytes> swarmKey,
+      Supplier<List<Bytes>> guestKeys,
+      Fellows fellows,
+      BiPredicate<Bytes, Bytes> enrols) {
+    this.enrols = enrols;
     this.swarmId = swarmId;
     this.swarmKey = swarmKey;
     this.guestKeys = guestKeys;
     this.fellows = fellows;
   }
 
-  void rosterIs(Fellows now) {
+  public void rosterIs(Fellows now) {
     fellows = now;
   }
 
@@ -61,7 +78,8 @@ final class HubAccessControl implements HubAuthenticator {
     Bytes covered = HubLogin.covered(swarmId, statement);
     boolean known =
         isMac(swarmKey.get(), covered, proof)
-            || fellows.members().contains(verifier.author(publicKey));
+            || fellows.members().contains(verifier.author(publicKey))
+            || enrols.test(proof.membership(), publicKey);
     if (known
         && mayStay(publicKey, Rank.MEMBER)
         && verifier.verify(publicKey, covered, proof.signature())) {

@@ -27,6 +27,7 @@ import io.echofield.swarmkit.link.drop.DropLink;
 import io.echofield.swarmkit.link.drop.DropLinkSettings;
 import io.echofield.swarmkit.link.http.HttpLink;
 import io.echofield.swarmkit.link.http.HttpLinkSettings;
+import io.echofield.swarmkit.link.http.HubCredentials;
 import io.echofield.swarmkit.link.meshtastic.MeshtasticLink;
 import io.echofield.swarmkit.link.meshtastic.MeshtasticSettings;
 import io.echofield.swarmkit.link.mqtt.MqttLink;
@@ -169,14 +170,30 @@ public final class LinkModule extends AbstractModule {
    * {@link #forget} when it ends.
    */
   Link found(LinkSetting setting) {
+    return found(setting, Bytes.EMPTY);
+  }
+
+  /** As {@link #found(LinkSetting)}; a hub is shown this node's entry in the roster. */
+  public Link found(LinkSetting setting, Bytes membership) {
     RecordingLink link =
-        setting.fold(broker -> through(Proxies.NONE, broker), this::drop, this::http);
+        setting.fold(
+            broker -> through(Proxies.NONE, broker),
+            this::drop,
+            hub -> http(hub, Proxies.NONE, passport.showing(membership)));
+    link.recorder.markFound();
+    return link;
+  }
+
+  /** Creates a link to an address that an operator shared; call {@link #forget} when it ends. */
+  Link shared(LinkSetting setting) {
+    RecordingLink link =
+        setting.fold(broker -> through(proxies(settings.proxy()), broker), this::drop, this::http);
     link.recorder.markFound();
     return link;
   }
 
   /** Stops publishing notices over a link. */
-  void forget(LinkName gone) {
+  public void forget(LinkName gone) {
     notices.remove(gone);
   }
 
@@ -287,6 +304,10 @@ public final class LinkModule extends AbstractModule {
   }
 
   private RecordingLink http(HttpLinkSetting setting) {
+    return http(setting, proxies(settings.proxy()).evenLocal(), passport);
+  }
+
+  private RecordingLink http(HttpLinkSetting setting, Proxies proxies, HubCredentials login) {
     HttpLinkSettings http =
         new HttpLinkSettings(
             setting.name(),
@@ -298,9 +319,9 @@ public final class LinkModule extends AbstractModule {
                     user ->
                         new HttpLinkSettings.Account(user, () -> password(setting.passwordFile()))),
             tls(setting.security()),
-            proxies(settings.proxy()).evenLocal(),
+            proxies,
             setting.tariff());
-    return new HttpLink(http, passport, new SecureRandom());
+    return new HttpLink(http, login, new SecureRandom());
   }
 
   private Link meshtastic(MeshtasticLinkSetting radio) {

@@ -14,8 +14,10 @@ public final class HubLogin implements HubCredentials {
   private final Ed25519Signer self;
   private final Bytes swarmId;
   private final Supplier<Bytes> secret;
+  private final Bytes membership;
 
-  private HubLogin(Ed25519Signer self, Bytes swarmId, Supplier<Bytes> secret) {
+  private HubLogin(Ed25519Signer self, Bytes swarmId, Supplier<Bytes> secret, Bytes membership) {
+    this.membership = membership;
     this.self = self;
     this.swarmId = swarmId;
     this.secret = secret;
@@ -23,12 +25,20 @@ public final class HubLogin implements HubCredentials {
 
   public static HubLogin member(Identity identity) {
     return new HubLogin(
-        identity.signer(), identity.swarm().swarmId().bytes(), identity.keys()::currentSwarmKey);
+        identity.signer(),
+        identity.swarm().swarmId().bytes(),
+        identity.keys()::currentSwarmKey,
+        Bytes.EMPTY);
   }
 
   /** Returns the credentials of a machine that does not know yet which swarm it will join. */
   public static HubLogin guest(Ed25519Signer self, Bytes accountKey) {
-    return new HubLogin(self, Bytes.EMPTY, () -> accountKey);
+    return new HubLogin(self, Bytes.EMPTY, () -> accountKey, Bytes.EMPTY);
+  }
+
+  /** Returns credentials that also show this entry of the roster. */
+  public HubLogin showing(Bytes entry) {
+    return new HubLogin(self, swarmId, secret, entry);
   }
 
   @Override
@@ -39,7 +49,7 @@ public final class HubLogin implements HubCredentials {
   @Override
   public Proof prove(Bytes statement) {
     Bytes covered = covered(swarmId, statement);
-    return new Proof(mac(secret.get(), covered), self.sign(covered));
+    return new Proof(mac(secret.get(), covered), self.sign(covered), membership);
   }
 
   /** {@code swarmId}: empty for a guest. */

@@ -2,22 +2,32 @@ package io.echofield.swarmkit.app.node;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
+import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.NoticeSetting;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.links.AddressWatch;
 import io.echofield.swarmkit.app.links.BrokerHost;
+import io.echofield.swarmkit.app.links.HubHost;
 import io.echofield.swarmkit.app.links.LinkModule;
+import io.echofield.swarmkit.app.links.NearbyBrokers;
+import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.app.links.SharedLinksFeature;
+import io.echofield.swarmkit.app.nearby.NearbyFeature;
 import io.echofield.swarmkit.app.root.RootLogs;
+import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.stored.StoredInboxes;
 import io.echofield.swarmkit.broker.LocalClient;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Timers;
 import io.echofield.swarmkit.feature.alerts.AlertOptions;
@@ -45,6 +55,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Binds the context of features, and the ports through which some reach what only the composition
@@ -63,6 +74,53 @@ final class FeaturePorts extends AbstractModule {
   @Singleton
   FeatureContext context() {
     return new NodeFeatureContext(node, NodeFeatureContext.values(node.settings()), timers);
+  }
+
+  @ProvidesIntoSet
+  Feature nearby() {
+    Settings settings = node.settings();
+    if (!node.isLive()
+        || node.closed().isEmpty()
+        || !settings.features().get(Consent.ACCEPTS_NEARBY)) {
+      return new Feature() {};
+    }
+    return new NearbyFeature(
+        settings,
+        node.identity(),
+        node.driver(),
+        node.links().orElseThrow(),
+        () ->
+            node.broker()
+                .filter(BrokerHost::welcomesOthers)
+                .flatMap(BrokerHost::reachable)
+                .map(NearbyBrokers.OwnBroker::port)
+                .orElse(0));
+  }
+
+  @ProvidesIntoSet
+  Feature sharedLinks(DataUseSource dataUse) {
+    return new SharedLinksFeature(
+        node.settings(),
+        node.driver(),
+        node.links().filter(any -> node.closed().isPresent()),
+        dataUse,
+        this::ownLinks);
+  }
+
+  private List<String> ownLinks() {
+    return Stream.concat(
+            node.broker().map(BrokerHost::links).stream(), node.hub().map(HubHost::links).stream())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  @ProvidesIntoSet
+  Feature addressWatch(FeatureContext context) {
+    Settings settings = node.settings();
+    boolean called = settings.broker().tls().isPresent() || settings.hub().tls();
+    return node.isLive() && called
+        ? new AddressWatch(context, OwnAddresses::all)
+        : new Feature() {};
   }
 
   @Provides

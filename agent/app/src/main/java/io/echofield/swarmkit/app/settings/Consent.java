@@ -7,6 +7,7 @@ import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
+import io.echofield.swarmkit.setting.Setting;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -27,16 +28,23 @@ import java.util.stream.Stream;
  *
  * @param orders operators may order a reboot, and a restart of the services that the machine names
  * @param scripts shared settings may bring scripts and schedules
+ * @param nearby members on its local networks may find it, and sync with it directly
  * @param lists those that are not empty
  */
-public record Consent(boolean orders, boolean scripts, SortedMap<Listed, SortedSet<String>> lists) {
-  public static final Consent NONE = new Consent(false, false, new TreeMap<>());
+public record Consent(
+    boolean orders, boolean scripts, boolean nearby, SortedMap<Listed, SortedSet<String>> lists) {
+  public static final Consent NONE = new Consent(false, false, false, new TreeMap<>());
+
+  /** Holds {@link #nearby} in the settings of a node. */
+  public static final Setting<Boolean> ACCEPTS_NEARBY =
+      Setting.flag(SettingKey.ACCEPT_NEARBY.name(), false);
 
   /** Most items in a list. */
   public static final int ITEMS_MAX = 64;
 
   private static final String ORDERS = "orders";
   private static final String SCRIPTS = "scripts";
+  private static final String NEARBY = "nearby";
 
   /** The kinds of consent that name what they apply to. */
   public enum Listed {
@@ -92,6 +100,7 @@ public record Consent(boolean orders, boolean scripts, SortedMap<Listed, SortedS
     return new Consent(
         own.orders().accepted(),
         own.sharing().scripts(),
+        settings.features().get(ACCEPTS_NEARBY),
         each(
             kind ->
                 switch (kind) {
@@ -133,7 +142,7 @@ public record Consent(boolean orders, boolean scripts, SortedMap<Listed, SortedS
             Stream.of(Listed.values())
                 .filter(kind -> word.startsWith(kind.word() + "="))
                 .findFirst();
-        if (word.equals(ORDERS) || word.equals(SCRIPTS)) {
+        if (word.equals(ORDERS) || word.equals(SCRIPTS) || word.equals(NEARBY)) {
           words.add(word);
           open = Optional.empty();
         } else if (begun.isPresent() || open.isPresent()) {
@@ -145,11 +154,12 @@ public record Consent(boolean orders, boolean scripts, SortedMap<Listed, SortedS
           throw new IllegalArgumentException(
               "cannot accept "
                   + Wording.shown(word)
-                  + "; write orders, scripts, repairs=SERVICE, logs=SERVICE, files=FOLDER or upgrades=KEY");
+                  + "; write orders, scripts, nearby, repairs=SERVICE, logs=SERVICE, files=FOLDER or upgrades=KEY");
         }
       }
     }
-    return new Consent(words.contains(ORDERS), words.contains(SCRIPTS), lists);
+    return new Consent(
+        words.contains(ORDERS), words.contains(SCRIPTS), words.contains(NEARBY), lists);
   }
 
   private static String item(Listed kind, String text) {
@@ -180,6 +190,7 @@ public record Consent(boolean orders, boolean scripts, SortedMap<Listed, SortedS
     return new Consent(
         orders || more.orders,
         scripts || more.scripts,
+        nearby || more.nearby,
         each(kind -> Stream.concat(items(kind).stream(), more.items(kind).stream()).toList()));
   }
 
@@ -193,6 +204,7 @@ public record Consent(boolean orders, boolean scripts, SortedMap<Listed, SortedS
     return new Consent(
         orders && !less.orders,
         scripts && !less.scripts,
+        nearby && !less.nearby,
         each(
             kind ->
                 items(kind).stream()
@@ -205,7 +217,7 @@ public record Consent(boolean orders, boolean scripts, SortedMap<Listed, SortedS
   /** Returns its words, which {@link #parse} reads. */
   public List<String> words() {
     List<String> words = new ArrayList<>();
-    Stream.of(orders ? ORDERS : "", scripts ? SCRIPTS : "")
+    Stream.of(orders ? ORDERS : "", scripts ? SCRIPTS : "", nearby ? NEARBY : "")
         .filter(word -> !word.isEmpty())
         .forEach(words::add);
     lists.forEach((kind, items) -> words.add(kind.word() + "=" + String.join(",", items)));

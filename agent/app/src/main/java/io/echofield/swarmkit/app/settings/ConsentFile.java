@@ -96,6 +96,7 @@ public record ConsentFile(Path path, boolean ofRoot) {
         new Consent(
             isTrue(stored, SettingKey.ACCEPT_ORDERS),
             isTrue(stored, SettingKey.ACCEPT_SCRIPTS),
+            isTrue(stored, SettingKey.ACCEPT_NEARBY),
             Consent.each(kind -> items(stored, kind))),
         labels);
   }
@@ -105,7 +106,8 @@ public record ConsentFile(Path path, boolean ofRoot) {
    */
   void addTo(Layer own, List<String> notices) {
     Layer stored = layer(notices);
-    for (SettingKey<Boolean> key : List.of(SettingKey.ACCEPT_ORDERS, SettingKey.ACCEPT_SCRIPTS)) {
+    for (SettingKey<Boolean> key :
+        List.of(SettingKey.ACCEPT_ORDERS, SettingKey.ACCEPT_SCRIPTS, SettingKey.ACCEPT_NEARBY)) {
       if (isTrue(stored, key) && !isTrue(own, key)) {
         own.put(key, stored.get(key));
       }
@@ -193,11 +195,13 @@ public record ConsentFile(Path path, boolean ofRoot) {
         accept:
           orders: %s
           scripts: %s
-        %slabels: {%s}
+        %s%slabels: {%s}
         """
         .formatted(
             content.consent().orders(),
             content.consent().scripts(),
+            // Only if accepted: earlier releases warn of a key that they do not know.
+            content.consent().nearby() ? "  nearby: true\n" : "",
             content.consent().lists().entrySet().stream()
                 .map(list -> "  " + list.getKey().word() + ": " + quoted(list.getValue()) + "\n")
                 .collect(Collectors.joining()),

@@ -65,6 +65,7 @@ final class FileReader {
     FileReader reader = new FileReader(new Section("", file, faults), none, none, faults);
     reader.value(SettingKey.ACCEPT_ORDERS);
     reader.value(SettingKey.ACCEPT_SCRIPTS);
+    reader.value(SettingKey.ACCEPT_NEARBY);
     reader.acceptedLists();
     reader.labels();
     reader.finish();

@@ -160,7 +160,8 @@ public final class SettingsResolver {
         told,
         proxy,
         level,
-        withTransfers(features(), config));
+        withTransfers(features(), config)
+            .with(Consent.ACCEPTS_NEARBY, choose(SettingKey.ACCEPT_NEARBY)));
   }
 
   private SettingValues features() {

@@ -181,7 +181,9 @@ public final class HealthBoard {
                 ? now.peer().session() == news.session() && !isOutdated(news, now.peer())
                 : now.via().isPresent() && !newer(now.peer(), news));
     if (suspect && same && now.suspectSince().isEmpty()) {
-      put(now.suspect(nowWallMillis));
+      // A carried report may be days old: the node has not vanished just now.
+      long heard = now.peer().heardWallMillis();
+      put(now.suspect(!instead && nowWallMillis - heard > maxAgeMillis ? heard : nowWallMillis));
     } else if (!suspect && same && instead && !now.fed()) {
       // Nothing new, but from now on the member reports it.
       long heard = Math.max(now.peer().heardWallMillis(), news.heardWallMillis());

@@ -23,6 +23,9 @@ public final class InternalTasks {
   /** How many finished tasks the swarm keeps; members answer that they know floors. */
   public static final ActionName KEEP = new ActionName("swarm-keep");
 
+  /** The addresses that members dial while they are cut off. */
+  public static final ActionName LINKS = new ActionName("swarm-links");
+
   private static final String NOTIFY = "swarm-notify";
 
   /**
@@ -40,6 +43,7 @@ public final class InternalTasks {
           PAUSE.text(),
           ENCRYPT.text(),
           KEEP.text(),
+          LINKS.text(),
           SettingsTasks.HEAD.text(),
           SettingsTasks.PART.text());
 

@@ -57,12 +57,21 @@ final class EventHandler implements Event.Visitor {
   @Override
   public void linkAdded(Event.LinkAdded linkAdded) {
     node.engine.added(linkAdded.link());
+    if (linkAdded.spare()) {
+      node.engine.standIn(linkAdded.link());
+    }
   }
 
   @Override
   public void linkRemoved(Event.LinkRemoved linkRemoved) {
     node.engine.remove(linkRemoved.link());
+    core.far.linkRemoved(linkRemoved.link());
     cutOff();
+  }
+
+  @Override
+  public void carries(Event.Carries carries) {
+    core.far.carry(carries.members(), node.now);
   }
 
   @Override

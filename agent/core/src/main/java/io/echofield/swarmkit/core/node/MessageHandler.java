@@ -168,7 +168,8 @@ final class MessageHandler {
     private void far(Author member, Message.Beacon beacon, Message.Beacon.Far other) {
       if (!other.author().equals(node.self)) {
         boolean goodbye = other.goodbye() && signed(member);
-        boolean fed = received.channel() == Channel.FEED;
+        // The feed only repeats what this node reported, and would keep the report young for ever.
+        boolean fed = received.channel() == Channel.FEED && !far.carries(other.author());
         peers.reportedBy(member, beacon, other, goodbye, received.retained(), fed);
         far.reportedBy(received.link(), other, node.now);
         writer.runner().claims().distances().reported(claimLink(), member, beacon, other);

@@ -104,6 +104,7 @@ final class UndeliveredEntries {
     boolean order =
         action.equals(SettingsTasks.HEAD)
             || action.equals(InternalTasks.PAUSE)
+            || action.equals(InternalTasks.LINKS)
             || action.equals(InternalTasks.KEEP);
     SortedMap<String, String> facts = new TreeMap<>();
     facts.put("action", action.text());

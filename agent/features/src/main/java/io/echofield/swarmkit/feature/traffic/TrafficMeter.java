@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.traffic;
 
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.time.ClockStep;
 import io.echofield.swarmkit.core.time.WallTime;
@@ -105,9 +106,18 @@ final class TrafficMeter {
         line.seenBytes = link.wireBytes();
         if (moved > 0) {
           line.account.add(now, TrafficAmount.of(moved, line.slower));
+          payer(link.name())
+              .ifPresent(own -> own.account.add(now, TrafficAmount.of(moved, own.slower)));
         }
       }
     }
+  }
+
+  /** A link to a shared address uses the line of the first metered link, and so its budget. */
+  private Optional<Line> payer(LinkName link) {
+    return OwnLinks.isShared(link) && !tariffs.containsKey(link)
+        ? tariffs.keySet().stream().min(LinkName::compareTo).map(lines::get)
+        : Optional.empty();
   }
 
   private void followClock(Now now) {

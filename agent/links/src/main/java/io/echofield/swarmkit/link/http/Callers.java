@@ -189,6 +189,13 @@ final class Callers {
     }
   }
 
+  /** Whether a member is connected and not silent. */
+  boolean anyMember() {
+    long now = LinkThread.monoMillis();
+    return all.values().stream()
+        .anyMatch(each -> each.isMember() && each.silentMillis(now) <= MISSED_MILLIS);
+  }
+
   /** Whether a connected caller has not yet received everything. */
   boolean anybodyWaits() {
     long now = LinkThread.monoMillis();

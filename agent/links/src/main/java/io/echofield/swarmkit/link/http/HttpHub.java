@@ -39,6 +39,8 @@ public final class HttpHub extends RecordingLink {
 
   private static final Logger log = LoggerFactory.getLogger(HttpHub.class);
 
+  private static final String NO_CALLER = "no neighbour is calling";
+
   private static final long LOOK_MILLIS = 1_000;
 
   /** Pause before the next attempt to listen. */
@@ -72,6 +74,9 @@ public final class HttpHub extends RecordingLink {
   private volatile boolean renew;
   private volatile int port;
   private volatile long refusedSinceMillis;
+
+  // guarded by this
+  private boolean called;
 
   /** {@code self}: the key of this node. */
   public HttpHub(HubSettings settings, Author self, HubAuthenticator authenticator) {
@@ -178,12 +183,13 @@ public final class HttpHub extends RecordingLink {
       while (!thread.isStopping()) {
         renew = false;
         Optional<HttpPort> server = listen();
-        if (server.isPresent() && !wasUp) {
+        if (server.isPresent() && !wasUp && settings.neighbours().isEmpty()) {
           wasUp = true;
           events.up();
         }
         while (server.isPresent() && !thread.isStopping() && !renew) {
           callers.look(LinkThread.monoMillis());
+          followCallers();
           thread.sleep(LOOK_MILLIS);
         }
         server.ifPresent(this::close);
@@ -195,6 +201,23 @@ public final class HttpHub extends RecordingLink {
       callers.close();
       handler.end();
     }
+  }
+
+  /** A hub for neighbours without a caller must not make the node believe in a fast link (C-16). */
+  private synchronized void followCallers() {
+    if (settings.neighbours().isPresent() && called != callers.anyMember()) {
+      called = !called;
+      show(called);
+      if (called) {
+        events.up();
+      } else {
+        events.down(NO_CALLER);
+      }
+    }
+  }
+
+  private void show(boolean up) {
+    recorder.enter(up ? State.UP : State.AWAY, up ? "" : NO_CALLER, "");
   }
 
   /** Closes the server, after a moment for the node's last frames. */
@@ -209,9 +232,9 @@ public final class HttpHub extends RecordingLink {
 
   private Optional<HttpPort> listen() {
     try {
-      HttpPort server = handler.open(settings.host(), port, settings.tls());
+      HttpPort server = handler.open(settings, port);
       port = server.port();
-      recorder.enter(State.UP, "", "");
+      show(settings.neighbours().isEmpty());
       log.info("link={} state=up address={} port={}", name(), settings.host(), port);
       return Optional.of(server);
     } catch (IOException | RuntimeException e) {
@@ -243,6 +266,7 @@ public final class HttpHub extends RecordingLink {
    * requests, which it does only within its own cell.
    */
   private void acknowledged(Caller caller) {
+    followCallers();
     boolean answered = caller.isMember() && caller.opening.cell().equals(settings.cell());
     if (answered && caller.hears(Channel.TAIL) && caller.outbound.isEmpty()) {
       kept.receivedBy(caller.author);

@@ -149,6 +149,9 @@ final class HttpSession {
                   out.write(proof.signature().toArray());
                   if (metered()) {
                     out.writeByte(HttpWire.code(Listening.FEED));
+                  } else if (!proof.membership().isEmpty()) {
+                    out.writeByte(0);
+                    out.write(proof.membership().toArray());
                   }
                 }));
     feeds = answer.length > HttpWire.SESSION_BYTES;

@@ -9,8 +9,13 @@ public interface HubCredentials {
    *
    * @param mac 32 bytes, computed with a secret that the hub knows too
    * @param signature 64 bytes, made with the key that the caller presents as its own
+   * @param membership the roster's entry that names this key, for a hub that may lack it; or empty
    */
-  record Proof(Bytes mac, Bytes signature) {}
+  record Proof(Bytes mac, Bytes signature, Bytes membership) {
+    public Proof(Bytes mac, Bytes signature) {
+      this(mac, signature, Bytes.EMPTY);
+    }
+  }
 
   /** Returns the caller's own key, 32 bytes. */
   Bytes publicKey();

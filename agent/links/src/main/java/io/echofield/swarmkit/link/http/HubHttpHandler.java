@@ -3,6 +3,7 @@ package io.echofield.swarmkit.link.http;
 import com.sun.net.httpserver.HttpExchange;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Listening;
@@ -33,7 +34,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import javax.net.ssl.SSLContext;
 
 /**
  * Reads the HTTP calls to a hub and writes its answers.
@@ -99,10 +99,13 @@ final class HubHttpHandler {
   }
 
   /** Starts to listen. */
-  HttpPort open(String host, int port, Optional<Supplier<SSLContext>> tls) throws IOException {
+  HttpPort open(HubSettings hub, int port) throws IOException {
     HttpPort server =
         HttpPort.bind(
-            new InetSocketAddress(host, port), tls.map(context -> context.get()), threads);
+            new InetSocketAddress(hub.host(), port),
+            hub.tls().map(Supplier::get),
+            threads,
+            hub.neighbours().orElse(any -> true));
     server.serve("/", this::handle);
     server.start();
     return server;
@@ -150,10 +153,10 @@ final class HubHttpHandler {
 
   private void open(HubExchange reply, DataInputStream in) throws IOException {
     Opening opening = Opening.read(in);
-    Proof proof =
-        new Proof(
-            HttpWire.fixed(in, HttpWire.MAC_BYTES), HttpWire.fixed(in, HttpWire.SIGNATURE_BYTES));
+    Bytes mac = HttpWire.fixed(in, HttpWire.MAC_BYTES);
+    Bytes signature = HttpWire.fixed(in, HttpWire.SIGNATURE_BYTES);
     Optional<Listening> listening = HttpWire.listening(in.read());
+    Proof proof = new Proof(mac, signature, Bytes.copyOf(in.readNBytes(Entry.BYTES_MAX)));
     Optional<Rank> rank =
         challenges.isGood(opening.challenge())
             ? authenticator.admit(opening.publicKey(), opening.statement(), proof)

@@ -1,7 +1,9 @@
 package io.echofield.swarmkit.link.http;
 
 import io.echofield.swarmkit.core.id.LinkName;
+import java.net.InetAddress;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
@@ -12,6 +14,19 @@ import javax.net.ssl.SSLContext;
  * @param port 0 (a free one) to 65,535
  * @param cell the node receives only sync messages of this cell, {@code [a-z0-9-]{1,32}}
  * @param tls called whenever the hub starts to listen; absent: plain HTTP
+ * @param neighbours present: it accepts TLS connections only from these addresses, and its link is
+ *     up only while a member calls
  */
 public record HubSettings(
-    LinkName name, String host, int port, String cell, Optional<Supplier<SSLContext>> tls) {}
+    LinkName name,
+    String host,
+    int port,
+    String cell,
+    Optional<Supplier<SSLContext>> tls,
+    Optional<Predicate<InetAddress>> neighbours) {
+  /** A hub for callers from anywhere. */
+  public HubSettings(
+      LinkName name, String host, int port, String cell, Optional<Supplier<SSLContext>> tls) {
+    this(name, host, port, cell, tls, Optional.empty());
+  }
+}

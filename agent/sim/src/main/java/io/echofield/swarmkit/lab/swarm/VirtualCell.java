@@ -41,6 +41,9 @@ public final class VirtualCell {
   /** Whether nodes learn that another one's process died, as from a broker. */
   public boolean wills;
 
+  /** Whether it is a local network, which costs nothing even for a metered node. */
+  public boolean free;
+
   /** Capacity of the transport, for all nodes together; 0: unlimited. */
   public long bytesPerSecond;
 

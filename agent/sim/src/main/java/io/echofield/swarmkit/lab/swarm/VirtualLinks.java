@@ -141,7 +141,7 @@ final class VirtualLinks {
     listening.remove(cell);
     tails.remove(cell);
     cell.air.ifPresent(air -> air.connect(node));
-    if (node.metered && !cell.limits().radio()) {
+    if (node.metered && !cell.free && !cell.limits().radio()) {
       listening.put(cell, Listening.FEED);
     }
     connecting.apply(now -> new Event.LinkUp(now, cell.name(), limits(cell)));

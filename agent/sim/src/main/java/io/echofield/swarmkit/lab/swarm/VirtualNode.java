@@ -119,7 +119,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     this.swarm = swarm;
     this.id = id;
     this.keys = swarm.settings().keys().key(id.text());
-    this.cells = cells;
+    this.cells = new ArrayList<>(cells);
     this.links = new VirtualLinks(this);
     this.clock = new VirtualClock(swarm);
   }
@@ -340,6 +340,27 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   /** Takes the link to this cell down; the node notices. */
   public void cut(VirtualCell cell) {
     links.cut(cell);
+  }
+
+  /** Gives the running node a further link, which stays down until {@link #heal}. */
+  public void attach(VirtualCell cell) {
+    cells.add(cell);
+    links.cut(cell);
+    process.apply(now -> new Event.LinkAdded(now, cell.name(), false));
+  }
+
+  /** Removes a link that {@link #attach} added. */
+  public void detach(VirtualCell cell) {
+    cell.disconnect(this);
+    if (running()) {
+      process.apply(now -> new Event.LinkRemoved(now, cell.name()));
+    }
+    cells.remove(cell);
+  }
+
+  /** Sets the members whose last reports the running node passes on. */
+  public void carry(List<Author> members) {
+    process.apply(now -> new Event.Carries(now, members));
   }
 
   public boolean isCut(VirtualCell cell) {

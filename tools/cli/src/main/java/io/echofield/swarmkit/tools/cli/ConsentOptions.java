@@ -15,7 +15,7 @@ public final class ConsentOptions {
       names = "--accept",
       paramLabel = "WHAT",
       description =
-          "what the machine lets operators do: orders, scripts, repairs=SERVICE, logs=SERVICE, files=FOLDER, upgrades=KEY")
+          "what the machine lets operators do: orders, scripts, nearby, repairs=SERVICE, logs=SERVICE, files=FOLDER, upgrades=KEY")
   private List<String> words = new ArrayList<>();
 
   @Option(

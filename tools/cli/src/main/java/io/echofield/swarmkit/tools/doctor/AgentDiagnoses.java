@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.doctor;
 
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
 public final class AgentDiagnoses {
   private static final String BROKER = "broker";
   private static final String CLOCK = "clock";
+  private static final String NEARBY = "nearby";
+  private static final String ADDRESS = "address";
+  private static final String MOVED = "address_changed";
   private static final int NAMES_MAX = 5;
 
   private AgentDiagnoses() {}
@@ -35,7 +39,14 @@ public final class AgentDiagnoses {
     }
     exams.add(clock(answers.getOrDefault("health.show", none), nowMillis));
     exams.addAll(links(answers.getOrDefault("link.list", none)));
-    exams.add(peers(answers.getOrDefault("node.list", none)));
+    nearby(answers.getOrDefault("link.list", none)).ifPresent(exams::add);
+    Diagnosis peers = peers(answers.getOrDefault("node.list", none));
+    AnswerFields links = answers.getOrDefault("link.list", none);
+    if (links.has(MOVED)) {
+      exams.addAll(moved(links.doc(MOVED), answers.getOrDefault("node.list", none), peers));
+    } else {
+      exams.add(peers);
+    }
     overdue(status).ifPresent(exams::add);
     exams.add(health(answers.getOrDefault("health.show", none)));
     return exams;
@@ -113,6 +124,59 @@ public final class AgentDiagnoses {
                 "add one",
                 "echofield agent run --sync-path DIR"))
         : exams;
+  }
+
+  /**
+   * Members that dial an address which this machine has lost are not to blame for their silence.
+   */
+  private static List<Diagnosis> moved(AnswerFields change, AnswerFields nodes, Diagnosis peers) {
+    String found = "changed from " + change.text("before") + " to " + change.text("now");
+    List<String> gone =
+        nodes.docs("nodes").stream()
+            .filter(node -> !node.flag("self") && Lists.isGone(node))
+            .map(node -> node.text("node"))
+            .toList();
+    if (gone.isEmpty()) {
+      String next = "if members have stored the old address, share the new one";
+      return List.of(Diagnosis.note(ADDRESS, found, next, "echofield link share --help"), peers);
+    }
+    return List.of(
+        Diagnosis.fix(
+            ADDRESS,
+            found + "; " + MessageCatalog.names(gone) + " may still dial the old one",
+            "restore the old address and move with `link share`, or paste a new invitation on each",
+            "echofield swarm invite " + gone.get(0)));
+  }
+
+  /** Discovery fails silently, so this says what the node hears. */
+  private static Optional<Diagnosis> nearby(AnswerFields links) {
+    if (!links.has(NEARBY)) {
+      return Optional.empty();
+    }
+    AnswerFields nearby = links.doc(NEARBY);
+    List<String> heard = nearby.texts("heard");
+    String networks = String.join(", ", nearby.texts("networks"));
+    String found =
+        (nearby.flag("cut_off") ? "cut off, announces itself on " : "listens on ")
+            + networks
+            + (heard.isEmpty() ? "" : "; hears " + MessageCatalog.names(heard));
+    boolean met =
+        links.docs("links").stream()
+            .anyMatch(link -> link.flag("found") && !link.texts("listeners").isEmpty());
+    if (!nearby.text("fault").isEmpty()) {
+      return Optional.of(
+          Diagnosis.fix(NEARBY, nearby.text("fault"), "neighbours cannot sync with it", ""));
+    } else if (networks.isEmpty()) {
+      return Optional.of(Diagnosis.note(NEARBY, "this machine is on no local network", "", ""));
+    }
+    return Optional.of(
+        nearby.flag("cut_off") && !met
+            ? Diagnosis.note(
+                NEARBY,
+                found + "; no neighbour is connected",
+                "neighbours need the consent nearby too, and firewalls must let UDP and TCP port 8480 pass",
+                "")
+            : Diagnosis.ok(NEARBY, found));
   }
 
   /** Returns the first machine that should be back by now. */

@@ -256,6 +256,12 @@ public record StoredSettings(
     return new StoredSettings(name, topicRoot, cell, broker, all, inboxes);
   }
 
+  /** With another link in place of one that it has. */
+  public StoredSettings replacing(String link, String by) {
+    List<String> all = links.stream().map(text -> text.equals(link) ? by : text).toList();
+    return new StoredSettings(name, topicRoot, cell, broker, all, inboxes);
+  }
+
   /** With one more place for carried media. */
   public StoredSettings withInbox(Path place) {
     List<String> all = new ArrayList<>(inboxes);
@@ -305,6 +311,18 @@ public record StoredSettings(
           Exit.USAGE,
           "the node finds the link %s automatically as long as that broker is near".formatted(link),
           "write \"discovery: {mdns: false}\" in the configuration");
+    }
+    if (gone.isEmpty() && link.matches("shared-[0-9]+")) {
+      throw new AgentException(
+          Exit.USAGE,
+          "an operator has shared the address of the link " + link,
+          "on an operator: echofield link share --stop; or write \"keep: [links]\" in the configuration");
+    }
+    if (gone.isEmpty() && link.matches("nearby(-[0-9]+)?")) {
+      throw new AgentException(
+          Exit.USAGE,
+          "the node has the link %s as long as it or a neighbour is cut off".formatted(link),
+          "sudo echofield config accept --remove nearby");
     }
     if (gone.isEmpty() && link.equals(OwnLinks.LOCAL.text()) && now.broker().enabled()) {
       throw new AgentException(

@@ -93,6 +93,7 @@ public class SettingKey<T> {
       word(FromMembers.SETTING, FromMembers.HARMLESS, FromMembers::word);
   public static final Value<Boolean> ACCEPT_ORDERS = truth(Orders.SETTING, false);
   public static final Value<Boolean> ACCEPT_SCRIPTS = truth("accept.scripts", false);
+  public static final Value<Boolean> ACCEPT_NEARBY = truth("accept.nearby", false);
   public static final Value<RemedyMode> REMEDY_MODE =
       word("remediation.mode", RemedyMode.DRY_RUN, RemedyMode::word);
   public static final Value<Long> VERIFY =

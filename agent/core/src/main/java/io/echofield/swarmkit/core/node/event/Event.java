@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.node.event;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.Usage;
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -34,6 +35,8 @@ public sealed interface Event {
     void linkRefused(LinkRefused linkRefused);
 
     void linkSlowed(LinkSlowed linkSlowed);
+
+    void carries(Carries carries);
 
     void linkPaced(LinkPaced linkPaced);
 
@@ -92,6 +95,18 @@ public sealed interface Event {
     }
   }
 
+  /** The node passes on the last reports of these members, however old they are. */
+  record Carries(Now now, List<Author> members) implements Event {
+    public Carries {
+      members = List.copyOf(members);
+    }
+
+    @Override
+    public void accept(Visitor visitor) {
+      visitor.carries(this);
+    }
+  }
+
   /** A radio that is up has a new share of its channel; its other limits are the same. */
   record LinkPaced(Now now, LinkName link, LinkLimits limits) implements Event {
     @Override
@@ -100,8 +115,12 @@ public sealed interface Event {
     }
   }
 
-  /** The node got a link that its settings may not name; it is not up yet. */
-  record LinkAdded(Now now, LinkName link) implements Event {
+  /**
+   * The node got a link that its settings may not name; it is not up yet.
+   *
+   * @param spare whether it stands in for other links, so that what they delivered is not pending
+   */
+  record LinkAdded(Now now, LinkName link, boolean spare) implements Event {
     @Override
     public void accept(Visitor visitor) {
       visitor.linkAdded(this);

@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 
 /**
  * Reports to the members on one link the nodes that are reachable only on others (X-45). A node
- * omits what another member has already reported there. A node with one link reports nothing. One
- * thread.
+ * omits what another member has already reported there. A node with one link reports only those
+ * that it carries (N-12). One thread.
  */
 public final class RelayedNodeMonitor {
   /**
@@ -44,6 +44,9 @@ public final class RelayedNodeMonitor {
 
   // while the process runs: the links that were up
   private final SortedSet<LinkName> links = new TreeSet<>();
+
+  // while the process runs: members that it met, once it was told of any
+  private Optional<SortedSet<Author>> carried = Optional.empty();
 
   // while the links are up
   private final SortedMap<LinkName, Audience> audiences = new TreeMap<>();
@@ -131,6 +134,25 @@ public final class RelayedNodeMonitor {
     audiences.remove(link);
   }
 
+  /** A link to neighbours does not make this node a gateway for good. */
+  public void linkRemoved(LinkName link) {
+    if (carried.isPresent()) {
+      linkDown(link);
+      links.remove(link);
+    }
+  }
+
+  /** Sets the members whose last reports are passed on, however old they are. */
+  public void carry(List<Author> members, Now now) {
+    List<Author> added = members.stream().filter(member -> !carries(member)).toList();
+    carried = Optional.of(new TreeSet<>(members));
+    added.forEach(member -> changed(member, now));
+  }
+
+  public boolean carries(Author member) {
+    return carried.filter(members -> members.contains(member)).isPresent();
+  }
+
   /**
    * Takes note of a member's beacon on a link, after the board took it. A new member there has
    * received no reports yet, so they are sent again.
@@ -186,7 +208,7 @@ public final class RelayedNodeMonitor {
 
   private void changed(Author author, Now now) {
     feeds.changed(author, now);
-    if (links.size() < 2) {
+    if (links.size() < 2 && !carries(author)) {
       return;
     }
     Optional<Peer> peer = board.peer(author);
@@ -208,7 +230,7 @@ public final class RelayedNodeMonitor {
   /** Returns the reports for a beacon that is sent on this link now. */
   public List<Message.Beacon.Far> reports(LinkName link, Now now) {
     Audience audience = audiences.get(link);
-    if (audience == null || links.size() < 2) {
+    if (audience == null || (links.size() < 2 && carried.isEmpty())) {
       return List.of();
     }
     long againMillis = settings.healthMaxAgeMillis() / AGAIN_PARTS;
@@ -242,8 +264,9 @@ public final class RelayedNodeMonitor {
     long age = now.wallMillis() - peer.heardWallMillis();
     // The claims of a new peer must allow for a site whose last status was lost (C-17).
     boolean introduces = last == null && onAir.test(peer.author());
-    if ((Math.abs(age) > settings.healthMaxAgeMillis() && !introduces)
-        || engine.hears(link, peer.author(), now.monoMillis())) {
+    boolean due =
+        links.size() > 1 && (Math.abs(age) <= settings.healthMaxAgeMillis() || introduces);
+    if (!(due || carries(peer.author())) || engine.hears(link, peer.author(), now.monoMillis())) {
       return false;
     }
     if (last != null && last.reporter() == Reporter.OTHERS && engine.isFed(link)) {

@@ -151,6 +151,16 @@ public final class SyncEngine {
     gone.remove(name);
   }
 
+  /**
+   * Lets a new link begin where the others are, so that a metered one does not replay the whole
+   * ledger. Reconciliation finds what its peers lack.
+   */
+  public void standIn(LinkName name) {
+    long cursor = links.values().stream().mapToLong(link -> link.outbox.cursor()).max().orElse(0);
+    links.put(name, new LinkSession(name, cursor, context));
+    context.host().cursor(name, cursor);
+  }
+
   /** Whether only an earlier process had this link. Its cursor stays, in case it returns. */
   public boolean isGone(LinkName name) {
     return gone.contains(name);

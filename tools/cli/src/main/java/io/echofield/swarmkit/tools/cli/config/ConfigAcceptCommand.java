@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
       "",
       "  orders              reboot it, and restart the services that it names",
       "  scripts             share scripts and schedules, which never run as root",
+      "  nearby              sync with members on its network when the base is missing",
       "  repairs=nginx,gpsd  shared rules restart these, also in dry-run mode",
       "  logs=nginx,gpsd     fetch the logs of these services, or of a file by its path",
       "  files=/srv/maps     get and put files in these folders",
@@ -53,7 +54,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class ConfigAcceptCommand extends Subcommand {
   private static final Pattern KEYS =
-      Pattern.compile("accept\\.(orders|scripts|repairs|logs|files|upgrades)|labels\\..*");
+      Pattern.compile("accept\\.(orders|scripts|nearby|repairs|logs|files|upgrades)|labels\\..*");
 
   @Parameters(paramLabel = "WHAT", description = "accept this too")
   private List<String> added = new ArrayList<>();
@@ -124,6 +125,7 @@ public final class ConfigAcceptCommand extends Subcommand {
     Table table = new Table(colours, "WHAT", "ACCEPTED", "OPERATORS MAY");
     table.row("orders", consent.orders() ? "yes" : "no", "reboot, and restart named services");
     table.row("scripts", consent.scripts() ? "yes" : "no", "share scripts and schedules");
+    table.row("nearby", consent.nearby() ? "yes" : "no", "reach it through its neighbours");
     for (Consent.Listed kind : Consent.Listed.values()) {
       SortedSet<String> items = consent.items(kind);
       String named =

@@ -21,6 +21,7 @@ import io.echofield.swarmkit.tools.cli.link.BrokerCertificateCommand;
 import io.echofield.swarmkit.tools.cli.link.BrokerCommands;
 import io.echofield.swarmkit.tools.cli.link.BrokerTestCommand;
 import io.echofield.swarmkit.tools.cli.link.LinkCommands;
+import io.echofield.swarmkit.tools.cli.link.LinkShareCommand;
 import io.echofield.swarmkit.tools.cli.link.OutboxCommands;
 import io.echofield.swarmkit.tools.cli.status.HealthCommands;
 import io.echofield.swarmkit.tools.cli.status.HealthHistoryCommand;
@@ -134,10 +135,11 @@ final class CommandTree {
                   CommandEntry.of("test", NoticeCommands.Test::new))),
           CommandEntry.group(
               "link",
-              "link list|show|remove",
-              "Shows and removes links to other nodes.",
+              "link list|show|share|remove",
+              "Shows, shares and removes links to other nodes.",
               CommandEntry.of("list", LinkCommands.Listing::new),
               CommandEntry.of("show", LinkCommands.Show::new),
+              CommandEntry.of("share", LinkShareCommand::new),
               CommandEntry.of("remove", LinkCommands.Remove::new)),
           CommandEntry.group(
               "health",

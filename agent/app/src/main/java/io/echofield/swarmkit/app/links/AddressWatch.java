@@ -1,0 +1,104 @@
+package io.echofield.swarmkit.app.links;
+
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.machine.KernelFiles;
+import io.echofield.swarmkit.store.AtomicFile;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Notices that a node which others call has another address than before, and tells {@code doctor}.
+ * The file {@code addresses} has its addresses, and in a second line when it lost which one.
+ */
+public final class AddressWatch implements Feature {
+  private static final Duration PAUSE = Duration.ofMinutes(1);
+
+  /** A machine that is still missing after this time has other reasons. */
+  private static final long SHOWN_MILLIS = Duration.ofDays(7).toMillis();
+
+  private static final Pattern CHANGE = Pattern.compile("([0-9]{1,15}) (\\S+)");
+
+  private final FeatureContext node;
+  private final Supplier<List<String>> addresses;
+  private final Path file;
+
+  private record Change(long wallMillis, String lost) {}
+
+  /** {@code addresses}: those of the machine now, the best first. */
+  public AddressWatch(FeatureContext node, Supplier<List<String>> addresses) {
+    this.node = node;
+    this.addresses = addresses;
+    this.file = node.dataDir().resolve("addresses");
+  }
+
+  @Override
+  public void start() {
+    node.every(
+        "addresses",
+        Duration.ZERO,
+        PAUSE,
+        () -> look(file, addresses.get(), System.currentTimeMillis()));
+  }
+
+  /**
+   * Records the present addresses, and returns the one that was lost in the last days. One that is
+   * missing without a new one in its place is an outage, not a move.
+   */
+  static synchronized Optional<String> look(Path file, List<String> now, long wallMillis)
+      throws IOException {
+    List<String> lines = KernelFiles.whole(file).lines().toList();
+    List<String> known = lines.isEmpty() ? List.of() : List.of(lines.get(0).split(" ", -1));
+    Optional<Change> earlier =
+        lines.stream()
+            .skip(1)
+            .map(CHANGE::matcher)
+            .filter(Matcher::matches)
+            .map(line -> new Change(Long.parseLong(line.group(1)), line.group(2)))
+            .filter(last -> wallMillis - last.wallMillis() < SHOWN_MILLIS)
+            .findFirst();
+    if (known.containsAll(now)) {
+      return earlier.map(Change::lost);
+    }
+    Optional<Change> change =
+        earlier.filter(last -> now.contains(last.lost())).isPresent()
+            ? Optional.empty()
+            : known.stream()
+                .filter(one -> !now.contains(one))
+                .findFirst()
+                .map(one -> new Change(wallMillis, one))
+                .or(() -> earlier);
+    String text =
+        String.join(" ", now)
+            + "\n"
+            + change.map(last -> last.wallMillis() + " " + last.lost() + "\n").orElse("");
+    AtomicFile.write(
+        file.resolveSibling("addresses.new"), file, text.getBytes(StandardCharsets.UTF_8));
+    return change.map(Change::lost);
+  }
+
+  @Override
+  public void describe(String call, Map<String, Object> answer) {
+    List<String> now = call.equals("link.list") ? addresses.get() : List.of();
+    try {
+      if (!now.isEmpty()) {
+        look(file, now, System.currentTimeMillis())
+            .ifPresent(
+                lost ->
+                    answer.put(
+                        "address_changed", new Row().with("before", lost).with("now", now.get(0))));
+      }
+    } catch (IOException e) {
+      // The timer reports it.
+    }
+  }
+}

@@ -1,0 +1,229 @@
+package io.echofield.swarmkit.app.links;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.DataUseSource;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.settings.links.StoredLink;
+import io.echofield.swarmkit.app.settings.stored.StoredSettings;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.Call;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.MemberRows;
+import io.echofield.swarmkit.feature.OnDemandTimer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/**
+ * Answers {@code link.share} and {@code link.shared}, and follows what operators have shared. It
+ * has a thread only while there are such addresses, or entries arrive.
+ */
+public final class SharedLinksFeature implements Feature {
+  private static final String CALL = "link.share";
+  private static final long LOOK_MILLIS = 2_000;
+
+  /** How long the command waits for the answers of reachable members. */
+  private static final long ANSWERS_MILLIS = 8_000;
+
+  private static final long POLL_MILLIS = 200;
+
+  // fixed
+  private final Settings settings;
+  private final NodeDriver driver;
+  private final NodeClient client;
+  private final Optional<SpareLinks> spares;
+  private final Supplier<List<String>> ownLinks;
+  private final OnDemandTimer timer = new OnDemandTimer("shared-links", this::look);
+
+  // the timer's thread
+  private long arrivals = -1;
+  private Optional<SharedAddresses> shared = Optional.empty();
+
+  /**
+   * Creates the feature.
+   *
+   * @param links empty if the node does not run, or its swarm is open
+   * @param ownLinks those by which others reach this node's broker and hub
+   */
+  public SharedLinksFeature(
+      Settings settings,
+      NodeDriver driver,
+      Optional<LinkModule> links,
+      DataUseSource dataUse,
+      Supplier<List<String>> ownLinks) {
+    this.settings = settings;
+    this.driver = driver;
+    this.client = new NodeClient(driver);
+    this.spares = links.map(made -> new SpareLinks(settings, driver, made, dataUse));
+    this.ownLinks = ownLinks;
+  }
+
+  @Override
+  public void start() {
+    if (spares.isPresent()) {
+      driver.addHook(timer.onEntries(LOOK_MILLIS, () -> true));
+    }
+  }
+
+  private Optional<SharedAddresses> read() {
+    client.untilTrue(node -> node.ledger().recentNext());
+    return client.ask(SharedAddresses::of);
+  }
+
+  private void look() throws AgentException {
+    boolean refuses = settings.remediation().sharing().keeps("links");
+    boolean had = shared.isPresent();
+    long now = client.ask(node -> node.ledger().arrivals());
+    if (now != arrivals) {
+      shared = read();
+      arrivals = now;
+      // A node that cannot write still dials.
+      shared.ifPresent(
+          given -> answer(given, refuses ? SharedAddresses.REFUSED : SharedAddresses.APPLIED));
+    }
+    if (!refuses && (had || shared.isPresent())) {
+      List<String> urls = shared.map(SharedAddresses::urls).orElse(List.of());
+      spares
+          .orElseThrow()
+          .look(
+              urls.stream().filter(url -> !leadsHere(url)).toList(),
+              shared.filter(SharedAddresses::replace).isPresent());
+      if (!urls.isEmpty()) {
+        timer.plan(LOOK_MILLIS);
+      }
+    }
+  }
+
+  private boolean leadsHere(String url) {
+    return ownLinks.get().stream()
+        .anyMatch(own -> new StoredLink(url).hasKeyOf(new StoredLink(own)));
+  }
+
+  private void answer(SharedAddresses given, String answer) {
+    if (client.ask(
+        node ->
+            node.ledger().mayWrite(node.self())
+                && !answer.equals(given.answers(node).get(node.self())))) {
+      ApiAnswer unused = client.command(new Command.AddNote(given.task(), answer), CALL);
+    }
+  }
+
+  @Override
+  public List<Call> calls() {
+    CallSignature share = CallSignature.of(CALL, Argument.list("urls"), Argument.flag("replace"));
+    return List.of(
+        Call.of(
+            share.changing("set the addresses that members dial while they are cut off"),
+            given -> share(given.list("urls"), given.flag("replace"))),
+        Call.of(CallSignature.of("link.shared"), given -> state(read())));
+  }
+
+  private Map<String, Object> share(List<String> typed, boolean replace) {
+    if (!client.ask(node -> !node.roster().open() && node.ledger().operator(node.self()))) {
+      throw new CallRefusal(
+          Exit.DENIED,
+          "only an operator of a closed swarm can share addresses",
+          "see who is one: echofield swarm members");
+    } else if (typed.size() > SharedAddresses.URLS_MAX) {
+      throw new CallRefusal(
+          Exit.USAGE, "at most " + SharedAddresses.URLS_MAX + " addresses can be shared", "");
+    }
+    List<String> urls = typed.stream().map(this::pinned).distinct().toList();
+    Optional<SharedAddresses> present = read();
+    if (!present
+        .map(now -> now.urls().equals(urls) && now.replace() == replace)
+        .orElse(urls.isEmpty())) {
+      client.command(SharedAddresses.share(present, urls, replace), CALL).orRefuse();
+    }
+    Optional<SharedAddresses> now = read();
+    for (long waited = 0;
+        waited < ANSWERS_MILLIS && spares.isPresent() && awaitsAnswer(now);
+        waited += POLL_MILLIS) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+    }
+    return state(now);
+  }
+
+  /** People type only the address: the key is that of this node's own broker, or of its base. */
+  private String pinned(String typed) {
+    StoredLink link = new StoredLink(typed);
+    List<String> known = new ArrayList<>(ownLinks.get());
+    try {
+      known.addAll(StoredSettings.read(new NodeFolders(settings.dataDir())).links());
+    } catch (AgentException e) {
+      throw new CallRefusal(e.exit(), e.getMessage(), e.next(), e);
+    }
+    for (String other : known) {
+      link =
+          link.kind().equals(new StoredLink(other).kind())
+              ? link.withKeyOf(new StoredLink(other))
+              : link;
+    }
+    if (!SharedAddresses.isLegal(link.text())) {
+      // The text is not repeated, because it may hold a password.
+      throw new CallRefusal(
+          Exit.USAGE,
+          "a shared address is mqtts://HOST[:PORT] or https://HOST:PORT, with no user and no option but ?pin=KEY",
+          "for the KEY, type on the machine at that address: echofield broker certificate -o json");
+    }
+    return link.text();
+  }
+
+  private boolean awaitsAnswer(Optional<SharedAddresses> given) {
+    return client.ask(
+        node ->
+            members(node, given, "").stream()
+                .anyMatch(one -> Contact.present(node, one).isPresent()));
+  }
+
+  /** Returns the other members with this answer; the empty one is that of those without any. */
+  private static List<Author> members(
+      SwarmNode node, Optional<SharedAddresses> given, String answer) {
+    Map<Author, String> answers = given.map(one -> one.answers(node)).orElse(Map.of());
+    return node.roster().members().stream()
+        .map(Member::author)
+        .filter(member -> given.isPresent() && !member.equals(node.self()))
+        .filter(member -> answers.getOrDefault(member, "").equals(answer))
+        .toList();
+  }
+
+  private Row state(Optional<SharedAddresses> given) {
+    return client.ask(
+        node ->
+            Documents.of(CALL)
+                .with("urls", given.map(SharedAddresses::urls).orElse(List.of()))
+                .with("replace", given.filter(SharedAddresses::replace).isPresent())
+                .with("applied", MemberRows.of(node, members(node, given, SharedAddresses.APPLIED)))
+                .with("refused", MemberRows.of(node, members(node, given, SharedAddresses.REFUSED)))
+                .with("waiting_for", MemberRows.of(node, members(node, given, ""))));
+  }
+
+  @Override
+  public Set<TaskKey> neededTasks(long afterArrival) {
+    return read().map(given -> Set.of(given.task())).orElse(Set.of());
+  }
+
+  @Override
+  public void stop() {
+    timer.close();
+  }
+}

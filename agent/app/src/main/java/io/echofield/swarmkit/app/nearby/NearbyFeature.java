@@ -1,0 +1,261 @@
+package io.echofield.swarmkit.app.nearby;
+
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.links.Contact;
+import io.echofield.swarmkit.app.links.LinkModule;
+import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.OwnLinks;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.time.TokenBucket;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.link.nearby.Broadcasts;
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.machine.KernelFiles;
+import io.echofield.swarmkit.store.AtomicFile;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a node with the consent {@code nearby} sync with its neighbours, and adds what it hears of
+ * them to {@code link.list}. One thread listens for notices, and looks at the node between them.
+ */
+public final class NearbyFeature implements Feature {
+  private static final Logger LOG = LoggerFactory.getLogger(NearbyFeature.class);
+
+  /**
+   * How often a node with contact reads the machine's networks; one that is cut off does always.
+   */
+  private static final long NETWORKS_MILLIS = 10_000;
+
+  private static final int FILE_BYTES_MAX = Neighbours.CARRIED_MAX * (2 * Author.BYTES + 1);
+  private static final Pattern KEY_ID = Pattern.compile("[0-9a-f]{" + 2 * Author.BYTES + "}");
+
+  // fixed
+  private final Settings settings;
+  private final Identity identity;
+  private final NodeDriver driver;
+  private final LinkModule links;
+  private final IntSupplier brokerPort;
+  private final Path carriedFile;
+  private final Thread thread = Daemons.thread("neighbours", this::run);
+
+  // its thread
+  /** Anybody on the network can send datagrams; 250 hubs send 125 a second. */
+  private final TokenBucket datagrams = new TokenBucket(500, 250);
+
+  private List<Author> carried = List.of();
+  private Optional<HubNotice> announced = Optional.empty();
+  private long announcedMillis;
+  private long networksMillis;
+
+  // any thread
+  private volatile Optional<Broadcasts> socket = Optional.empty();
+  private volatile boolean stopping;
+  private volatile boolean cutOff;
+  private volatile List<String> heard = List.of();
+  private volatile String fault = "";
+
+  /** {@code brokerPort}: where the node's broker listens for other machines now; else 0. */
+  public NearbyFeature(
+      Settings settings,
+      Identity identity,
+      NodeDriver driver,
+      LinkModule links,
+      IntSupplier brokerPort) {
+    this.settings = settings;
+    this.identity = identity;
+    this.driver = driver;
+    this.links = links;
+    this.brokerPort = brokerPort;
+    this.carriedFile = settings.dataDir().resolve("carried");
+  }
+
+  @Override
+  public void start() {
+    thread.start();
+  }
+
+  private void run() {
+    carried = readCarried();
+    Neighbours neighbours =
+        new Neighbours(
+            new Contact(Contact.configured(settings).or(OwnLinks::isShared)),
+            settings.links().stream().anyMatch(link -> link.tariff().isPresent()),
+            carried,
+            (member, taken) -> NeighbourLinks.name(settings, taken),
+            millis());
+    NeighbourLinks own =
+        new NeighbourLinks(
+            settings,
+            identity,
+            driver,
+            links,
+            from -> socket.filter(open -> open.isNeighbour(from)).isPresent());
+    networksMillis = millis() - NETWORKS_MILLIS;
+    while (!stopping) {
+      try {
+        if (socket.isEmpty()) {
+          socket = Optional.of(new Broadcasts());
+        }
+        look(neighbours, own, socket.get());
+        fault = "";
+        listen(neighbours, socket.get());
+      } catch (IOException | AgentException | RuntimeException e) {
+        failed(e);
+      }
+    }
+    socket.ifPresent(Broadcasts::close);
+  }
+
+  private void failed(Exception e) {
+    String reason =
+        (socket.isEmpty() ? "cannot listen on UDP port " + Broadcasts.PORT + ": " : "")
+            + e.getMessage();
+    if (!stopping && !reason.equals(fault)) {
+      LOG.warn("nearby=failed reason=\"{}\"", reason);
+    }
+    fault = reason;
+    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(Neighbours.LOOK_MILLIS));
+  }
+
+  private void look(Neighbours neighbours, NeighbourLinks own, Broadcasts network)
+      throws IOException, AgentException {
+    long now = millis();
+    int broker = brokerPort.getAsInt();
+    if (cutOff || now - networksMillis >= NETWORKS_MILLIS) {
+      networksMillis = now;
+      network.refresh();
+    }
+    Neighbours.Step step =
+        driver
+            .query(
+                node -> {
+                  heard = neighbours.announced().stream().map(node::nameOf).sorted().toList();
+                  return neighbours.look(node, broker != 0, now);
+                })
+            .join();
+    if (step.open() != cutOff) {
+      cutOff = step.open();
+      LOG.info("nearby={}", cutOff ? "cut-off" : "connected");
+    }
+    // Each time, because a core that was rebuilt has forgotten it.
+    if (!step.carried().isEmpty() || !carried.isEmpty() || cutOff) {
+      driver.carry(step.carried());
+    }
+    Optional<HubNotice> notice = own.follow(step, broker);
+    if (notice.isPresent()
+        && (!notice.equals(announced) || now - announcedMillis >= Neighbours.NOTICE_MILLIS)) {
+      announcedMillis = now;
+      network.send(
+          from -> notice.get().signed(identity.signer(), identity.swarm().swarmId(), bytes(from)));
+    }
+    announced = notice;
+    if (!step.carried().equals(carried)) {
+      carried = step.carried();
+      writeCarried();
+    }
+  }
+
+  /** Takes notices until the next look is due, or a new hub makes it due. */
+  private void listen(Neighbours neighbours, Broadcasts network) throws IOException {
+    long end = millis() + Neighbours.LOOK_MILLIS;
+    for (long now = millis(); now < end; now = millis()) {
+      Optional<Broadcasts.Heard> datagram = network.receive((int) (end - now));
+      if (datagram.isPresent() && take(datagram.get(), neighbours)) {
+        // The same hub is about to be heard at its other addresses.
+        end = Math.min(end, millis() + Neighbours.LOOK_MILLIS / 10);
+      }
+    }
+  }
+
+  private boolean take(Broadcasts.Heard datagram, Neighbours neighbours) {
+    Optional<HubNotice> notice =
+        HubNotice.read(datagram.content())
+            .filter(
+                read ->
+                    !read.member().equals(identity.signer().author())
+                        && datagrams.take(1, millis()));
+    SwarmId swarm = identity.swarm().swarmId();
+    boolean valid =
+        notice
+            .flatMap(read -> driver.query(node -> node.roster().member(read.member())).join())
+            .filter(
+                member ->
+                    HubNotice.isSigned(
+                        datagram.content(), member.publicKey(), swarm, bytes(datagram.from())))
+            .isPresent();
+    Neighbours.Place place =
+        new Neighbours.Place(datagram.network(), datagram.from().getHostAddress());
+    long now = millis();
+    return valid && driver.query(node -> neighbours.heard(notice.get(), place, now)).join();
+  }
+
+  private static Bytes bytes(InetAddress address) {
+    return Bytes.copyOf(address.getAddress());
+  }
+
+  private static long millis() {
+    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+  }
+
+  /** A van is often switched off between a station and the base. */
+  private List<Author> readCarried() {
+    return KernelFiles.text(carriedFile, FILE_BYTES_MAX).stream()
+        .flatMap(String::lines)
+        .filter(KEY_ID.asMatchPredicate())
+        .map(id -> new Author(Bytes.ofHex(id)))
+        .toList();
+  }
+
+  private void writeCarried() throws IOException {
+    String text =
+        carried.stream().map(member -> member.bytes().hex() + "\n").collect(Collectors.joining());
+    AtomicFile.write(
+        carriedFile.resolveSibling("carried.new"),
+        carriedFile,
+        text.getBytes(StandardCharsets.US_ASCII));
+  }
+
+  @Override
+  public void describe(String call, Map<String, Object> answer) {
+    if (call.equals("link.list")) {
+      answer.put(
+          "nearby",
+          new Row()
+              .with("cut_off", cutOff)
+              .with("networks", socket.map(Broadcasts::networks).orElse(List.of()))
+              .with("heard", heard)
+              .with("fault", fault));
+    }
+  }
+
+  /** Keeps the links, which belong to the node, but adds none after its return. */
+  @Override
+  public void stop() {
+    stopping = true;
+    socket.ifPresent(Broadcasts::close);
+    LockSupport.unpark(thread);
+    try {
+      thread.join(Neighbours.LOOK_MILLIS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

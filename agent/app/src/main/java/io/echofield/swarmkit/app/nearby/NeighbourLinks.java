@@ -1,0 +1,186 @@
+package io.echofield.swarmkit.app.nearby;
+
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.HostPort;
+import io.echofield.swarmkit.app.HttpLinkSetting;
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting.Security;
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.links.BrokerHost;
+import io.echofield.swarmkit.app.links.HubAccessControl;
+import io.echofield.swarmkit.app.links.HubAccessControl.Fellows;
+import io.echofield.swarmkit.app.links.LinkModule;
+import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.app.settings.links.LinkNames;
+import io.echofield.swarmkit.app.settings.stored.StoredSettings;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.link.http.HttpHub;
+import io.echofield.swarmkit.link.http.HubSettings;
+import io.echofield.swarmkit.link.nearby.Broadcasts;
+import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.security.BrokerCertificate;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Opens and closes the hub and the calls that {@link Neighbours} wants. One thread. */
+final class NeighbourLinks {
+  private static final Logger LOG = LoggerFactory.getLogger(NeighbourLinks.class);
+  private static final String NAME = "nearby";
+
+  // fixed
+  private final Settings settings;
+  private final Identity identity;
+  private final NodeDriver driver;
+  private final LinkModule links;
+  private final Predicate<InetAddress> neighbours;
+
+  private Optional<Open> open = Optional.empty();
+
+  private record Open(HttpHub hub, HubAccessControl guard, Bytes pin) {}
+
+  NeighbourLinks(
+      Settings settings,
+      Identity identity,
+      NodeDriver driver,
+      LinkModule links,
+      Predicate<InetAddress> neighbours) {
+    this.settings = settings;
+    this.identity = identity;
+    this.driver = driver;
+    this.links = links;
+    this.neighbours = neighbours;
+  }
+
+  /** Returns the first free name: the store remembers every name that a link ever had. */
+  static LinkName name(Settings settings, Set<LinkName> taken) {
+    return IntStream.iterate(1, number -> number + 1)
+        .mapToObj(number -> new LinkName(NAME + "-" + number))
+        .filter(name -> !taken.contains(name) && !LinkNames.all(settings).contains(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  /** Carries out a step; returns what to announce, if the hub listens. */
+  Optional<HubNotice> follow(Neighbours.Step step, int brokerPort) throws AgentException {
+    step.end().forEach(this::end);
+    for (Neighbours.Call call : step.begin()) {
+      begin(call);
+    }
+    if (!step.open()) {
+      open.ifPresent(was -> end(was.hub().name()));
+      open = Optional.empty();
+      return Optional.empty();
+    }
+    Fellows fellows = driver.query(Fellows::of).join();
+    Open now = open.isPresent() ? open.get() : open(fellows);
+    open = Optional.of(now);
+    now.guard().rosterIs(fellows);
+    long version = driver.query(node -> node.roster().version()).join();
+    return Optional.of(
+            new HubNotice(
+                identity.signer().author(),
+                version,
+                now.hub().port(),
+                brokerPort,
+                now.pin(),
+                step.linked(),
+                step.served()))
+        .filter(any -> listens(now.hub()));
+  }
+
+  private static boolean listens(HttpHub hub) {
+    return hub.status().state() == LinkStatus.State.UP
+        || hub.status().state() == LinkStatus.State.AWAY;
+  }
+
+  private Open open(Fellows fellows) throws AgentException {
+    BrokerCertificate key = BrokerHost.certificate(new NodeFolders(settings.dataDir()));
+    Bytes authority = identity.swarm().authorityPublicKey().orElseThrow();
+    HubAccessControl guard =
+        new HubAccessControl(
+            identity.swarm().swarmId().bytes(),
+            identity.keys()::currentSwarmKey,
+            List::of,
+            fellows,
+            (entry, publicKey) -> Membership.enrols(entry, publicKey, identity.hash(), authority));
+    HubSettings where =
+        new HubSettings(
+            LinkName.unused(NAME, LinkNames.all(settings)::contains),
+            "0.0.0.0",
+            port(),
+            settings.cell(),
+            Optional.of(() -> Tls.server(key.keyStore(), key.password())),
+            Optional.of(neighbours));
+    HttpHub hub = new HttpHub(where, identity.signer().author(), guard);
+    hub.recorder.markFound();
+    driver.addLink(hub);
+    return new Open(hub, guard, key.pin());
+  }
+
+  /** Returns the usual port, or 0 for any free one if that is taken. */
+  private static int port() {
+    try (ServerSocket trial = new ServerSocket(Broadcasts.PORT)) {
+      return trial.getLocalPort();
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+
+  private void begin(Neighbours.Call call) throws AgentException {
+    HubNotice hub = call.hub();
+    Security pinned = new Security.Pinned(hub.pin());
+    LinkSetting setting =
+        call.broker()
+            ? StoredSettings.draft(
+                    "mqtts://"
+                        + new HostPort(call.host(), hub.brokerPort()).text()
+                        + "?pin="
+                        + OwnAddresses.pinText(hub.pin()),
+                    Origin.DEFAULT,
+                    settings.dataDir())
+                .make()
+                .apply(call.link())
+            : new HttpLinkSetting(
+                call.link(),
+                call.host(),
+                hub.port(),
+                "",
+                Optional.empty(),
+                Optional.empty(),
+                pinned);
+    LOG.info("link={} found={}", call.link(), setting.address());
+    driver.addLink(links.found(setting, membership(hub.rosterVersion())));
+  }
+
+  /** Returns this node's entry in the roster, unless that is older than this version. */
+  private Bytes membership(long version) {
+    Membership.Search search = new Membership.Search(Bytes.EMPTY, OptionalLong.of(version));
+    while (search.nextVersion().isPresent()) {
+      long from = search.nextVersion().getAsLong();
+      search = driver.query(node -> Membership.search(node, from)).join();
+    }
+    return search.entry();
+  }
+
+  /** Returns when another link may have the name. */
+  private void end(LinkName link) {
+    LOG.info("link={} found=no-more", link);
+    links.forget(link);
+    driver.removeLink(link).join();
+  }
+}

@@ -1,0 +1,299 @@
+package io.echofield.swarmkit.app.nearby;
+
+import io.echofield.swarmkit.app.links.Contact;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.time.Backoff;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.BiFunction;
+
+/**
+ * Decides when a node opens its hub, which announced hubs it calls, and whose health it carries
+ * (N-7 to N-12). All nodes prefer the same hubs, so they meet without an election.
+ *
+ * <p>Callers pass the time in monotonic milliseconds, and carry out the steps. The node's thread.
+ */
+public final class Neighbours {
+  /** Interval between two looks. */
+  public static final long LOOK_MILLIS = 2_000;
+
+  /** An unchanged notice is repeated after this time. */
+  public static final long NOTICE_MILLIS = 4_000;
+
+  /** Most calls at a time, on all networks together. */
+  public static final int CALLS_MAX = 6;
+
+  /** On each network one hub to meet at, and a spare one. */
+  private static final int PREFERRED = 2;
+
+  /** A hub is gone after this time without a notice: Wi-Fi loses many broadcasts. */
+  private static final long GONE_MILLIS = 21_000;
+
+  /** How long a call may be down, and a hub unreachable through the preferred ones. */
+  private static final long PATIENCE_MILLIS = 12_000;
+
+  private static final long REST_MILLIS = 2_000;
+  private static final long REST_MILLIS_MAX = 30_000;
+
+  /** Metered nodes wait up to this time, so that mostly one of them pays for a neighbour. */
+  private static final long METERED_WAIT_MILLIS = 20_000;
+
+  /** Addresses of one hub, and members whose health is carried; further ones are ignored. */
+  private static final int PLACES_MAX = 8;
+
+  static final int CARRIED_MAX = 256;
+
+  /** Where a hub was heard: the name of an interface of this machine, and the hub's address. */
+  public record Place(String network, String host) {}
+
+  /** A link to a member's hub, or to its broker. */
+  public record Call(LinkName link, HubNotice hub, String host, boolean broker) {}
+
+  /**
+   * What to do now.
+   *
+   * @param open whether the node's own hub runs and is announced
+   * @param linked for {@link HubNotice#linked}
+   * @param served for {@link HubNotice#served}
+   * @param carried the members whose last reports the node passes on
+   */
+  public record Step(
+      boolean open,
+      boolean linked,
+      boolean served,
+      List<LinkName> end,
+      List<Call> begin,
+      List<Author> carried) {}
+
+  private static final class Hub {
+    /** When each was last heard; IPv4 first. */
+    final SortedMap<Place, Long> places =
+        new TreeMap<>(
+            Comparator.comparing((Place place) -> place.host().contains(":"))
+                .thenComparing(Place::host));
+
+    HubNotice notice;
+    Optional<Call> call = Optional.empty();
+    long upMillis;
+    long reachedMillis;
+    long servedMillis;
+    long restUntilMillis = Long.MIN_VALUE;
+    int failures;
+
+    Author member() {
+      return notice.member();
+    }
+  }
+
+  private static final Comparator<Hub> BROKERS_THEN_LOWEST_KEY =
+      Comparator.comparing((Hub hub) -> hub.notice.brokerPort() == 0).thenComparing(Hub::member);
+
+  // fixed
+  private final Contact contact;
+  private final boolean metered;
+  private final BiFunction<Author, Set<LinkName>, LinkName> naming;
+
+  // while the node runs; both have only members
+  private final SortedMap<Author, Hub> hubs = new TreeMap<>();
+  private final SortedMap<Author, Long> metMillis = new TreeMap<>();
+
+  /**
+   * Creates the decisions of a node that has just started.
+   *
+   * @param metered whether one of its own links is
+   * @param carried as in the last step before the start
+   * @param naming returns the name of a link to a member, which is none of the given ones
+   */
+  public Neighbours(
+      Contact contact,
+      boolean metered,
+      List<Author> carried,
+      BiFunction<Author, Set<LinkName>, LinkName> naming,
+      long nowMillis) {
+    this.contact = contact;
+    this.metered = metered;
+    this.naming = naming;
+    carried.forEach(member -> metMillis.put(member, nowMillis));
+  }
+
+  /** Takes a notice that another member has signed; returns whether its hub is new. */
+  public boolean heard(HubNotice notice, Place place, long nowMillis) {
+    Hub hub = hubs.computeIfAbsent(notice.member(), any -> new Hub());
+    boolean isNew = hub.notice == null;
+    if (isNew) {
+      hub.reachedMillis = nowMillis;
+      hub.servedMillis = nowMillis;
+    }
+    hub.notice = notice;
+    if (hub.places.size() < PLACES_MAX || hub.places.containsKey(place)) {
+      hub.places.put(place, nowMillis);
+    }
+    return isNew;
+  }
+
+  /** Returns the members whose hubs are announced. */
+  public List<Author> announced() {
+    return List.copyOf(hubs.keySet());
+  }
+
+  /** Returns what to do now. {@code ownBroker}: whether this node would announce a broker. */
+  public Step look(SwarmNode node, boolean ownBroker, long nowMillis) {
+    contact.update(node, nowMillis);
+    List<LinkName> end = new ArrayList<>();
+    hubs.values().forEach(hub -> follow(hub, node, nowMillis).ifPresent(end::add));
+    hubs.values().removeIf(hub -> hub.places.isEmpty());
+    List<Hub> wanted = wanted(node, ownBroker, nowMillis);
+    Set<LinkName> names = new TreeSet<>();
+    for (Hub hub : hubs.values()) {
+      if (!wanted.contains(hub)) {
+        hangUp(hub).ifPresent(end::add);
+      }
+      hub.call.ifPresent(call -> names.add(call.link()));
+    }
+    List<Call> begin = new ArrayList<>();
+    for (Hub hub : wanted) {
+      if (hub.call.isEmpty()) {
+        Call call = call(hub, naming.apply(hub.member(), names), node, nowMillis);
+        names.add(call.link());
+        begin.add(call);
+      }
+    }
+    boolean open = contact.isCutOff();
+    boolean served =
+        open
+            && !node.ledger().operator(node.self())
+            && Contact.wanted(node).anyMatch(one -> Contact.present(node, one).isPresent());
+    return new Step(
+        open, open && contact.isLinked(node), served, end, begin, carried(node, nowMillis));
+  }
+
+  /** Updates what is known of a hub; returns its link if that has failed or leads nowhere. */
+  private Optional<LinkName> follow(Hub hub, SwarmNode node, long now) {
+    Optional<Call> up =
+        hub.call.filter(
+            call ->
+                node.links().stream()
+                    .anyMatch(link -> link.up() && link.name().equals(call.link())));
+    if (up.isPresent()) {
+      hub.upMillis = now;
+      hub.failures = 0;
+    }
+    // A broker stops announcing itself once its callers have ended its own isolation.
+    if (up.filter(Call::broker).isEmpty() || !contact.isCutOff()) {
+      hub.places.values().removeIf(heard -> now - heard > GONE_MILLIS);
+    }
+    if (node.roster().member(hub.member()).isEmpty()
+        || node.roster().member(node.self()).isEmpty()) {
+      hub.places.clear();
+    }
+    Optional<PeerView> present = Contact.present(node, hub.member());
+    hub.reachedMillis = present.isPresent() ? now : hub.reachedMillis;
+    hub.servedMillis = hub.notice.served() ? now : hub.servedMillis;
+    if (present.isPresent()
+        && !hub.notice.linked()
+        && (metMillis.size() < CARRIED_MAX || metMillis.containsKey(hub.member()))) {
+      metMillis.put(hub.member(), now);
+    }
+    if (hub.call.isPresent() && now - hub.upMillis >= PATIENCE_MILLIS) {
+      hub.restUntilMillis = now + Backoff.delayMillis(++hub.failures, REST_MILLIS, REST_MILLIS_MAX);
+      return hangUp(hub);
+    }
+    return hub.places.isEmpty() ? hangUp(hub) : Optional.empty();
+  }
+
+  private static Optional<LinkName> hangUp(Hub hub) {
+    Optional<LinkName> link = hub.call.map(Call::link);
+    hub.call = Optional.empty();
+    return link;
+  }
+
+  private List<Hub> wanted(SwarmNode node, boolean ownBroker, long now) {
+    List<Hub> ranked =
+        hubs.values().stream()
+            .filter(hub -> now >= hub.restUntilMillis)
+            .sorted(BROKERS_THEN_LOWEST_KEY)
+            .toList();
+    Map<String, Integer> before = new TreeMap<>();
+    List<Hub> wanted = new ArrayList<>();
+    List<Hub> others = new ArrayList<>();
+    for (Hub hub : ranked) {
+      boolean preferred = false;
+      for (String network : hub.places.keySet().stream().map(Place::network).distinct().toList()) {
+        preferred |= before.merge(network, 1, Integer::sum) <= PREFERRED;
+      }
+      boolean broker = hub.notice.brokerPort() != 0;
+      // Of two hubs only one calls the other.
+      boolean callsHere =
+          contact.isCutOff()
+              && (broker == ownBroker ? node.self().compareTo(hub.member()) < 0 : ownBroker);
+      if (needs(hub, node, now)) {
+        (preferred && !callsHere ? wanted : others).add(hub);
+      }
+    }
+    // Such as one with an old roster, which does not know the preferred hubs.
+    others.stream()
+        .filter(hub -> isLeftOut(hub, node, now))
+        .min(Comparator.comparing(hub -> hub.call.isEmpty()))
+        .ifPresent(wanted::add);
+    return wanted.subList(0, Math.min(CALLS_MAX, wanted.size()));
+  }
+
+  /** Whether a call would add anything to this node's own links, and is worth its price. */
+  private boolean needs(Hub hub, SwarmNode node, long now) {
+    Author member = hub.member();
+    if (hub.call.isPresent()) {
+      return !(hub.notice.linked() && contact.hears(node, member));
+    }
+    // Each caller uploads what it hears from the hub.
+    boolean pays = metered && !contact.isCutOff() && !node.ledger().operator(member);
+    long waitMillis =
+        Long.remainderUnsigned(node.rank(member.bytes(), node.self()), METERED_WAIT_MILLIS);
+    return !(hub.notice.linked() && contact.reaches(node, member))
+        && !(pays && now - hub.servedMillis <= waitMillis);
+  }
+
+  private static boolean isLeftOut(Hub hub, SwarmNode node, long now) {
+    return hub.call
+        .map(
+            call ->
+                node.hopTo(hub.member(), link -> !link.equals(call.link()) && !node.isRadio(link))
+                    .isEmpty())
+        .orElse(now - hub.reachedMillis >= PATIENCE_MILLIS);
+  }
+
+  /** After a failure it tries the next address, and the hub in place of the broker. */
+  private static Call call(Hub hub, LinkName link, SwarmNode node, long now) {
+    List<Place> places = List.copyOf(hub.places.keySet());
+    String host = places.get(hub.failures % places.size()).host();
+    // A broker admits only the members of its own roster, and its links take no address with a
+    // zone.
+    boolean broker =
+        !host.contains("%")
+            && hub.notice.brokerPort() != 0
+            && hub.notice.rosterVersion() >= node.roster().version()
+            && hub.failures == 0;
+    Call call = new Call(link, hub.notice, host, broker);
+    hub.call = Optional.of(call);
+    hub.upMillis = now;
+    return call;
+  }
+
+  /** A report has been delivered once the node has had steady contact after the meeting. */
+  private List<Author> carried(SwarmNode node, long now) {
+    metMillis.keySet().removeIf(member -> node.roster().member(member).isEmpty());
+    metMillis
+        .values()
+        .removeIf(met -> contact.isSteady(now) && now - met >= Contact.REGAINED_MILLIS);
+    return List.copyOf(metMillis.keySet());
+  }
+}

@@ -1,0 +1,174 @@
+package io.echofield.swarmkit.link.nearby;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.machine.KernelFiles;
+import java.io.IOException;
+import java.net.DatagramPacket;
+import java.net.Inet4Address;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.InterfaceAddress;
+import java.net.MulticastSocket;
+import java.net.NetworkInterface;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/**
+ * Sends datagrams to all machines on this one's local networks, and receives theirs: by IPv4
+ * broadcast, and by IPv6 multicast on the link, which needs no address from anybody.
+ *
+ * <p>One thread, except {@link #isNeighbour} and {@link #close}.
+ */
+public final class Broadcasts implements AutoCloseable {
+  public static final int PORT = 8480;
+
+  /** Longer datagrams are cut off. */
+  private static final int BYTES_MAX = 512;
+
+  /** Most interfaces that are used, because containers may create any number. */
+  private static final int INTERFACES_MAX = 8;
+
+  /** A smaller IPv4 network has no broadcast address. */
+  private static final int PREFIX_BITS_MAX = 30;
+
+  private static final String ALL_NODES = "ff02::1";
+  private static final Pattern DISTANT = Pattern.compile("DEVTYPE=(wwan|vxlan|geneve|wireguard)");
+
+  private final MulticastSocket socket;
+  private volatile List<Place> places = List.of();
+
+  /** An address of this machine on a local network. */
+  private record Place(NetworkInterface device, InterfaceAddress own) {
+    /** Computes the broadcast address, because `ip address add` sets none unless it is told to. */
+    InetAddress everybody() throws UnknownHostException {
+      if (own.getAddress() instanceof Inet6Address) {
+        return Inet6Address.getByAddress(
+            null, InetAddress.getByName(ALL_NODES).getAddress(), device.getIndex());
+      }
+      int all =
+          ByteBuffer.wrap(own.getAddress().getAddress()).getInt()
+              | (-1 >>> own.getNetworkPrefixLength());
+      return InetAddress.getByAddress(ByteBuffer.allocate(Integer.BYTES).putInt(all).array());
+    }
+
+    boolean hasNeighbour(InetAddress other) {
+      if (own.getAddress() instanceof Inet4Address) {
+        return new Network(own.getAddress(), own.getNetworkPrefixLength()).hasNeighbour(other);
+      }
+      return other instanceof Inet6Address scoped
+          && scoped.isLinkLocalAddress()
+          && scoped.getScopeId() == device.getIndex()
+          && !other.equals(own.getAddress());
+    }
+  }
+
+  /**
+   * A datagram of a neighbour.
+   *
+   * @param network the name of the interface on which it came
+   */
+  public record Heard(String network, InetAddress from, Bytes content) {}
+
+  /** Listens on the port, together with other nodes of this machine. */
+  public Broadcasts() throws IOException {
+    socket = new MulticastSocket(PORT);
+  }
+
+  /** Reads the machine's networks again. */
+  public void refresh() throws IOException {
+    List<Place> now = new ArrayList<>();
+    List<NetworkInterface> devices = new ArrayList<>();
+    for (NetworkInterface device : Collections.list(NetworkInterface.getNetworkInterfaces())) {
+      if (device.isUp()
+          && device.supportsMulticast()
+          && !device.isLoopback()
+          && !device.isPointToPoint()
+          && isLocal(Path.of("/sys/class/net", device.getName()))) {
+        devices.add(device);
+      }
+    }
+    devices.sort(Comparator.comparingInt(NetworkInterface::getIndex));
+    for (NetworkInterface device : devices.subList(0, Math.min(INTERFACES_MAX, devices.size()))) {
+      for (InterfaceAddress own : device.getInterfaceAddresses()) {
+        if (own.getAddress() instanceof Inet4Address
+            && own.getNetworkPrefixLength() <= PREFIX_BITS_MAX) {
+          now.add(new Place(device, own));
+        } else if (own.getAddress() instanceof Inet6Address six && six.isLinkLocalAddress()) {
+          now.add(new Place(device, own));
+          join(device);
+        }
+      }
+    }
+    places = now;
+  }
+
+  /** Modems, VPNs and the ports of a bridge may look like Ethernet; only Linux tells them apart. */
+  static boolean isLocal(Path device) {
+    return !DISTANT.matcher(KernelFiles.whole(device.resolve("uevent"))).find()
+        && !Files.exists(device.resolve("tun_flags"))
+        && !Files.exists(device.resolve("brport"));
+  }
+
+  private void join(NetworkInterface device) {
+    try {
+      socket.joinGroup(new InetSocketAddress(ALL_NODES, PORT), device);
+    } catch (IOException e) {
+      // It has joined before, or the interface is gone.
+    }
+  }
+
+  /** Returns the names of the interfaces in use. Any thread. */
+  public List<String> networks() {
+    return places.stream().map(place -> place.device().getName()).distinct().toList();
+  }
+
+  /** Whether another machine on a local network may have this address. */
+  public boolean isNeighbour(InetAddress address) {
+    return places.stream().anyMatch(place -> place.hasNeighbour(address));
+  }
+
+  /** Sends on every network what {@code content} returns for this machine's address there. */
+  public void send(Function<InetAddress, Bytes> content) {
+    for (Place place : places) {
+      byte[] bytes = content.apply(place.own().getAddress()).toArray();
+      try {
+        socket.send(new DatagramPacket(bytes, bytes.length, place.everybody(), PORT));
+      } catch (IOException e) {
+        // The network has just gone, or a firewall refuses; the others still get theirs.
+      }
+    }
+  }
+
+  /** Waits up to this time, 1 ms or more, for a datagram; empty if none of a neighbour came. */
+  public Optional<Heard> receive(int millisMax) throws IOException {
+    DatagramPacket packet = new DatagramPacket(new byte[BYTES_MAX], BYTES_MAX);
+    try {
+      socket.setSoTimeout(millisMax);
+      socket.receive(packet);
+    } catch (SocketTimeoutException e) {
+      return Optional.empty();
+    }
+    InetAddress from = packet.getAddress();
+    Bytes content = Bytes.copyOf(packet.getData(), 0, packet.getLength());
+    return places.stream()
+        .filter(place -> place.hasNeighbour(from))
+        .findFirst()
+        .map(place -> new Heard(place.device().getName(), from, content));
+  }
+
+  @Override
+  public void close() {
+    socket.close();
+  }
+}

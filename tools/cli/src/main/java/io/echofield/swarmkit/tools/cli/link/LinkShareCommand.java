@@ -1,0 +1,90 @@
+package io.echofield.swarmkit.tools.cli.link;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.tools.cli.AgentRequest;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Paragraph;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Shows and sets the addresses that members dial while they are cut off. */
+@Command(
+    customSynopsis = "echofield link share [URL...] [--replace] [--stop] [-o json]",
+    description = {
+      "Gives all members further addresses: of a standby, or of the base after a move.",
+      "A member dials them while its own links lead to no operator. Its own links keep",
+      "trying, so a wrong address strands nobody. Each command replaces the whole list;",
+      "without a URL it shows the list, and who has it. Share before you move the base."
+    },
+    footer = {
+      "  echofield link share mqtts://base.example.org --replace",
+      "  echofield link share 'mqtts://standby.example.org?pin=KEY'",
+      "  echofield link share"
+    })
+public final class LinkShareCommand extends Subcommand {
+  @Parameters(
+      paramLabel = "URL",
+      description = "up to 4, mqtts:// or https://; without ?pin=KEY it must lead to the base")
+  private List<String> urls = new ArrayList<>();
+
+  @Option(
+      names = "--replace",
+      description =
+          "a member stores the address in place of its link to the base, once it has reached an operator there")
+  private boolean replace;
+
+  @Option(names = "--stop", description = "share no address any more")
+  private boolean stop;
+
+  @Override
+  public Integer call() {
+    if (stop ? replace || !urls.isEmpty() : replace && urls.isEmpty()) {
+      throw new Failure(
+          Exit.USAGE,
+          stop ? "--stop takes no URL and no --replace" : "--replace needs a URL",
+          "see echofield link share --help");
+    }
+    AgentRequest request =
+        urls.isEmpty() && !stop
+            ? request("link.shared")
+            : request("link.share")
+                .with("urls", urls)
+                .with("replace", replace)
+                .effort(AgentRequirement.MANY_MACHINES)
+                .intent(stop ? "stop sharing addresses" : "share addresses with all members");
+    return request.print((doc, colours, now) -> lines(doc));
+  }
+
+  private static List<String> lines(AnswerFields doc) {
+    if (doc.texts("urls").isEmpty()) {
+      return List.of("No address is shared.");
+    }
+    List<String> lines = new ArrayList<>(List.of("Members dial while they are cut off:"));
+    doc.texts("urls").forEach(url -> lines.add("  " + url.replaceFirst("\\?.*", "")));
+    if (doc.flag("replace")) {
+      lines.add("Once it works, it replaces their link to the base.");
+    }
+    say(lines, doc, "applied", "Received by %s.");
+    say(lines, doc, "refused", "Refused by %s, because of `keep: [links]`.");
+    say(
+        lines,
+        doc,
+        "waiting_for",
+        "No answer yet from %s: away, or of an earlier version. Look again: echofield link share");
+    return lines;
+  }
+
+  private static void say(List<String> lines, AnswerFields doc, String field, String sentence) {
+    List<String> names = doc.docs(field).stream().map(row -> row.text("node")).toList();
+    if (!names.isEmpty()) {
+      lines.addAll(Paragraph.lines(sentence.replace("%s", MessageCatalog.names(names))));
+    }
+  }
+}
