@@ -20,6 +20,7 @@ import io.echofield.swarmkit.tools.sim.SeedRunner;
 import io.echofield.swarmkit.tools.sim.SimRun;
 import io.echofield.swarmkit.tools.sim.check.Checkers;
 import io.echofield.swarmkit.tools.sim.encryption.EncryptionSchedule;
+import io.echofield.swarmkit.tools.sim.nearby.NearbySchedule;
 import io.echofield.swarmkit.tools.sim.retention.RetentionSchedule;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -41,7 +42,8 @@ import picocli.CommandLine.Parameters;
       "       echofield sim run removals [--members N] [--removals N] [--nodes N]",
       "              [--seeds N]",
       "       echofield sim run healing|alarms|claims|encryption|retention",
-      "              [--seeds A..B] [--jobs N]"
+      "              [--seeds A..B] [--jobs N]",
+      "       echofield sim run nearby [--seeds A..B] [--nodes A..B] [--jobs N]"
     },
     description = {
       "Runs a scenario or random schedules, and checks every invariant.",
@@ -64,7 +66,8 @@ import picocli.CommandLine.Parameters;
       "  echofield sim run alarms --seeds 1..1000      fleets whose machines fall silent",
       "  echofield sim run claims --seeds 1..1000      fleets that share any-node tasks",
       "  echofield sim run encryption --seeds 1..100   fleets that begin to encrypt",
-      "  echofield sim run retention --seeds 1..100    fleets that forget old tasks"
+      "  echofield sim run retention --seeds 1..100    fleets that forget old tasks",
+      "  echofield sim run nearby --nodes 2..50        fleets that lose their base"
     })
 final class SimRunCommand implements Callable<Integer> {
   private static final String CELLS = "cells";
@@ -74,6 +77,7 @@ final class SimRunCommand implements Callable<Integer> {
   private static final String CLAIMS = "claims";
   private static final String ENCRYPTION = "encryption";
   private static final String RETENTION = "retention";
+  private static final String NEARBY = "nearby";
   private static final int CELLS_NODES = 1_000;
   private static final int REMOVALS_NODES = 10;
   private static final String HELP = "see echofield sim run --help";
@@ -158,6 +162,10 @@ final class SimRunCommand implements Callable<Integer> {
       return story("encrypted frames", EncryptionSchedule::run);
     } else if (RETENTION.equals(name)) {
       return story("floors", RetentionSchedule::run);
+    } else if (NEARBY.equals(name)) {
+      return story(
+          "calls to neighbours",
+          seed -> NearbySchedule.run(seed, sizes.nodes().min(), sizes.nodes().max()));
     } else if (REMOVALS.equals(name)) {
       return removals();
     }
@@ -176,7 +184,7 @@ final class SimRunCommand implements Callable<Integer> {
     if (!REMOVALS.equals(name) && (members != null || removals != null)) {
       throw usage("--members and --removals are for removals alone");
     }
-    if (!random && !cells && !REMOVALS.equals(name) && sizes.saysNodes()) {
+    if (!random && !cells && !REMOVALS.equals(name) && !NEARBY.equals(name) && sizes.saysNodes()) {
       throw usage("a scenario has its own nodes: no --nodes");
     }
     if (!cells && (shape != null || cellNodes != null || tasks != null)) {

@@ -15,4 +15,10 @@ class NearbyIT extends InLab {
   void threeMachinesFindEachOtherByMulticastAlone() throws Exception {
     runApart("nearby/steps.sh", IDLE_SECONDS_MAX);
   }
+
+  @Test
+  @Shows({"N-7", "N-8", "S-6"})
+  void aSecondOperatorGivesOrdersOnSiteAndTheBaseReturnsElsewhere() throws Exception {
+    runApart("nearby/dead-base.sh", IDLE_SECONDS_MAX);
+  }
 }

@@ -33,7 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** What an agent adds to the core for the swarm's keys, on a virtual node. */
-final class KeyedNode implements RosterPort {
+public final class KeyedNode implements RosterPort {
   private static final Map<String, Ed25519Signer> SIGNERS = new ConcurrentHashMap<>();
 
   final VirtualNode node;
@@ -54,7 +54,8 @@ final class KeyedNode implements RosterPort {
   private RosterWatch watch;
   private long wakeMono;
 
-  KeyedNode(VirtualNode node, SwarmCredentials joined, Function<VirtualNode, KeyedNode> peers) {
+  public KeyedNode(
+      VirtualNode node, SwarmCredentials joined, Function<VirtualNode, KeyedNode> peers) {
     this.node = node;
     this.swarm = node.swarm();
     this.joined = joined;
@@ -62,16 +63,16 @@ final class KeyedNode implements RosterPort {
   }
 
   /** Returns the agent's kind of key for a name; computing one takes a millisecond. */
-  static Ed25519Signer signer(String name) {
+  public static Ed25519Signer signer(String name) {
     return SIGNERS.computeIfAbsent(name, key -> Ed25519Signer.ofSeed(RealKeys.seed(key)));
   }
 
-  SwarmKeys keys() {
+  public SwarmKeys keys() {
     return keys;
   }
 
   /** Begins a process, and returns its codec. */
-  FrameCodec begin() {
+  public FrameCodec begin() {
     Ed25519Signer self = signer(node.id().text());
     SwarmParts parts = swarm.parts();
     keys = new SwarmKeys(joined, SwarmKeys.FIRST_VERSION, self);
@@ -99,7 +100,7 @@ final class KeyedNode implements RosterPort {
   }
 
   /** Does what the agent does after each commit. */
-  void attend() {
+  public void attend() {
     keys.begin(node.core().roster());
     Now now = node.clock.now();
     long due = watch.attend(this, node.core(), now);

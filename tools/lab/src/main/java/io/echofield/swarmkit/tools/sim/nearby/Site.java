@@ -1,0 +1,237 @@
+package io.echofield.swarmkit.tools.sim.nearby;
+
+import io.echofield.swarmkit.app.links.Contact;
+import io.echofield.swarmkit.app.nearby.HubNotice;
+import io.echofield.swarmkit.app.nearby.Membership;
+import io.echofield.swarmkit.app.nearby.Neighbours;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.ledger.RosterState;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The local networks of a simulation, and what an agent with the consent {@code nearby} adds to the
+ * core on them. The decisions are the agent's own {@link Neighbours}.
+ */
+final class Site {
+  static final String ROAD = "";
+
+  private final VirtualSwarm swarm;
+  private final double noticeLoss;
+  private final Consumer<String> violation;
+  private final Map<VirtualNode, Machine> machines = new TreeMap<>();
+  private int calls;
+
+  private static final class Machine {
+    final VirtualNode node;
+    final VirtualCell hub;
+    final Map<LinkName, Called> called = new TreeMap<>();
+    String network = ROAD;
+    Neighbours neighbours;
+    List<Author> carried = List.of();
+    Optional<HubNotice> announced = Optional.empty();
+    long announcedMillis;
+
+    Machine(VirtualNode node, VirtualCell hub) {
+      this.node = node;
+      this.hub = hub;
+    }
+  }
+
+  private record Called(Machine hub, Bytes membership) {}
+
+  Site(VirtualSwarm swarm, double noticeLoss, Consumer<String> violation) {
+    this.swarm = swarm;
+    this.noticeLoss = noticeLoss;
+    this.violation = violation;
+  }
+
+  /** Connects a machine to a network, or with {@link #ROAD} to none. */
+  void move(VirtualNode node, String network) {
+    machine(node).network = network;
+    connect();
+  }
+
+  private Machine machine(VirtualNode node) {
+    return machines.computeIfAbsent(
+        node,
+        any -> {
+          VirtualCell hub = swarm.cell("hub-" + node.number());
+          hub.wills = true;
+          hub.free = true;
+          return new Machine(node, hub);
+        });
+  }
+
+  private Machine machine(Author member) {
+    return machines.values().stream()
+        .filter(one -> one.node.author().equals(member))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  void start(VirtualNode node) {
+    Machine machine = machine(node);
+    node.start();
+    machine.neighbours =
+        new Neighbours(
+            new Contact(link -> !link.text().startsWith("hub-")),
+            node.metered,
+            machine.carried,
+            (member, taken) -> machine(member).hub.name(),
+            swarm.nowMillis());
+    long process = node.startsAndStops();
+    swarm.plan(swarm.random().nextLong(Neighbours.LOOK_MILLIS), () -> look(machine, process));
+  }
+
+  void crash(VirtualNode node) {
+    Machine machine = machine(node);
+    node.crash();
+    machine.called.values().forEach(call -> node.detach(call.hub().hub));
+    machine.called.clear();
+    close(machine);
+    connect();
+  }
+
+  private void close(Machine machine) {
+    if (machine.announced.isPresent()) {
+      machine.announced = Optional.empty();
+      machine.node.detach(machine.hub);
+      machine.hub.wipe();
+    }
+  }
+
+  /** Returns how many calls were begun so far. */
+  int calls() {
+    return calls;
+  }
+
+  /** Returns the number of calls and open hubs now. */
+  int links() {
+    return machines.values().stream()
+        .mapToInt(one -> one.called.size() + (one.announced.isPresent() ? 1 : 0))
+        .sum();
+  }
+
+  private void look(Machine machine, long process) {
+    VirtualNode node = machine.node;
+    if (node.startsAndStops() != process) {
+      return;
+    }
+    Neighbours.Step step = machine.neighbours.look(node.core(), false, swarm.nowMillis());
+    if (!step.carried().isEmpty() || !machine.carried.isEmpty() || step.open()) {
+      node.carry(step.carried());
+    }
+    machine.carried = step.carried();
+    step.end().forEach(link -> node.detach(machine.called.remove(link).hub().hub));
+    step.begin().forEach(call -> begin(machine, call));
+    if (machine.called.size() > Neighbours.CALLS_MAX) {
+      violation.accept(node + " has " + machine.called.size() + " calls");
+    }
+    if (step.open()) {
+      announce(machine, step);
+    } else {
+      close(machine);
+    }
+    connect(machine);
+    swarm.plan(Neighbours.LOOK_MILLIS, () -> look(machine, process));
+  }
+
+  private void begin(Machine machine, Neighbours.Call call) {
+    calls++;
+    Machine hub = machine(call.hub().member());
+    SwarmNode core = machine.node.core();
+    if (core.roster().member(hub.node.author()).isEmpty()) {
+      violation.accept(machine.node + " calls " + hub.node + ", which it knows to be no member");
+    }
+    Membership.Search search = Membership.search(core, call.hub().rosterVersion());
+    while (search.nextVersion().isPresent()) {
+      search = Membership.search(core, search.nextVersion().getAsLong());
+    }
+    machine.called.put(call.link(), new Called(hub, search.entry()));
+    machine.node.attach(hub.hub);
+  }
+
+  private void announce(Machine machine, Neighbours.Step step) {
+    VirtualNode node = machine.node;
+    if (machine.announced.isEmpty()) {
+      node.attach(machine.hub);
+    }
+    HubNotice notice =
+        new HubNotice(
+            node.author(),
+            node.core().roster().version(),
+            1,
+            0,
+            Bytes.EMPTY,
+            step.linked(),
+            step.served());
+    long now = swarm.nowMillis();
+    if (machine.announced.equals(Optional.of(notice))
+        && now - machine.announcedMillis < Neighbours.NOTICE_MILLIS) {
+      return;
+    }
+    machine.announced = Optional.of(notice);
+    machine.announcedMillis = now;
+    for (Machine other : machines.values()) {
+      if (areNear(machine, other)
+          && swarm.random().nextDouble() >= noticeLoss
+          && other.node.core().roster().member(node.author()).isPresent()) {
+        other.neighbours.heard(notice, new Neighbours.Place(machine.network, node.toString()), now);
+      }
+    }
+  }
+
+  private static boolean areNear(Machine one, Machine other) {
+    return !one.node.equals(other.node)
+        && one.node.running()
+        && other.node.running()
+        && !one.network.equals(ROAD)
+        && one.network.equals(other.network);
+  }
+
+  private void connect() {
+    machines.values().forEach(this::connect);
+  }
+
+  /** Lets the calls of a machine work or fail, and its hub be up only while it has a caller. */
+  private void connect(Machine machine) {
+    for (Called call : machine.called.values()) {
+      Machine hub = call.hub();
+      boolean works =
+          areNear(machine, hub)
+              && hub.announced.isPresent()
+              && admits(hub, machine, call.membership());
+      if (works) {
+        hub.node.heal(hub.hub);
+        machine.node.heal(hub.hub);
+      } else {
+        machine.node.cut(hub.hub);
+      }
+    }
+    if (machine.announced.isPresent() && machine.hub.connected().size() == 1) {
+      machine.node.cut(machine.hub);
+    }
+  }
+
+  private boolean admits(Machine hub, Machine caller, Bytes membership) {
+    RosterState roster = hub.node.core().roster();
+    Author author = caller.node.author();
+    return !roster.revoked().containsKey(author)
+        && (roster.member(author).isPresent()
+            || Membership.enrols(
+                membership,
+                caller.node.keys().publicKey(),
+                swarm.parts().hash(),
+                swarm.parts().authority().publicKey()));
+  }
+}
