@@ -89,24 +89,27 @@ final class MovedPuts implements Feature {
     tasks.stream()
         .filter(task -> task.target().isPresent())
         .forEach(task -> added.put(task.body().salt(), task.id()));
+    // Only the last put to a path is sent: added again, an earlier one could count as later (Y-7).
+    Map<String, TaskView> lastPuts = new LinkedHashMap<>();
+    tasks.stream().filter(MovedPuts::isWaitingPut).forEach(put -> lastPuts.put(pathOf(put), put));
+    lastPuts.values().removeIf(put -> !put.body().after().isEmpty());
     Map<TaskId, TaskId> moved = new LinkedHashMap<>();
     List<Command> cancels = new ArrayList<>();
     for (TaskView task : tasks) {
       Optional<TaskId> earlier =
           Optional.of(task.body().after()).filter(id -> !id.isEmpty()).map(TaskId::new);
-      boolean isPut = task.body().action().equals(TransferKind.PUT.action());
-      if (task.target().isEmpty()
-          && !task.settled()
-          && (isPut || earlier.filter(moved::containsKey).isPresent())) {
+      boolean isPut = isWaitingPut(task);
+      if (isPut || (isWaiting(task) && earlier.filter(moved::containsKey).isPresent())) {
+        TaskView sent = isPut ? lastPuts.getOrDefault(pathOf(task), task) : task;
         Command.AddTask again =
             Command.AddTask.again(
-                task,
+                sent,
                 Optional.of(machine.author()),
                 List.of(),
-                earlier.map(id -> moved.getOrDefault(id, id)));
+                earlier.filter(any -> sent.equals(task)).map(id -> moved.getOrDefault(id, id)));
         TaskId id =
             added.computeIfAbsent(
-                task.body().salt(),
+                sent.body().salt(),
                 salt ->
                     new TaskId(Bytes.ofHex(client.command(again, "task").orRefuse().text("id"))));
         moved.put(task.id(), id);
@@ -116,6 +119,18 @@ final class MovedPuts implements Feature {
       }
     }
     client.commands(cancels, "task").forEach(ApiAnswer::orRefuse);
+  }
+
+  private static boolean isWaiting(TaskView task) {
+    return task.target().isEmpty() && !task.settled();
+  }
+
+  private static boolean isWaitingPut(TaskView task) {
+    return isWaiting(task) && task.body().action().equals(TransferKind.PUT.action());
+  }
+
+  private static String pathOf(TaskView put) {
+    return new Transfer(put, TransferKind.PUT).text(Transfer.PATH);
   }
 
   /** Returns this node's tasks, the oldest first. */

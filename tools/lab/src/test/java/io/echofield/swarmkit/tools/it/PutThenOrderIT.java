@@ -116,14 +116,16 @@ class PutThenOrderIT {
   @Shows("C-22")
   void aReplacementGetsTheWaitingFileBeforeItsOrderAndNoFetch() throws Exception {
     leave("van-1");
-    String order = fleet.add("task add update-maps --on van-1* --after " + put("van-1*"));
+    String order = fleet.add("task add update-maps --on van-1* --after " + put("van-1"));
+    Files.writeString(source, "newer maps");
+    String unused = put("van-1*");
     assertThat(fleet.type("file get van-1 " + maps.resolve("log") + " --to " + folder).exit())
         .isEqualTo(2);
     assertThat(
             fleet
                 .ask("swarm.replace", Map.of("old", "van-1", "new", "van-3"))
                 .number("tasks_moved"))
-        .isEqualTo(2);
+        .isEqualTo(3);
     fleet.scrap("van-1");
 
     fleet.join("van-3", accepting());
@@ -131,7 +133,9 @@ class PutThenOrderIT {
     fleet.awaitAll();
     Waits.await(OrderedFleet.PATIENCE).until(() -> states("update-maps").contains("failed"));
     assertThat(maps.resolve("maps.tar")).hasSameBinaryContentAs(source);
-    assertThat(states("file-put")).containsExactlyInAnyOrder("cancelled", "cancelled", "done");
+    assertThat(states("file-put"))
+        .filteredOn(state -> !state.equals("cancelled"))
+        .containsExactly("done");
 
     Files.delete(fleet.file("van-3", "full"));
     assertThat(fleet.type("task retry " + order).exit()).isEqualTo(Exit.OK);
