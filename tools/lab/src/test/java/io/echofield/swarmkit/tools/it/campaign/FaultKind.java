@@ -32,19 +32,6 @@ enum FaultKind {
   MOVED_TRANSFER_STUCK,
   AFTER_GROUP_REFUSED,
   PARTIAL_FILE_LEFT,
-  RESULT_LOST_BY_REMOVAL;
-
-  /** Returns false for the known limits, unless the campaign is strict. */
-  boolean isChecked() {
-    return switch (this) {
-      case OLDER_PUT_WINS,
-          PRIVATE_FILE_EXPOSED,
-          FETCHED_FILE_FORGOTTEN,
-          MOVED_TRANSFER_STUCK,
-          AFTER_GROUP_REFUSED,
-          RESULT_LOST_BY_REMOVAL ->
-          Boolean.getBoolean("echofield.operator.strict");
-      default -> true;
-    };
-  }
+  RESULT_LOST_BY_REMOVAL,
+  WORK_LOST_BY_RECOVERY
 }

@@ -26,7 +26,7 @@ final class FileSteps {
 
   static boolean putThenOrder(SeedTrial trial, Dice dice) throws Exception {
     Machine van = dice.pick(trial.fleet.vans());
-    boolean asGroup = dice.oneIn(2) && FaultKind.AFTER_GROUP_REFUSED.isChecked();
+    boolean asGroup = dice.oneIn(2);
     String id = send(trial, dice, van, asGroup);
     String options = on(van, asGroup) + " --after " + id;
     if (asGroup && !trial.operator.type("task add collect-diagnostics " + options).isOk()) {

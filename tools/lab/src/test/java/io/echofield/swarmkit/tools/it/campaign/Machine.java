@@ -51,6 +51,8 @@ final class Machine {
   // the model
   final List<Withdrawal> withdrawals = new ArrayList<>();
 
+  boolean isOperator;
+
   /** The line of the story in which it last stopped, started or lost its consent or link. */
   int disturbed = -1;
 

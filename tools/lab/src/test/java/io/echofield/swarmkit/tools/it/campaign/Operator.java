@@ -74,7 +74,11 @@ final class Operator {
 
   /** Types a command that adds a task or group, and returns its ID unless it is refused. */
   Optional<String> add(String line) {
-    Typed typed = type(line + " -o json");
+    return add(fleet.base, line);
+  }
+
+  Optional<String> add(Machine machine, String line) {
+    Typed typed = type(machine, line + " -o json");
     Optional<String> id =
         ID.matcher(typed.out()).results().map(found -> found.group(1)).findFirst();
     assertThat(id.isPresent()).as("%s", typed).isEqualTo(typed.isOk());

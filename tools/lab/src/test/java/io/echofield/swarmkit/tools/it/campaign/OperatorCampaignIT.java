@@ -19,8 +19,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,10 +92,7 @@ class OperatorCampaignIT {
         + seed
         + " -Dechofield.operator.steps="
         + STEPS
-        + Stream.of("vans", "strict")
-            .map(name -> "echofield.operator." + name)
-            .filter(name -> System.getProperty(name) != null)
-            .map(name -> " -D" + name + "=" + System.getProperty(name))
-            .collect(Collectors.joining());
+        + " -Dechofield.operator.vans="
+        + VANS;
   }
 }

@@ -49,6 +49,10 @@ final class SeedTrial {
         look();
       }
       finish();
+      Dice last = new Dice(random.nextLong());
+      if (last.oneIn(2)) {
+        SwarmSteps.recover(this, last);
+      }
     } catch (Exception | AssertionError e) {
       findings.add(
           FaultKind.CANNOT_CONTINUE, e + " at " + Stream.of(e.getStackTrace()).limit(6).toList());

@@ -36,6 +36,7 @@ final class Steps {
               weighted(1, SwarmSteps::replace),
               weighted(2, SwarmSteps::forget),
               weighted(1, SwarmSteps::encrypt),
+              weighted(2, SwarmSteps::orderAsSecondOperator),
               weighted(3, SwarmSteps::settle))
           .flatMap(List::stream)
           .toList();

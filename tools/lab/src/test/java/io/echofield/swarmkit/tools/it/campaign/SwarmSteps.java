@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it.campaign;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What an operator does with the whole swarm. */
@@ -71,6 +72,75 @@ final class SwarmSteps {
               : List.of(answer);
         });
     return true;
+  }
+
+  /** Makes a van an operator, which then orders a script of the base for one machine. */
+  static boolean orderAsSecondOperator(SeedTrial trial, Dice dice) throws Exception {
+    Machine van = dice.pick(trial.fleet.vans());
+    if (!van.isConnected() || !trial.scripts.hasUnused()) {
+      return false;
+    }
+    if (!van.isOperator) {
+      trial.operator.type("swarm operator " + van.name).require();
+      van.isOperator = true;
+    }
+    Machine target = dice.pick(trial.fleet.all());
+    String script = trial.scripts.unused(dice);
+    trial.fleet.awaitConnected();
+    int typed = trial.story.now();
+    String id =
+        trial
+            .operator
+            .add(van, "task add %s --on %s --unchecked".formatted(script, target.name))
+            .orElseThrow();
+    Order order =
+        new Order(
+            id, script, trial.scripts.version(script), Order.Kind.ONE, List.of(target), typed);
+    order.typedOn = Optional.of(van);
+    trial.fleet.awaitConnected(); // the checks ask the base
+    trial.orders.add(order);
+    return true;
+  }
+
+  /**
+   * The base dies while an order waits for an absent van, and a new machine takes over with the
+   * recovery file of the first day. This ends a seed, because the other checks ask the old base.
+   */
+  static void recover(SeedTrial trial, Dice dice) throws Exception {
+    Machine absent = dice.pick(trial.fleet.vans());
+    if (absent.withdrawn("scripts").isPresent() || trial.fleet.vans().size() < 2) {
+      return;
+    }
+    trial.story.tell(absent.name + " is cut off");
+    absent.cut();
+    trial.scripts.change(Scripts.SCHEDULED, Scripts.Manner.WORKS);
+    int typed = trial.story.now();
+    String id =
+        trial
+            .operator
+            .add("task add %s --on %s --unchecked".formatted(Scripts.SCHEDULED, absent.name))
+            .orElseThrow();
+    trial.fleet.awaitConnected();
+
+    trial.story.tell("the base dies, and a new machine takes over");
+    Machine heir = trial.fleet.takeOver();
+    trial.fleet.awaitConnected();
+    trial.operator.type("swarm remove base").require();
+    MachineSteps.bringBack(trial, absent);
+    trial.fleet.awaitConnected();
+    trial.findings.await(
+        FaultKind.WORK_LOST_BY_RECOVERY,
+        () -> Stream.of(trial.operator.show(id)).filter(order -> !order.is("done")).toList());
+    List<Integer> versions =
+        trial.story.runs(Scripts.SCHEDULED).stream()
+            .filter(run -> run.start() >= typed && run.isOn(absent.name))
+            .map(RecordedRun::version)
+            .toList();
+    if (!versions.equals(List.of(trial.scripts.version(Scripts.SCHEDULED)))) {
+      trial.findings.add(
+          FaultKind.WORK_LOST_BY_RECOVERY,
+          "after " + heir.name + " took over, these ran: " + versions);
+    }
   }
 
   static boolean settle(SeedTrial trial, Dice unused) throws Exception {

@@ -17,16 +17,14 @@ final class TrialFindings {
   }
 
   void add(FaultKind fault, String detail) {
-    if (fault.isChecked() && faults.add(fault)) {
+    if (faults.add(fault)) {
       story.tell("!! " + fault + ": " + detail);
     }
   }
 
   /** Waits until nothing is listed as wrong; what remains is a fault. */
   void await(FaultKind fault, Callable<List<?>> wrong) throws Exception {
-    if (fault.isChecked()
-        && !faults.contains(fault)
-        && !patience.until(() -> wrong.call().isEmpty())) {
+    if (!faults.contains(fault) && !patience.until(() -> wrong.call().isEmpty())) {
       add(fault, wrong.call().toString());
     }
   }

@@ -17,13 +17,14 @@ final class TrialFleet implements AutoCloseable {
   /** Slow enough that the next steps meet a large transfer halfway. */
   private static final long CABLE_BYTES_PER_SECOND = 400_000;
 
-  final Machine base;
+  Machine base;
 
   private final Path folder;
   private final Patience patience;
   private final int port;
   private final List<Machine> vans = new ArrayList<>();
   private int named;
+  private String recoveryFile = "";
 
   TrialFleet(Path folder, Patience patience) throws IOException {
     this.folder = folder;
@@ -37,6 +38,7 @@ final class TrialFleet implements AutoCloseable {
     scripts.install(base);
     base.start();
     base.ask("swarm.create", Map.of("title", "North Sea", "no_broker", true));
+    recoveryFile = base.ask("swarm.backup", Map.of()).text("text");
     for (int place = 1; place <= size; place++) {
       join(new Machine(nextName(), folder.resolve("site-" + place)), scripts);
     }
@@ -59,6 +61,16 @@ final class TrialFleet implements AutoCloseable {
     cable.limit(CABLE_BYTES_PER_SECOND);
     van.plugIn(cable);
     van.start();
+  }
+
+  /** Ends the base for good, and returns the new machine at its address. */
+  Machine takeOver() throws Exception {
+    base.scrap();
+    base = new Machine("heir", folder.resolve("new-hq"));
+    base.listen(port);
+    base.start();
+    base.ask("swarm.recover", Map.of("text", recoveryFile));
+    return base;
   }
 
   void scrap(Machine van) throws IOException {

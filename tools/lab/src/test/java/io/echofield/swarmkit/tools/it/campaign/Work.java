@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.tools.it.campaign;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A task or group that the operator has added, and what the operator did with it since. */
 abstract class Work {
@@ -10,6 +12,9 @@ abstract class Work {
 
   /** The line of the story in which it was typed. */
   final int typed;
+
+  /** The second operator, if it was typed there. */
+  Optional<Machine> typedOn = Optional.empty();
 
   int retries;
   boolean isCancelled;
@@ -23,6 +28,7 @@ abstract class Work {
 
   /** Whether nothing has happened to its machines since it was typed. */
   boolean isUndisturbed() {
-    return machines.stream().allMatch(machine -> machine.isCalmSince(typed));
+    return Stream.concat(machines.stream(), typedOn.stream())
+        .allMatch(machine -> machine.isCalmSince(typed));
   }
 }
