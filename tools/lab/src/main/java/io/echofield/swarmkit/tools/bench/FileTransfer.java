@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
 
 /** Puts a file from one agent on another, whose cable to the broker is fast, often cut, or slow. */
 final class FileTransfer implements Benchmark {
+  private static final Metric DESCRIPTORS = new Metric("further descriptors", "open", LOWER);
   private static final Metric SPEED = new Metric("speed", "MB/s", Metric.Better.HIGHER);
   private static final Metric SECONDS = new Metric("until it is done", "s", LOWER);
   private static final Metric BYTES = new Metric("bytes on the line", "x the file", LOWER);
@@ -51,6 +53,11 @@ final class FileTransfer implements Benchmark {
   private static final BenchParameter MEGABITS =
       new BenchParameter("megabits", "speed of the good line, in Mbit/s", 100, 1, 10_000);
 
+  private static final BenchParameter FILES =
+      new BenchParameter("files", "only 2 MB in so many files; 0: all lines", 0, 0, 10_000);
+
+  private static final int MANY_BYTES = 2_000_000;
+  private static final long MANY_LINE_BYTES = 50_000;
   private static final String GOOD = "good line";
   private static final Path RSYNC = Path.of("/usr/bin/rsync");
   private static final long CUT_LINE_BYTES = 3_000_000;
@@ -68,38 +75,54 @@ final class FileTransfer implements Benchmark {
   @Override
   public String measures() {
     return "A file from one agent to another: its speed beside rsync; its bytes on a line that is cut"
-        + " every 20 s while both ends are killed; a task's delay while it fills 100 kB/s.";
+        + " every 20 s while both ends are killed; a task's delay while it fills 100 kB/s."
+        + " Also 2 MB in 1, 100 and 1,000 files at 50 kB/s.";
   }
 
   @Override
   public List<BenchParameter> parameters() {
-    return List.of(MEGABYTES, MEGABITS);
+    return List.of(MEGABYTES, MEGABITS, FILES);
   }
 
   @Override
   public Plan prepare(Values values, Path folder) throws IOException {
-    Path file = random(folder.resolve("maps.tar"), values.getInt(MEGABYTES));
-    Path endless = random(folder.resolve("slow.tar"), 10);
-    long rate = values.get(MEGABITS) * 1_000_000 / 8;
     boolean rsync = Files.isExecutable(RSYNC);
     List<Trial> trials = new ArrayList<>();
-    trials.add(new Trial(GOOD, Trial.OURS, where -> good(where, file, rate)));
-    if (rsync) {
-      trials.add(new Trial(GOOD, "rsync", where -> rsync(where, file, rate)));
+    int only = values.getInt(FILES);
+    if (only == 0) {
+      Path file = random(folder.resolve("maps.tar"), 1_000_000L * values.getInt(MEGABYTES));
+      Path endless = random(folder.resolve("slow.tar"), 10_000_000);
+      long rate = values.get(MEGABITS) * 1_000_000 / 8;
+      trials.add(new Trial(GOOD, Trial.OURS, where -> good(where, file, rate)));
+      if (rsync) {
+        trials.add(new Trial(GOOD, "rsync", where -> rsync(where, List.of(file), rate)));
+      }
+      trials.add(new Trial("cut line", Trial.OURS, where -> cut(where, file)));
+      trials.add(new Trial("100 kB/s", Trial.OURS, where -> slow(where, endless)));
     }
-    trials.add(new Trial("cut line", Trial.OURS, where -> cut(where, file)));
-    trials.add(new Trial("100 kB/s", Trial.OURS, where -> slow(where, endless)));
+    for (int count : only == 0 ? List.of(1, 100, 1_000) : List.of(only)) {
+      Path tiles = Files.createDirectory(folder.resolve("tiles-" + count));
+      List<Path> files = new ArrayList<>();
+      for (int i = 0; i < count; i++) {
+        files.add(random(tiles.resolve(i + ".png"), MANY_BYTES / count));
+      }
+      String workload = "2 MB, files: " + count;
+      trials.add(new Trial(workload, Trial.OURS, where -> many(where, files)));
+      if (rsync) {
+        trials.add(new Trial(workload, "rsync", where -> rsync(where, files, MANY_LINE_BYTES)));
+      }
+    }
     Map<String, String> missing =
         rsync ? Map.of() : Map.of("rsync", "it is not installed; apt-get install rsync");
     return new Plan(
         0, trials, List.of(), Map.of("broker", FieldBroker.kindHere()), missing, List.of());
   }
 
-  private static Path random(Path file, int megabytes) throws IOException {
-    SplittableRandom random = new SplittableRandom(megabytes);
-    byte[] bytes = new byte[1_000_000];
+  private static Path random(Path file, long size) throws IOException {
+    SplittableRandom random = new SplittableRandom(file.getFileName().toString().hashCode());
+    byte[] bytes = new byte[(int) Math.min(size, 1_000_000)];
     try (OutputStream out = Files.newOutputStream(file)) {
-      for (int i = 0; i < megabytes; i++) {
+      for (long at = 0; at < size; at += bytes.length) {
         random.nextBytes(bytes);
         out.write(bytes);
       }
@@ -113,28 +136,36 @@ final class FileTransfer implements Benchmark {
       long start = System.nanoTime();
       String task = pair.put(file);
       Wait.until("the file is there", WAIT_MILLIS_MAX, () -> pair.isDone(task));
-      return speed(file, pair.maps, start, pair.cable);
+      return speed(List.of(file), pair.maps, start, pair.cable);
     }
   }
 
-  private static List<Measurement> speed(Path file, Path to, long startNanos, TcpProxy cable)
+  private static List<Measurement> speed(List<Path> files, Path to, long startNanos, TcpProxy cable)
       throws IOException {
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     return List.of(
-        new Measurement(SPEED, Files.size(file) / 1e6 / seconds), bytes(file, to, cable));
+        new Measurement(SPEED, size(files) / 1e6 / seconds),
+        new Measurement(SECONDS, seconds),
+        bytes(files, to, cable));
   }
 
-  private static Measurement bytes(Path file, Path to, TcpProxy cable) throws IOException {
-    if (Files.mismatch(file, to.resolve(file.getFileName())) >= 0) {
-      throw new IOException("the copy differs");
+  private static long size(List<Path> files) {
+    return files.stream().mapToLong(file -> file.toFile().length()).sum();
+  }
+
+  private static Measurement bytes(List<Path> files, Path to, TcpProxy cable) throws IOException {
+    for (Path file : files) {
+      if (Files.mismatch(file, to.resolve(file.getFileName())) >= 0) {
+        throw new IOException("the copy differs");
+      }
     }
-    return new Measurement(
-        BYTES, (double) (cable.bytesBack() + cable.bytesThere()) / Files.size(file));
+    return new Measurement(BYTES, (double) (cable.bytesBack() + cable.bytesThere()) / size(files));
   }
 
   /** Its daemon neither encrypts nor signs. */
-  private static List<Measurement> rsync(Path folder, Path file, long rate)
+  private static List<Measurement> rsync(Path folder, List<Path> files, long rate)
       throws IOException, InterruptedException {
+    Path file = files.get(0);
     Path to = Files.createDirectory(folder.resolve("maps"));
     Path config = folder.resolve("rsyncd.conf");
     Files.writeString(
@@ -155,17 +186,16 @@ final class FileTransfer implements Benchmark {
     try (TcpProxy cable = TcpProxy.to(port)) {
       cable.limit(rate);
       String module = "rsync://127.0.0.1:" + cable.port() + "/maps/";
+      String names = files.size() == 1 ? file.getFileName().toString() : "*";
       long start = System.nanoTime();
-      for (int tries = 0;
-          program("--fsync", module + file.getFileName(), to + "/").waitFor() != 0;
-          tries++) {
+      for (int tries = 0; program("--fsync", module + names, to + "/").waitFor() != 0; tries++) {
         if (tries > TASKS) {
           throw new IOException("rsync does not copy the file");
         }
         TimeUnit.SECONDS.sleep(1); // the daemon starts
         start = System.nanoTime();
       }
-      return speed(file, to, start, cable);
+      return speed(files, to, start, cable);
     } finally {
       daemon.destroyForcibly();
     }
@@ -203,7 +233,7 @@ final class FileTransfer implements Benchmark {
       return List.of(
           new Measurement(SECONDS, (System.nanoTime() - start) / 1e9),
           new Measurement(BREAKS, breaks),
-          bytes(file, pair.maps, pair.cable));
+          bytes(List.of(file), pair.maps, pair.cable));
     }
   }
 
@@ -222,6 +252,41 @@ final class FileTransfer implements Benchmark {
           new Measurement(DELAY, full[TASKS / 2]),
           new Measurement(WORST, full[TASKS - 1]),
           new Measurement(SPEED, (pair.cable.bytesBack() - before) / 1e6 / seconds));
+    }
+  }
+
+  /** The files are put while the van is off, so the line also carries their tasks. */
+  private static List<Measurement> many(Path folder, List<Path> files)
+      throws IOException, InterruptedException {
+    try (Pair pair = new Pair(folder, MANY_LINE_BYTES)) {
+      int idle = pair.van.descriptors();
+      pair.van.close();
+      List<String> tasks = new ArrayList<>();
+      for (Path file : files) {
+        tasks.add(pair.put(file));
+      }
+      pair.van = pair.swarm.start("van", pair.broker, pair.cable);
+      long start = System.nanoTime();
+      int most = idle;
+      List<Double> delays = new ArrayList<>();
+      while (!tasks.isEmpty()) {
+        most = Math.max(most, pair.van.descriptors());
+        if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX)) {
+          throw new IOException("the files do not arrive");
+        } else if (pair.isDone(tasks.get(0))) {
+          tasks.remove(0);
+        } else if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(5L * (delays.size() + 1))) {
+          delays.add(pair.taskSeconds());
+        } else {
+          TimeUnit.MILLISECONDS.sleep(100);
+        }
+      }
+      List<Measurement> all = new ArrayList<>(speed(files, pair.maps, start, pair.cable));
+      Collections.sort(delays);
+      all.add(new Measurement(DELAY, delays.get(delays.size() / 2)));
+      all.add(new Measurement(WORST, delays.get(delays.size() - 1)));
+      all.add(new Measurement(DESCRIPTORS, most - idle));
+      return all;
     }
   }
 
@@ -318,11 +383,15 @@ final class FileTransfer implements Benchmark {
       double[] seconds = new double[TASKS];
       for (int i = 0; i < TASKS; i++) {
         TimeUnit.MILLISECONDS.sleep(pauseMillis);
-        String id = base.addNotifies("van", List.of("check the pump")).get(0);
-        seconds[i] = Wait.until("the task is done", WAIT_MILLIS_MAX, () -> isDone(id));
+        seconds[i] = taskSeconds();
       }
       Arrays.sort(seconds);
       return seconds;
+    }
+
+    double taskSeconds() throws IOException, InterruptedException {
+      String id = base.addNotifies("van", List.of("check the pump")).get(0);
+      return Wait.until("the task is done", WAIT_MILLIS_MAX, () -> isDone(id));
     }
 
     @Override

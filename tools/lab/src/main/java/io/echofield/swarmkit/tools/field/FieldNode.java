@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A running agent. Any thread but for {@link #close}. */
 public final class FieldNode implements MeasuredProgram {
@@ -185,6 +186,13 @@ public final class FieldNode implements MeasuredProgram {
   @Override
   public long cpuNanos() throws IOException {
     return process.cpuNanos();
+  }
+
+  /** Returns how many file descriptors it has open. */
+  public int descriptors() throws IOException {
+    try (Stream<Path> all = Files.list(Path.of("/proc/" + process.pid() + "/fd"))) {
+      return (int) all.count();
+    }
   }
 
   /** Includes the process of its embedded broker. */
