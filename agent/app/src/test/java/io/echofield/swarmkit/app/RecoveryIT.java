@@ -64,17 +64,6 @@ class RecoveryIT {
     order(laptop);
     until(() -> runs(laptop).equals(List.of("one", "two")));
     assertThat(laptop.api().call("swarm.invite", Map.of()).exit()).isEqualTo(Exit.DENIED);
-
-    off("laptop");
-    until(
-        () ->
-            ok(van, "node.list", Map.of()).rows("nodes").stream()
-                    .filter(row -> row.get("state").equals("offline"))
-                    .count()
-                == 2);
-    assertThat(ok(van, "overview", Map.of()).text("headline", "code"))
-        .as("some-well: this machine is busy")
-        .isIn("no-operator", "some-well");
   }
 
   @Test

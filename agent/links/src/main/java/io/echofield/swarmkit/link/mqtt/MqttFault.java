@@ -362,7 +362,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
     return switch (parties.login()) {
       case MEMBER ->
           "check on the broker's node that this one is still a member: echofield swarm members; if so,"
-              + " check that the broker belongs to this swarm";
+              + " check that the broker belongs to this swarm; if not, invite it again there";
       case USER -> "check the user name and the password file of this link";
       case USER_WITH_BLANKS ->
           "the password in this link's file begins or ends with a blank: remove that if it is not"

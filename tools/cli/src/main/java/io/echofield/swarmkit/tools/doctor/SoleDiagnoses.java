@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.doctor;
 
+import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.List;
 import java.util.Map;
@@ -23,14 +24,23 @@ public final class SoleDiagnoses {
           "meeting",
           Diagnosis.note(
               "meeting place",
-              "the members meet only on this machine",
-              "let them find each other on site, or share a second address",
+              "members on different networks meet only here",
+              "share the address of a standby, or a DNS name that you can move",
               "echofield link share --help"));
 
   private SoleDiagnoses() {}
 
   /** Returns a note for each duty that the answer of {@code status} lists. */
-  public static List<Diagnosis> of(AnswerFields status) {
-    return status.texts("only_here").stream().filter(NOTES::containsKey).map(NOTES::get).toList();
+  public static List<Diagnosis> of(AnswerFields status, AgentCalls agent) {
+    return status.texts("only_here").stream()
+        .filter(duty -> NOTES.containsKey(duty) && !(duty.equals("meeting") && hasStandby(agent)))
+        .map(NOTES::get)
+        .toList();
+  }
+
+  private static boolean hasStandby(AgentCalls agent) {
+    return !new AnswerFields(agent.call("link.shared", Map.of()).document())
+        .texts("urls")
+        .isEmpty();
   }
 }

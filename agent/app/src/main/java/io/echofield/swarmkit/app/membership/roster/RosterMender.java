@@ -75,7 +75,7 @@ public final class RosterMender implements AfterCommitHook {
       items = roster.items();
       logs = node.ledger().logs().size();
       doublings = mono - changedMono > BACKOFF_ENDS_MILLIS ? 0 : doublings;
-      dueMono = mono + WAIT_MILLIS + random.nextLong(2 * WAIT_MILLIS << doublings);
+      dueMono = mono + WAIT_MILLIS + random.nextLong((2 * WAIT_MILLIS) << doublings);
     } else if (mono >= dueMono) {
       dueMono = NEVER;
       List<Revoke> more = RemovalCut.missing(node.ledger(), roster);

@@ -176,6 +176,7 @@ public final class DoctorCommand extends Subcommand {
 
   private void ask(RunningAgent running) {
     long start = System.nanoTime();
+    List<Diagnosis> sole;
     try (AgentCalls agent = AgentChoice.calls(running, globals.timeoutMillis())) {
       for (String call : CALLS) {
         ApiAnswer answer = agent.call(call, Map.of());
@@ -199,13 +200,14 @@ public final class DoctorCommand extends Subcommand {
               Texts.format(
                   "%s %s and answers on port %d within %s",
                   running.node(), where, running.http().port(), Spans.exact(millis))));
+      sole = SoleDiagnoses.of(answers.get("status"), agent);
       if (archive != null) {
         MORE_CALLS.forEach(
             call -> answers.put(call, new AnswerFields(agent.call(call, Map.of()).document())));
       }
     }
     exams.addAll(AgentDiagnoses.of(answers, System.currentTimeMillis()));
-    exams.addAll(SoleDiagnoses.of(answers.get("status")));
+    exams.addAll(sole);
   }
 
   private void stopped(Optional<SettingsResult.Loaded> loaded, Optional<Path> folder) {

@@ -31,6 +31,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Two machines with the authority's key invite and remove members while they are apart. The second
  * is a member, or a new machine with the first roster. In half of the runs the base is lost.
  */
+@Campaign
 class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
   /** Covers several of the longest pauses between two requests for the roster. */
   private static final long SETTLE_MILLIS = 60 * 60_000;
