@@ -103,6 +103,7 @@ final class Downloads {
         (reachable.isEmpty() ? puts : reachable)
             .stream().reduce((one, other) -> one.isAfter(other) ? one : other).orElseThrow();
     return reachable.stream()
+        .filter(last::isAfter)
         .filter(one -> one.transfer().file().equals(last.transfer().file()))
         .filter(one -> one.transfer().isPaid() == last.transfer().isPaid())
         .reduce(last, (one, other) -> one.isAfter(other) ? other : one);
