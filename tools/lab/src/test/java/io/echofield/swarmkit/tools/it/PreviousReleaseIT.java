@@ -9,6 +9,7 @@ import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -59,12 +60,30 @@ class PreviousReleaseIT extends InLab {
     type(now, "ledger verify -n base");
 
     van.stop();
+    Path maps = Files.createDirectory(folder.resolve("maps"));
+    Files.writeString(
+        lab.data("van").resolve("accept.yaml"), "accept: {files: ['" + maps + "']}\n");
     van = start(then, "van");
     order(now);
     awaitVersions(base, build, "0.1.0");
+    filesTravelBothWays(maps);
     theBaseSaysWhatTheEarlierReleaseCannotDo(base);
     awaitEqual(base, van);
     van.stop();
+  }
+
+  /** The put has the parameter for the mode, and the small file is requested with its hashes. */
+  private void filesTravelBothWays(Path maps) throws Exception {
+    Path large = Files.writeString(folder.resolve("large"), "0123456789".repeat(30_000));
+    Files.setPosixFilePermissions(large, PosixFilePermissions.fromString("rw-------"));
+    type(now, "file put " + large + " --on van --to " + maps + " --wait -n base");
+    assertThat(maps.resolve("large")).hasSameBinaryContentAs(large);
+    Files.writeString(maps.resolve("small"), "from the van");
+    Path back = Files.createDirectory(folder.resolve("back"));
+    for (String name : List.of("large", "small")) {
+      type(now, "file get van " + maps.resolve(name) + " --to " + back + " -n base");
+      assertThat(back.resolve(name)).hasSameBinaryContentAs(maps.resolve(name));
+    }
   }
 
   private void theBaseSaysWhatTheEarlierReleaseCannotDo(Lab.Node base) throws Exception {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.demo.TcpProxy;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
@@ -85,6 +86,7 @@ class TransferRunnerIT {
   }
 
   @Test
+  @Shows("Y-7")
   void theLastPutWinsAlsoOverGroupsAndRetries() throws Exception {
     String cancelled = put(10, "--on van");
     ok("task cancel " + cancelled);
