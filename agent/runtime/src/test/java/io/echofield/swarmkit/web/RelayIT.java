@@ -50,6 +50,13 @@ class RelayIT {
   }
 
   @Test
+  void aCallerFromAnotherAddressIsClosed() throws IOException {
+    try (Socket caller = new Socket(HERE, relay.only(address -> !address.equals(HERE)).port())) {
+      assertThat(caller.getInputStream().read()).isEqualTo(-1);
+    }
+  }
+
+  @Test
   void everyByteArrivesInBothDirectionsWhileOthersReadNothing() throws Exception {
     byte[] bytes = new byte[BYTES];
     new Random(1).nextBytes(bytes);

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.traffic;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.link.DataUse;
 import io.echofield.swarmkit.link.LinkStatus;
@@ -250,6 +251,29 @@ class TrafficMeterTest {
     assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWEST - 1);
     pass(Duration.ofMinutes(30));
     assertThat(pauses()).isEqualTo(BudgetThrottle.SLOWEST - 2);
+  }
+
+  @Test
+  void aLinkToASharedAddressUsesUpTheBudgetOfTheMeteredLink() {
+    budget(10 * MEGABYTE);
+    LinkStatus shared =
+        new LinkStatus(
+            OwnLinks.shared(1),
+            "mqtt",
+            "",
+            LinkStatus.State.UP,
+            "",
+            "",
+            0,
+            0,
+            0,
+            0,
+            0,
+            0,
+            true,
+            4 * MEGABYTE);
+    accounts.count(now(), List.of(shared));
+    assertThat(use().leftBytes()).hasValue(6 * MEGABYTE);
   }
 
   @Test

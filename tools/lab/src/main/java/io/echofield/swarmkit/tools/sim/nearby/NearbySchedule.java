@@ -120,7 +120,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     VirtualNode laptop = machine("laptop", Site.ROAD, broker);
     swarm.nodes().forEach(site::start);
     enrol(laptop, Capability.OPERATOR);
-    swarm.run(MINUTE);
+    swarm.run(MINUTE + random.nextLong(20 * MINUTE));
     expect(site.calls() == 0 && site.links() == 0, "a connected fleet has found links");
     killBase();
     site.move(laptop, DEPOT);

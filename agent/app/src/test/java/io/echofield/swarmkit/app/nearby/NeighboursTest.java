@@ -1,0 +1,101 @@
+package io.echofield.swarmkit.app.nearby;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.app.links.Contact;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Shows;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The choices of a van that has contact with its base, among hubs that have none. */
+class NeighboursTest {
+  private final VirtualSwarm swarm = VirtualSwarm.closed(1);
+  private final VirtualCell uplink = swarm.cell("uplink");
+  private final VirtualNode base = swarm.node("base", uplink);
+  private final VirtualNode van = swarm.node("van", uplink);
+  private final List<Author> stations =
+      IntStream.range(0, 4).mapToObj(n -> swarm.node("station-" + n).author()).sorted().toList();
+  private Neighbours neighbours = neighbours(false);
+
+  @BeforeEach
+  void start() {
+    base.start();
+    van.start();
+    swarm.run(60_000);
+  }
+
+  private static Neighbours neighbours(boolean metered) {
+    return new Neighbours(
+        new Contact(link -> true),
+        metered,
+        List.of(),
+        (member, taken) -> new LinkName("to-" + member),
+        0);
+  }
+
+  private void hear(
+      Author member, String network, long roster, int brokerPort, boolean served, long now) {
+    HubNotice notice = new HubNotice(member, roster, 8480, brokerPort, Bytes.EMPTY, false, served);
+    neighbours.heard(notice, new Neighbours.Place(network, "192.0.2.7"), now);
+  }
+
+  private List<Neighbours.Call> begun(long now) {
+    return neighbours.look(van.core(), false, now).begin();
+  }
+
+  @Test
+  @Shows("N-9")
+  void itCallsTheFirstTwoOnEachNetworkAndPrefersABroker() {
+    hear(stations.get(0), "eth0", 1, 0, false, 0);
+    hear(stations.get(1), "eth0", 1, 0, false, 0);
+    hear(stations.get(2), "wlan0", 1, 0, false, 0);
+    hear(stations.get(3), "eth0", 1, 8883, false, 0);
+
+    assertThat(begun(0))
+        .extracting(
+            call -> stations.indexOf(call.hub().member()) + (call.broker() ? " broker" : " hub"))
+        .containsExactly("3 broker", "0 hub", "2 hub");
+  }
+
+  @Test
+  void aBrokerWithAnOlderRosterIsCalledAtItsHub() {
+    hear(stations.get(0), "eth0", 0, 8883, false, 0);
+
+    assertThat(begun(0)).extracting(Neighbours.Call::broker).containsExactly(false);
+  }
+
+  @Test
+  void aHubThatNeverAnswersMakesWayForTheNext() {
+    stations.forEach(station -> hear(station, "eth0", 1, 0, false, 0));
+    assertThat(begun(0)).hasSize(2);
+
+    Neighbours.Step step = neighbours.look(van.core(), false, 12_000);
+
+    assertThat(step.end()).hasSize(2);
+    assertThat(step.begin())
+        .extracting(call -> call.hub().member())
+        .isEqualTo(stations.subList(2, 4));
+    assertThat(step.open()).isFalse();
+  }
+
+  @Test
+  @Shows("N-10")
+  void aMeteredVanCallsOnlyAHubThatNobodyServes() {
+    neighbours = neighbours(true);
+    for (long now = 0; now <= 60_000; now += Neighbours.NOTICE_MILLIS) {
+      hear(stations.get(0), "eth0", 1, 0, true, now);
+      assertThat(begun(now)).isEmpty();
+    }
+    hear(stations.get(0), "eth0", 1, 0, false, 80_000);
+
+    assertThat(begun(80_000)).hasSize(1);
+  }
+}
