@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.app;
 
 import static io.echofield.swarmkit.app.TestAgents.ok;
+import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
@@ -59,7 +59,7 @@ class SharedLinksIT {
 
     ok(base, "link.share", Map.of("urls", List.of(URL)));
 
-    await().atMost(Duration.ofSeconds(40)).until(() -> names(base, "waiting_for").isEmpty());
+    await(Duration.ofSeconds(40)).until(() -> names(base, "waiting_for").isEmpty());
     assertThat(names(base, "applied")).containsExactly("van");
     assertThat(names(base, "refused")).containsExactly("mast");
     assertThat(ok(van, "link.shared", Map.of()).document()).containsEntry("urls", List.of(URL));

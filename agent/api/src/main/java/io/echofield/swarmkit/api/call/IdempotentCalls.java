@@ -20,6 +20,7 @@ public final class IdempotentCalls {
           "ledger.hash",
           "ledger.heads",
           "link.list",
+          "link.shared",
           "link.show",
           "log.list",
           "metrics",

@@ -82,6 +82,11 @@ public final class Contact {
         .filter(member -> !member.equals(node.self()));
   }
 
+  /** Returns how many links are up that do not count. */
+  public long otherLinks(SwarmNode node) {
+    return node.links().stream().filter(link -> link.up() && !own.test(link.name())).count();
+  }
+
   public boolean isCutOff() {
     return cutOff;
   }

@@ -9,35 +9,17 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /** The entry by which a member proves to a hub with an older roster that it has joined (N-11). */
 public final class Membership {
-  /** Entries of the roster that one step reads on the node's thread. */
-  private static final int PAGE_ENTRIES = 512;
-
   private Membership() {}
 
-  /**
-   * What one step found.
-   *
-   * @param entry empty if it is not among the versions that were read
-   * @param nextVersion where to continue; empty at the end
-   */
-  public record Search(Bytes entry, OptionalLong nextVersion) {}
-
-  /** Looks for this node's own entry, from a version of the roster on. The node's thread. */
-  public static Search search(SwarmNode node, long fromVersion) {
-    Optional<Bytes> own = node.roster().publicKey(node.self());
-    OptionalLong next = OptionalLong.empty();
-    for (Entry entry :
-        node.roster().read(node.ledger().reader(), (int) fromVersion, PAGE_ENTRIES)) {
-      if (keyIn(entry).equals(own)) {
-        return new Search(entry.canonical(), OptionalLong.empty());
-      }
-      next = OptionalLong.of(((Body.RosterItem) entry.body()).version() + 1L);
-    }
-    return new Search(Bytes.EMPTY, next);
+  /** Returns this node's own entry; empty if it has none. The node's thread. */
+  public static Bytes of(SwarmNode node) {
+    return node.roster().ownAdmission(node.ledger().reader()).stream()
+        .map(Entry::canonical)
+        .findFirst()
+        .orElse(Bytes.EMPTY);
   }
 
   /** Whether the authority signed this entry for this swarm, and it makes a key a member. */

@@ -30,7 +30,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -80,6 +79,9 @@ final class NeighbourLinks {
     step.end().forEach(this::end);
     for (Neighbours.Call call : step.begin()) {
       begin(call);
+    }
+    if (step.again()) {
+      driver.introduceAgain();
     }
     if (!step.open()) {
       open.ifPresent(was -> end(was.hub().name()));
@@ -164,17 +166,7 @@ final class NeighbourLinks {
                 Optional.empty(),
                 pinned);
     LOG.info("link={} found={}", call.link(), setting.address());
-    driver.addLink(links.found(setting, membership(hub.rosterVersion())));
-  }
-
-  /** Returns this node's entry in the roster, unless that is older than this version. */
-  private Bytes membership(long version) {
-    Membership.Search search = new Membership.Search(Bytes.EMPTY, OptionalLong.of(version));
-    while (search.nextVersion().isPresent()) {
-      long from = search.nextVersion().getAsLong();
-      search = driver.query(node -> Membership.search(node, from)).join();
-    }
-    return search.entry();
+    driver.addLink(links.found(setting, driver.query(Membership::of).join()));
   }
 
   /** Returns when another link may have the name. */

@@ -65,12 +65,14 @@ public final class Neighbours {
    * @param open whether the node's own hub runs and is announced
    * @param linked for {@link HubNotice#linked}
    * @param served for {@link HubNotice#served}
+   * @param again whether to introduce the node again on all links
    * @param carried the members whose last reports the node passes on
    */
   public record Step(
       boolean open,
       boolean linked,
       boolean served,
+      boolean again,
       List<LinkName> end,
       List<Call> begin,
       List<Author> carried) {}
@@ -106,6 +108,7 @@ public final class Neighbours {
   // while the node runs; both have only members
   private final SortedMap<Author, Hub> hubs = new TreeMap<>();
   private final SortedMap<Author, Long> metMillis = new TreeMap<>();
+  private long linksUp;
 
   /**
    * Creates the decisions of a node that has just started.
@@ -168,13 +171,17 @@ public final class Neighbours {
         begin.add(call);
       }
     }
+    // What neighbours reported has displaced the feed's reports, which the feed would not repeat.
+    long before = linksUp;
+    linksUp = contact.otherLinks(node);
+    boolean again = metered && linksUp < before && contact.isLinked(node);
     boolean open = contact.isCutOff();
     boolean served =
         open
             && !node.ledger().operator(node.self())
             && Contact.wanted(node).anyMatch(one -> Contact.present(node, one).isPresent());
     return new Step(
-        open, open && contact.isLinked(node), served, end, begin, carried(node, nowMillis));
+        open, open && contact.isLinked(node), served, again, end, begin, carried(node, nowMillis));
   }
 
   /** Updates what is known of a hub; returns its link if that has failed or leads nowhere. */

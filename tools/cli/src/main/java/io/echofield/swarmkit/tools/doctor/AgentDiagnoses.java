@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.tools.doctor;
 
 import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -106,11 +108,13 @@ public final class AgentDiagnoses {
             Diagnosis.ok(what, "up, reaches " + Plural.of(link.texts("listeners").size(), "node")));
       } else {
         String next = link.text("next");
+        // Neighbours leave, and a shared address may be meant for later.
+        boolean spare = link.flag("found") && OwnLinks.isFallback(new LinkName(link.text("name")));
         boolean typed = next.matches("(echofield|meshtastic) [^;]*");
         exams.add(
             new Diagnosis(
                 what,
-                state.equals("down") ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE,
+                state.equals("down") && !spare ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE,
                 state + ": " + link.text("reason"),
                 typed ? "" : next,
                 typed ? next : "echofield link show " + link.text("name")));
@@ -140,11 +144,14 @@ public final class AgentDiagnoses {
       String next = "if members have stored the old address, share the new one";
       return List.of(Diagnosis.note(ADDRESS, found, next, "echofield link share --help"), peers);
     }
+    // If others have found the way, these may be missing for reasons of their own.
+    boolean all = gone.size() == nodes.docs("nodes").size() - 1;
     return List.of(
-        Diagnosis.fix(
+        new Diagnosis(
             ADDRESS,
+            all ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE,
             found + "; " + MessageCatalog.names(gone) + " may still dial the old one",
-            "restore the old address and move with `link share`, or paste a new invitation on each",
+            "a member without the new address needs a new invitation",
             "echofield swarm invite " + gone.get(0)));
   }
 

@@ -159,7 +159,8 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
       vans.forEach(van -> broker.mute(van, false));
       broker.appear();
     }
-    swarm.run(Contact.REGAINED_MILLIS + SYNC_MILLIS_MAX);
+    // A metered van may regain its contact only when the other hubs have closed.
+    swarm.run(2 * Contact.REGAINED_MILLIS + SYNC_MILLIS_MAX);
     expect(site.links() == 0, site.links() + " found links outlast the return of the base");
     order(base, swarm.nodes(), "the base returned");
   }

@@ -134,6 +134,12 @@ final class Site {
     machine.carried = step.carried();
     step.end().forEach(link -> node.detach(machine.called.remove(link).hub().hub));
     step.begin().forEach(call -> begin(machine, call));
+    if (step.again()) {
+      for (VirtualCell cell : node.cells().stream().filter(one -> one.connected(node)).toList()) {
+        node.cut(cell);
+        node.heal(cell);
+      }
+    }
     if (machine.called.size() > Neighbours.CALLS_MAX) {
       violation.accept(node + " has " + machine.called.size() + " calls");
     }
@@ -153,11 +159,7 @@ final class Site {
     if (core.roster().member(hub.node.author()).isEmpty()) {
       violation.accept(machine.node + " calls " + hub.node + ", which it knows to be no member");
     }
-    Membership.Search search = Membership.search(core, call.hub().rosterVersion());
-    while (search.nextVersion().isPresent()) {
-      search = Membership.search(core, search.nextVersion().getAsLong());
-    }
-    machine.called.put(call.link(), new Called(hub, search.entry()));
+    machine.called.put(call.link(), new Called(hub, Membership.of(core)));
     machine.node.attach(hub.hub);
   }
 

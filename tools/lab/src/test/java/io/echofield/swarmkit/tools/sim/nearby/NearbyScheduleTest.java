@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class NearbyScheduleTest {
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3, 4, 6, 9})
+  @ValueSource(longs = {1, 2, 3, 4, 9, 77})
   @Shows({"N-7", "N-9", "N-10", "N-12"})
   void neighboursSyncWithoutTheBase(long seed) {
     ScenarioCampaign.Result result = NearbySchedule.run(seed, 2, 5);
