@@ -167,9 +167,7 @@ public final class AgentDiagnoses {
         (nearby.flag("cut_off") ? "cut off, announces itself on " : "listens on ")
             + networks
             + (heard.isEmpty() ? "" : "; hears " + MessageCatalog.names(heard));
-    boolean met =
-        links.docs("links").stream()
-            .anyMatch(link -> link.flag("found") && !link.texts("listeners").isEmpty());
+    boolean met = links.docs("links").stream().anyMatch(link -> !link.texts("listeners").isEmpty());
     if (!nearby.text("fault").isEmpty()) {
       return Optional.of(
           Diagnosis.fix(NEARBY, nearby.text("fault"), "neighbours cannot sync with it", ""));
