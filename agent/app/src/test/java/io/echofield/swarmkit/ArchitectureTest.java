@@ -514,7 +514,8 @@ class ArchitectureTest {
             // These append, or create a marker, an index with a checksum or a new file.
             .and()
             .haveNameNotMatching(
-                ".*[.](KeptOutput|RootStop|EventFiles|HistoryCopy|ArchiveFolder.*|ConfigTemplate)")
+                ".*[.](KeptOutput|RootStop|EventFiles|HistoryCopy|ArchiveFolder.*|ConfigTemplate"
+                    + "|StoredPuts)")
             .should()
             .accessTargetWhere(target("java.nio.file.Files", method)));
   }
