@@ -31,6 +31,9 @@ record LogFile(AcceptedFolders folders) {
   /** If the file has too few lines, those of the latest rotated file come first. */
   String last(int lines, String path) throws IOException {
     Optional<String> rotated = rotated(new File(path));
+    if (rotated.isEmpty() && Files.isSymbolicLink(Path.of(path))) {
+      rotated = rotated(target(Path.of(path)).toFile());
+    }
     boolean isMoved = rotated.isPresent() && Files.notExists(Path.of(path));
     Bytes end = isMoved ? Bytes.EMPTY : end(path, false);
     if (rotated.isPresent() && end.size() <= BYTES_MAX && text(end).lines().count() < lines) {
@@ -93,9 +96,13 @@ record LogFile(AcceptedFolders folders) {
       return folders.readNamed(log.toString());
     }
     Path folder = log.getParent().toRealPath();
-    Path real = follow(folder.resolve(log.getFileName()));
+    Path real = target(log);
     return folders.read(
         real.toString(), (real.startsWith(folder) ? folder : real.getParent()).toString());
+  }
+
+  private static Path target(Path link) throws IOException {
+    return follow(link.getParent().toRealPath().resolve(link.getFileName()));
   }
 
   /** Resolves links. A program that could lead one out of its folder could expose any file. */

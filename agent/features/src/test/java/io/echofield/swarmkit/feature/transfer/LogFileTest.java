@@ -72,6 +72,8 @@ class LogFileTest {
     Files.writeString(Files.createDirectory(home.resolve("logs/2027")).resolve("1.log"), "one\n");
     Files.createSymbolicLink(log, Path.of("2027/1.log"));
     assertThat(last(5)).isEqualTo("one\n");
+    Files.writeString(home.resolve("logs/2027/1.log.1"), "rotated\n");
+    assertThat(last(5)).isEqualTo("rotated\none\n");
 
     Files.delete(log);
     Files.createSymbolicLink(log, Files.writeString(home.resolve("logs/node.key"), "secret"));
