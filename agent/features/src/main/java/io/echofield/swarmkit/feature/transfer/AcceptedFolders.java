@@ -131,6 +131,7 @@ public final class AcceptedFolders {
     Queue<Row> newest =
         new PriorityQueue<>(Comparator.comparing(row -> (String) row.get("modified")));
     long count = 0;
+    long unnamed = 0;
     if (path.equals("/")) {
       return new Row()
           .with(
@@ -148,7 +149,10 @@ public final class AcceptedFolders {
                 .attributes(name)
                 .filter(one -> one.isRegularFile() || one.isDirectory())
                 .filter(one -> !keys.contains(one.fileKey()));
-        if (found.isPresent() && !name.startsWith(".") && isPlain("/" + name)) {
+        if (!name.startsWith(".")
+            && (!isPlain("/" + name) || !entry.equals(entry.resolveSibling(name)))) {
+          unnamed++;
+        } else if (found.isPresent() && !name.startsWith(".")) {
           newest.add(row(name, found.get()));
           if (++count > LISTED_MAX) {
             newest.remove();
@@ -162,7 +166,8 @@ public final class AcceptedFolders {
         .with(
             "entries",
             newest.stream().sorted(Comparator.comparing(row -> (String) row.get("name"))).toList())
-        .with("left_out", count - newest.size());
+        .with("left_out", count - newest.size())
+        .with("odd_names", unnamed);
   }
 
   private static Row row(String name, PosixFileAttributes file) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.machine.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -35,7 +36,7 @@ public final class Failure extends RuntimeException {
 
   /** Returns the failure to write a file. */
   public static Failure cannotWrite(Path file, IOException cause, String next) {
-    String reason = cause.getClass().getSimpleName();
+    String reason = FileErrors.of(cause);
     return new Failure(
         Exit.CANNOT_CREATE, "cannot write " + file + " (" + reason + ")", next, cause);
   }

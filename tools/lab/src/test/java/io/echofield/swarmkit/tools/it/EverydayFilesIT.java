@@ -137,6 +137,31 @@ class EverydayFilesIT {
   }
 
   @Test
+  void oddNamesAreSentOrNamedAndAdviceKeepsTheDestination() throws Exception {
+    String latin1 = "for d; do echo cheese >\"$d/$(printf 'k\\344se')\"; done";
+    assertThat(
+            new ProcessBuilder("sh", "-c", latin1, "sh", here.toString(), there.toString())
+                .start()
+                .waitFor())
+        .isZero();
+    String put = "file put " + filesIn(here).get(0) + " --on van --to " + there;
+    assertThat(fleet.type(put).err()).contains("is not UTF-8", "--as NAME");
+    assertThat(fleet.type(put + " --as .env").err()).contains("hidden files are not transferred");
+    ok(put + " --as kaese --wait");
+    assertThat(there.resolve("kaese")).hasContent("cheese");
+    assertThat(ok("file list van " + there).out()).contains("kaese", "cannot name them: 1");
+
+    fleet.stop("van");
+    fleet.awaitReachable("van", false);
+    assertThat(
+            fleet
+                .type("file get van " + there + "/kaese --to " + here + "/got")
+                .err()
+                .replaceAll("\\s+", " "))
+        .contains("--to " + here + "/got");
+  }
+
+  @Test
   void aFileThatIsRotatedDuringItsFetchArrivesAsItWas() throws Exception {
     for (int size : List.of(2_000_000, 17_000_000)) {
       byte[] bytes = new byte[size];

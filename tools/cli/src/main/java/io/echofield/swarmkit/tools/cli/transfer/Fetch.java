@@ -27,6 +27,7 @@ import java.io.OutputStream;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -51,6 +52,9 @@ final class Fetch implements AutoCloseable {
   interface Arrival {
     int take(AnswerFields output);
   }
+
+  /** Where the command was to save its file. */
+  Optional<String> destination = Optional.empty();
 
   Fetch(Globals globals, TransferOptions options) {
     this.globals = globals;
@@ -180,11 +184,13 @@ final class Fetch implements AutoCloseable {
         (doc, colours, now) -> List.of());
   }
 
-  private static String later(AnswerFields transfer) {
+  private String later(AnswerFields transfer) {
     return "echofield task output "
         + transfer.text("id").substring(0, READ_ID_DIGITS)
         + (isFile(transfer)
-            ? " --to " + ShellWord.of("./" + AcceptedFolders.nameOf(transfer.text("subject")))
+            ? " --to "
+                + ShellWord.of(
+                    destination.orElse("./" + AcceptedFolders.nameOf(transfer.text("subject"))))
             : "");
   }
 

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -63,6 +64,7 @@ public final class FileGetCommand extends Subcommand {
     }
     LocalFile file = LocalFile.of(globals, to, AcceptedFolders.nameOf(plain));
     try (Fetch fetch = new Fetch(globals, options)) {
+      fetch.destination = Optional.of(file.file().toString()).filter(any -> !to.isEmpty());
       return fetch.run(
           TransferKind.GET, node, Map.of(Transfer.PATH, plain), done -> save(fetch, done, file));
     }

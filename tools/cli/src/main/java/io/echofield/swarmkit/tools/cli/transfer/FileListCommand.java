@@ -110,6 +110,9 @@ public final class FileListCommand extends Subcommand {
     if (listing.number("left_out") > 0) {
       lines.add("Older entries left out: " + listing.number("left_out"));
     }
+    if (listing.number("odd_names") > 0) {
+      lines.add("Left out, because a transfer cannot name them: " + listing.number("odd_names"));
+    }
     return lines;
   }
 

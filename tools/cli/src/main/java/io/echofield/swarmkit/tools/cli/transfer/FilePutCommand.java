@@ -144,10 +144,26 @@ public final class FilePutCommand extends Subcommand {
           "--to and the file's name must make a path of at most %s bytes, without . and .."
               .formatted(AcceptedFolders.PATH_BYTES_MAX),
           "write one like /srv/maps");
-    } else if (file.toFile().length() > TransferMessage.FILE_BYTES_MAX) {
-      throw new Failure(Exit.USAGE, file + " has more than 4 GiB", "split it");
+    } else if (name == null && !file.equals(file.resolveSibling(file.getFileName().toString()))) {
+      throw new Failure(
+          Exit.USAGE,
+          "the name of " + file + " is not UTF-8",
+          "give it another name there with --as NAME");
+    } else if (AcceptedFolders.nameOf(pathOf(file)).startsWith(".")) {
+      throw new Failure(
+          Exit.USAGE,
+          "hidden files are not transferred",
+          "give it another name there with --as NAME");
     }
-    return file.toFile().length();
+    try {
+      long size = Files.size(file);
+      if (size > TransferMessage.FILE_BYTES_MAX) {
+        throw new Failure(Exit.USAGE, file + " has more than 4 GiB", "split it");
+      }
+      return size;
+    } catch (IOException e) {
+      throw new Failure(Exit.FAILED, "cannot read " + file + ": " + FileErrors.of(e), "", e);
+    }
   }
 
   /**

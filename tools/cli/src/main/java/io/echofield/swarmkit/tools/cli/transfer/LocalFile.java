@@ -21,15 +21,32 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileOwnerAttributeView;
 import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The place on this machine where a fetched file is saved. Its name means what it means to cp. */
 record LocalFile(Globals globals, Path file) {
   static final Path OUTPUT = Path.of("-");
 
+  private static final int UNDECODED = 0xFFFD;
+
   /** Returns a name as typed, even if it looks like a variable; only ~ is replaced. */
   static Path path(String typed) {
     boolean isHome = (typed + "/").startsWith("~/") && !new File(typed).exists();
-    return isHome ? Path.of(PathArgument.parse("~") + typed.substring(1)) : Path.of(typed);
+    Path path = isHome ? Path.of(PathArgument.parse("~") + typed.substring(1)) : Path.of(typed);
+    return typed.indexOf(UNDECODED) < 0 ? path : withItsBytes(path);
+  }
+
+  /**
+   * Java replaces the bytes of an argument that are no UTF-8. The folder's entry still has them.
+   */
+  private static Path withItsBytes(Path path) {
+    String name = String.valueOf(path.getFileName());
+    try (Stream<Path> all = Files.list(path.toAbsolutePath().getParent())) {
+      List<Path> alike = all.filter(one -> one.getFileName().toString().equals(name)).toList();
+      return alike.size() == 1 ? alike.get(0) : path;
+    } catch (IOException e) {
+      return path; // the caller reports that it is missing
+    }
   }
 
   /**
