@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.feature.transfer;
 
+import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
@@ -23,6 +25,7 @@ import io.echofield.swarmkit.wire.TransferMessage.Receipt;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -179,6 +182,7 @@ final class TransferRunner implements AutoCloseable {
     long wallMillis = System.currentTimeMillis();
     List<Transfer> all = open;
     askGate(all);
+    cancelReplacedPuts(all);
     List<Transfer> allowed = all.stream().filter(one -> isAllowed(one, wallMillis)).toList();
     offers.keep(allowed.stream().filter(one -> one.source().equals(self)).toList());
     board.keep(all.stream().map(Transfer::key).collect(Collectors.toSet()));
@@ -205,6 +209,28 @@ final class TransferRunner implements AutoCloseable {
     boolean mustEnd = all.stream().anyMatch(one -> one.runs() && one.target().equals(self));
     judgeMillis = runs || mustEnd ? LinkThread.monoMillis() + JUDGE_MILLIS : Long.MAX_VALUE;
     return !stopped.isEmpty();
+  }
+
+  /** An earlier release stores puts in any order, so its sender cancels all but the last (Y-7). */
+  private void cancelReplacedPuts(List<Transfer> all) {
+    Map<List<Object>, Transfer> last = new HashMap<>();
+    List<Transfer> newestFirst =
+        all.stream()
+            .filter(one -> one.kind() == TransferKind.PUT && one.source().equals(self))
+            .sorted(Comparator.comparing((Transfer one) -> one.task().create().hlc()).reversed())
+            .toList();
+    for (Transfer put : newestFirst) {
+      Transfer later = last.putIfAbsent(List.of(put.target(), put.text(Transfer.PATH)), put);
+      if (later != null
+          && later.task().body().after().isEmpty()
+          && !later.file().equals(put.file())
+          && client()
+              .ask(core -> core.board().peer(put.target()).filter(Peer::hasFirstVersion))
+              .isPresent()) {
+        String reason = Download.REPLACED + later.key().brief();
+        ApiAnswer unused = client().command(new Command.CancelTask(put.key(), reason), "task");
+      }
+    }
   }
 
   /** Any member can write RUNNING in another's name, so the target asks its gate itself. */

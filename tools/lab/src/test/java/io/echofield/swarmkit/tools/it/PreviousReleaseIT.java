@@ -67,6 +67,23 @@ class PreviousReleaseIT extends InLab {
     order(now);
     awaitVersions(base, build, "0.1.0");
     filesTravelBothWays(maps);
+    van.stop();
+    Path version = folder.resolve("version");
+    for (String text : List.of("older ".repeat(500_000), "newer")) {
+      type(
+          now,
+          "file put " + Files.writeString(version, text) + " --on van --to " + maps + " -n base");
+    }
+    van = start(then, "van");
+    await("the last put wins there too", Lab.START_MAX)
+        .until(
+            () ->
+                base.ask("file.list", Map.of()).docs("transfers").stream()
+                    .filter(one -> one.text("subject").endsWith("/version"))
+                    .map(one -> one.text("status"))
+                    .toList()
+                    .equals(List.of("done", "cancelled")));
+    assertThat(maps.resolve("version")).hasContent("newer");
     theBaseSaysWhatTheEarlierReleaseCannotDo(base);
     awaitEqual(base, van);
     van.stop();
