@@ -75,10 +75,11 @@ class PreviousReleaseIT extends InLab {
           "file put " + Files.writeString(version, text) + " --on van --to " + maps + " -n base");
     }
     van = start(then, "van");
+    Lab.Node sender = base;
     await("the last put wins there too", Lab.START_MAX)
         .until(
             () ->
-                base.ask("file.list", Map.of()).docs("transfers").stream()
+                sender.ask("file.list", Map.of()).docs("transfers").stream()
                     .filter(one -> one.text("subject").endsWith("/version"))
                     .map(one -> one.text("status"))
                     .toList()
