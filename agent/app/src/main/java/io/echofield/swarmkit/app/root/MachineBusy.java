@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.root;
 
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.mount.MountTable;
 import io.echofield.swarmkit.machine.process.PackageLocks;
@@ -136,7 +137,8 @@ public final class MachineBusy implements SafetyGate.Machine {
         .map(mount -> mount.device().split(":", 2))
         .map(
             numbers ->
-                " %02x:%02x".formatted(Integer.valueOf(numbers[0]), Integer.valueOf(numbers[1])))
+                Texts.format(
+                    " %02x:%02x", Integer.valueOf(numbers[0]), Integer.valueOf(numbers[1])))
         .orElse("");
   }
 

@@ -116,7 +116,7 @@ final class TrafficMeter {
   /** A link to a shared address uses the line of the first metered link, and so its budget. */
   private Optional<Line> payer(LinkName link) {
     return OwnLinks.isShared(link) && !tariffs.containsKey(link)
-        ? tariffs.keySet().stream().min(LinkName::compareTo).map(lines::get)
+        ? tariffs.keySet().stream().min(LinkName::compareTo).map(name -> lines.get(name))
         : Optional.empty();
   }
 

@@ -83,7 +83,7 @@ final class TransferRunner implements AutoCloseable {
   // guarded by this
   private final Downloads downloads;
   private final StoredPuts stored;
-  private final Map<TaskView, ExecutionGate.Verdict> verdicts = new IdentityHashMap<>();
+  private final IdentityHashMap<TaskView, ExecutionGate.Verdict> verdicts = new IdentityHashMap<>();
   private final Map<TaskKey, Integer> receipts = new HashMap<>();
   private Set<Bytes> needed = Set.of();
   private long judgeMillis;
