@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 
@@ -24,12 +25,19 @@ import java.util.function.Supplier;
  * roster: either node may have missed the newest key.
  */
 public final class HubAccessControl implements HubAuthenticator {
+  /** Further unknown keys are refused during a takeover. */
+  private static final int UNPROVEN_MAX = 4_096;
+
   private final Verifier verifier = new Ed25519Verifier();
   private final Bytes swarmId;
   private final Supplier<Bytes> swarmKey;
   private final Supplier<List<Bytes>> guestKeys;
   private final BiPredicate<Bytes, Bytes> enrols;
   private volatile Fellows fellows;
+  private volatile boolean takingOver;
+
+  /** The callers that were admitted only because this node takes over. */
+  private final Set<Author> unproven = ConcurrentHashMap.newKeySet();
 
   /** Members and former members of the swarm, from the roster. */
   public record Fellows(Set<Author> members, Set<Author> removed) {
@@ -73,6 +81,11 @@ public final class HubAccessControl implements HubAuthenticator {
     fellows = now;
   }
 
+  /** Sets whether any key passes that is not known as removed (K-22). */
+  void takesOver(boolean now) {
+    takingOver = now;
+  }
+
   @Override
   public Optional<Rank> admit(Bytes publicKey, Bytes statement, Proof proof) {
     Bytes covered = HubLogin.covered(swarmId, statement);
@@ -80,9 +93,11 @@ public final class HubAccessControl implements HubAuthenticator {
         isMac(swarmKey.get(), covered, proof)
             || fellows.members().contains(verifier.author(publicKey))
             || enrols.test(proof.membership(), publicKey);
-    if (known
-        && mayStay(publicKey, Rank.MEMBER)
+    Author author = verifier.author(publicKey);
+    if ((known || (takingOver && unproven.size() < UNPROVEN_MAX))
+        && !isRemoved(author)
         && verifier.verify(publicKey, covered, proof.signature())) {
+      boolean unused = known ? unproven.remove(author) : unproven.add(author);
       return Optional.of(Rank.MEMBER);
     }
     Bytes asGuest = HubLogin.covered(Bytes.EMPTY, statement);
@@ -97,8 +112,14 @@ public final class HubAccessControl implements HubAuthenticator {
     Author author = verifier.author(publicKey);
     return switch (rank) {
       case GUEST -> !guestKeys.get().isEmpty();
-      case MEMBER -> fellows.members().contains(author) || !fellows.removed().contains(author);
+      case MEMBER ->
+          fellows.members().contains(author)
+              || (!isRemoved(author) && (takingOver || !unproven.contains(author)));
     };
+  }
+
+  private boolean isRemoved(Author author) {
+    return fellows.removed().contains(author) && !fellows.members().contains(author);
   }
 
   private static boolean isMac(Bytes secret, Bytes covered, Proof proof) {

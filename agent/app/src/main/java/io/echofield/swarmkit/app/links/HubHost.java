@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.links.HubAccessControl.Fellows;
 import io.echofield.swarmkit.app.membership.Identity;
+import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
 import io.echofield.swarmkit.core.id.OwnLinks;
@@ -43,6 +44,7 @@ public final class HubHost implements AutoCloseable {
   private final NodeDriver driver;
   private final HubAccessControl guard;
   private final Optional<BrokerCertificate> certificate;
+  private final TakeoverWindow takeover;
   private final HttpHub hub;
   private final ScheduledExecutorService watch = Daemons.timer("hub-watch");
 
@@ -57,6 +59,7 @@ public final class HubHost implements AutoCloseable {
       Optional<BrokerCertificate> certificate) {
     this.driver = driver;
     this.certificate = certificate;
+    this.takeover = TakeoverWindow.read(new NodeFolders(settings.dataDir()).keys());
     this.guard =
         new HubAccessControl(
             identity.swarm().swarmId().bytes(),
@@ -66,6 +69,7 @@ public final class HubHost implements AutoCloseable {
                     .map(Invitation::accountKey)
                     .toList(),
             driver.query(Fellows::of).join());
+    guard.takesOver(takeover.isOpen(driver, System.currentTimeMillis()));
     HostPort address = settings.hub().address().orElseThrow();
     this.hub =
         new HttpHub(
@@ -118,6 +122,7 @@ public final class HubHost implements AutoCloseable {
   private void look() {
     try {
       guard.rosterIs(driver.query(Fellows::of).join());
+      guard.takesOver(takeover.isOpen(driver, System.currentTimeMillis()));
       if (++looks % LOOKS_AN_ADDRESS == 0 && certificate.isPresent()) {
         if (certificate.get().renew(BrokerHost.names())) {
           hub.renewTls();

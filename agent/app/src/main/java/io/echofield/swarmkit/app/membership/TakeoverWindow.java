@@ -10,8 +10,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The time in which a new machine that has taken over admits any node to its broker (K-22). Its
- * recovery file may be older than the members, and their passwords can be checked only with the
+ * The time in which a new machine that has taken over admits any node to its broker and hub (K-22).
+ * Its recovery file may be older than the members, and their passwords can be checked only with the
  * roster that they bring.
  *
  * @param beginMillis by the wall clock; 0 if this node did not take over as a new machine

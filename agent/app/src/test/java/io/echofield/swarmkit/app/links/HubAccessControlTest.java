@@ -53,6 +53,24 @@ class HubAccessControlTest {
   }
 
   @Test
+  @Shows("K-22")
+  void duringATakeoverAnUnknownKeyPassesButOnlyAMemberStays() {
+    guard.takesOver(true);
+    assertThat(admit(proof(Bytes.ofHex("bb".repeat(16)), EARLIER_KEY)))
+        .as("another swarm")
+        .isEmpty();
+    assertThat(admit(proof(SWARM, EARLIER_KEY))).contains(Rank.MEMBER);
+    guard.rosterIs(new Fellows(Set.of(), Set.of(caller.author())));
+    assertThat(admit(proof(SWARM, EARLIER_KEY))).as("removed").isEmpty();
+
+    guard.takesOver(false);
+    guard.rosterIs(NOBODY);
+    assertThat(guard.mayStay(caller.publicKey(), Rank.MEMBER)).isFalse();
+    guard.rosterIs(new Fellows(Set.of(caller.author()), Set.of()));
+    assertThat(guard.mayStay(caller.publicKey(), Rank.MEMBER)).isTrue();
+  }
+
+  @Test
   void anInvitationAdmitsGuests() {
     assertThat(admit(proof(Bytes.EMPTY, INVITATION))).contains(Rank.GUEST);
     assertThat(admit(proof(SWARM, INVITATION))).isEmpty();

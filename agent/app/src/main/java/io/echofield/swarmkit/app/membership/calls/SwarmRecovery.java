@@ -86,8 +86,10 @@ public final class SwarmRecovery {
             .query(n -> n.roster().read(n.ledger().reader(), 1, TakeoverText.ROSTER_ENTRIES))
             .join(),
         links,
-        broker.isPresent() ? BrokerCertificate.loadOrCreate(keys(node)).export() : "",
-        broker.map(HostPort::port).orElse(MqttLinkSetting.TLS_PORT_DEFAULT),
+        broker.isPresent() || node.settings().hub().tls()
+            ? BrokerCertificate.loadOrCreate(keys(node)).export()
+            : "",
+        broker.map(HostPort::port).orElse(0),
         broker.isPresent() ? OwnAddresses.all() : List.of());
   }
 
@@ -147,7 +149,8 @@ public final class SwarmRecovery {
   }
 
   private static boolean hasBrokerKey(AgentNode node, TakeoverText file) throws KeyException {
-    return node.settings().broker().tls().isPresent()
+    return file.brokerPort() > 0
+        && node.settings().broker().tls().isPresent()
         && BrokerCertificate.loadOrCreate(keys(node)).export().equals(file.brokerKey());
   }
 
@@ -169,7 +172,7 @@ public final class SwarmRecovery {
             .withName(name)
             .withTopics(root, file.cell())
             .withLinks(links.isEmpty() ? file.links() : links);
-    boolean opens = !file.brokerKey().isEmpty() && (agent.brokers().isPresent() || !agent.isLive());
+    boolean opens = file.brokerPort() > 0 && (agent.brokers().isPresent() || !agent.isLive());
     StoredSettings kept =
         opens ? linked.withBroker(BrokerSetting.everywhere(file.brokerPort())) : linked;
     Settings unused = kept.over(configured); // fails now rather than at the next start
@@ -182,8 +185,8 @@ public final class SwarmRecovery {
               .install(fresh.keys());
           NewSwarm.keepAuthority(fresh.keys(), recovery.authority());
           kept.write(fresh);
-          if (opens) {
-            TakeoverWindow.begin(fresh.keys());
+          TakeoverWindow.begin(fresh.keys());
+          if (!file.brokerKey().isEmpty()) {
             BrokerCertificate.install(keys(before), file.brokerKey());
           }
         },
@@ -219,8 +222,7 @@ public final class SwarmRecovery {
     // Members may have pinned the key that this node has for its hub.
     Optional<TakeoverText> lost =
         file.filter(
-            its ->
-                opens && !its.brokerKey().isEmpty() && node.settings().hub().address().isEmpty());
+            its -> opens && its.brokerPort() > 0 && node.settings().hub().address().isEmpty());
     int port = lost.map(TakeoverText::brokerPort).orElse(MqttLinkSetting.TLS_PORT_DEFAULT);
     NodeFolders folders = new NodeFolders(node.settings().dataDir());
     StoredSettings linked = StoredSettings.read(folders).withLinks(links);

@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
  *
  * @param roster its first versions, up to about {@value #ROSTER_ENTRIES} entries
  * @param links to brokers that need no account of their own
- * @param brokerKey of the lost node's broker, which members have pinned; empty if it had none
+ * @param brokerKey of the lost node's broker and hub, which members have pinned; may be empty
+ * @param brokerPort 0 if it had no broker
  * @param addresses at which members reached that broker
  */
 public record TakeoverText(
