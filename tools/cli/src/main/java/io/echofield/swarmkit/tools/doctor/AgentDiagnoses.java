@@ -42,8 +42,8 @@ public final class AgentDiagnoses {
     exams.add(clock(answers.getOrDefault("health.show", none), nowMillis));
     exams.addAll(links(answers.getOrDefault("link.list", none)));
     nearby(answers.getOrDefault("link.list", none)).ifPresent(exams::add);
-    Diagnosis peers = peers(answers.getOrDefault("node.list", none));
     AnswerFields links = answers.getOrDefault("link.list", none);
+    Diagnosis peers = peers(answers.getOrDefault("node.list", none), links);
     if (links.has(MOVED)) {
       exams.addAll(moved(links.doc(MOVED), answers.getOrDefault("node.list", none), peers));
     } else {
@@ -199,7 +199,7 @@ public final class AgentDiagnoses {
                     problem.text("command")));
   }
 
-  private static Diagnosis peers(AnswerFields answer) {
+  private static Diagnosis peers(AnswerFields answer, AnswerFields links) {
     List<AnswerFields> peers =
         answer.docs("nodes").stream().filter(node -> !node.flag("self")).toList();
     List<String> gone =
@@ -207,6 +207,14 @@ public final class AgentDiagnoses {
     if (peers.isEmpty()) {
       return Diagnosis.note(
           "peers", "no other node has been reachable yet", "", "echofield link list");
+    } else if (gone.isEmpty()
+        && links.docs("links").stream().allMatch(link -> link.texts("listeners").isEmpty())) {
+      // Soon after a start, the stored reports are not overdue yet.
+      return Diagnosis.note(
+          "peers",
+          Plural.of(peers.size(), "node") + " known, but no link reaches any now",
+          "",
+          "echofield link list");
     } else if (gone.isEmpty()) {
       return Diagnosis.ok("peers", Plural.of(peers.size(), "node") + ", all reachable");
     }

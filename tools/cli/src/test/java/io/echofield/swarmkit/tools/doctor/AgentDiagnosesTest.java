@@ -1,0 +1,29 @@
+package io.echofield.swarmkit.tools.doctor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class AgentDiagnosesTest {
+  private static Diagnosis peers(List<String> heard) {
+    Map<String, Object> link = Map.of("name", "local", "state", "up", "listeners", heard);
+    Map<String, Object> van = Map.of("node", "van", "state", "ok");
+    Map<String, AnswerFields> answers =
+        Map.of(
+            "link.list", new AnswerFields(Map.of("links", List.of(link))),
+            "node.list", new AnswerFields(Map.of("nodes", List.of(van))));
+    return AgentDiagnoses.of(answers, 0).stream()
+        .filter(one -> one.what().equals("peers"))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  @Test
+  void aStoredReportAloneDoesNotMakeAPeerReachable() {
+    assertThat(peers(List.of("van")).verdict()).isEqualTo(Diagnosis.Verdict.OK);
+    assertThat(peers(List.of()).verdict()).isEqualTo(Diagnosis.Verdict.NOTE);
+  }
+}
