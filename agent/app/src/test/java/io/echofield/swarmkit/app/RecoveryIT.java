@@ -121,6 +121,14 @@ class RecoveryIT {
     Agent fresh = on("fresh");
     assertThat(fresh.api().call("swarm.recover", Map.of("text", older)).exit())
         .isEqualTo(Exit.FAILED);
+    String damaged = recovery.replaceFirst("(?m)^(authority-seed: ).*", "$1" + "ab".repeat(32));
+    for (Agent machine : List.of(fresh, spare)) {
+      assertThat(machine.api().call("swarm.recover", Map.of("text", damaged)).text("error"))
+          .contains("damaged");
+    }
+    assertThat(fresh.node().closed()).isEmpty();
+    assertThat(spare.api().call("swarm.rotate", Map.of()).text("next"))
+        .startsWith("type it on base;");
     assertThat(ok(spare, "swarm.recover", Map.of("text", older)).document())
         .containsEntry("older_file", true);
     assertThat(ok(spare, "swarm.remove", Map.of("node", "base", "stolen", true)).rows("orders"))

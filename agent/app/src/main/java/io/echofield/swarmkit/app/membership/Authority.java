@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.membership;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.RosterChange;
@@ -99,8 +100,12 @@ public final class Authority {
                 new AgentException(
                     Exit.DENIED,
                     "this node cannot change who is a member",
-                    "type it on the node that created the swarm; if that is lost: echofield swarm"
-                        + " recover FILE"));
+                    "type it on " + holders() + "; if that is lost: echofield swarm recover FILE"));
+  }
+
+  private String holders() {
+    String names = driver.query(NodeNames::authorities).join();
+    return names.isEmpty() ? "the node that has the authority key" : names;
   }
 
   /** Returns whether this node has the authority's key. */

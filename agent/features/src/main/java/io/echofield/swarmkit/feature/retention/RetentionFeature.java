@@ -77,7 +77,7 @@ final class RetentionFeature implements Feature {
       throw new CallRefusal(
           Exit.DENIED,
           "only the node with the authority key can change what the swarm keeps",
-          "type it on the node that created the swarm");
+          "type it there: on the base, or the machine that has taken over");
     } else if (tasks >= 0
         && !arguments.flag("check")
         && tasks != client.<Long>ask(KeepPoll::tasks)) {

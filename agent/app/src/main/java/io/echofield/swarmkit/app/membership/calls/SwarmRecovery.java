@@ -18,6 +18,7 @@ import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.MembershipText;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.RecoveryText;
+import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.membership.keys.TakeoverText;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
@@ -101,7 +102,8 @@ public final class SwarmRecovery {
     Map<String, Object> document = Documents.of("swarm.recover");
     boolean isNew = agent.node().closed().isEmpty();
     if (isNew) {
-      enter(recovery, more.orElseThrow(SwarmRecovery::tooOld), links, document);
+      requireIntact(recovery, more.orElseThrow(SwarmRecovery::tooOld).swarm());
+      enter(recovery, more.get(), links, document);
     }
     AgentNode node = agent.node();
     ClosedSwarm swarm = Preconditions.closed(node);
@@ -113,6 +115,7 @@ public final class SwarmRecovery {
               .formatted(recovery.title(), swarm.title()),
           "type it on a member of that swarm, or on a new machine");
     }
+    requireIntact(recovery, swarm);
     if (!node.authority().isHere()) {
       NewSwarm.keepAuthority(keys(node), recovery.authority());
     }
@@ -138,6 +141,15 @@ public final class SwarmRecovery {
     }
     BrokerAnswer.add(document, node);
     return document;
+  }
+
+  /** A wrong key must not be stored: no later file could replace it. */
+  private static void requireIntact(RecoveryText recovery, ClosedSwarm swarm) throws KeyException {
+    SwarmCredentials known = swarm.credentials();
+    if (!known.swarmId().equals(recovery.swarmId())
+        || !known.authorityPublicKey().equals(Optional.of(recovery.authority().publicKey()))) {
+      throw new KeyException("recovery file: damaged: copy it again; nothing was changed");
+    }
   }
 
   private static AgentException tooOld() {
