@@ -229,7 +229,7 @@ class SharedLayersTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"links", "health.check", "remediation.rules.restart-web"})
+  @ValueSource(strings = {"broker", "links.hq", "health.check", "remediation.rules.restart-web"})
   void keepRefusesUnknownSettings(String key) throws IOException {
     assertThat(load(OWN + "keep: [" + key + "]\n"))
         .isInstanceOfSatisfying(
