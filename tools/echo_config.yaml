@@ -93,6 +93,8 @@ accept:
   shared_programs: false
   # true: operators may share scripts and schedules, which never run as root.
   scripts: false
+  # true: while no operator is in reach, sync with the members on this machine's network. It uses UDP and TCP port 8480.
+  nearby: false
   # Services that shared rules restart also in dry-run mode, like [nginx, gpsd].
   repairs: []
   # Services and log files whose last lines operators may fetch, like [nginx, /var/log/app.log].
