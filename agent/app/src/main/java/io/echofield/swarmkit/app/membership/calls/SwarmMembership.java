@@ -5,7 +5,9 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.links.BrokerHost;
+import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.node.AgentNode;
@@ -32,6 +34,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -39,6 +43,9 @@ import java.util.stream.Collectors;
 public final class SwarmMembership {
   /** Most members that an error message lists. */
   private static final int NAMES_SHOWN_MAX = 20;
+
+  private static final long LOG_MILLIS_MAX = 30_000;
+  private static final long POLL_MILLIS = 100;
 
   private final NodeHost agent;
 
@@ -166,6 +173,11 @@ public final class SwarmMembership {
               .formatted(member.name()),
           "wait until echofield node list shows one; to drop all that, add --stolen");
     }
+    if (lost
+        && TakeoverWindow.read(new NodeFolders(node.settings().dataDir()).keys()).beginMillis()
+            > 0) {
+      awaitLog(node, member);
+    }
     long version = node.authority().remove(member.author(), lost);
     List<Invitation> withdrawn =
         node.admissions()
@@ -177,6 +189,19 @@ public final class SwarmMembership {
                 System.currentTimeMillis());
     node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
     return new Removal(version, SwarmInvite.rows(withdrawn));
+  }
+
+  /**
+   * Gives a new machine time to receive a lost member's log. Members drop the entries of a log that
+   * the removal does not name, until a further one does. A member may also have no log.
+   */
+  private static void awaitLog(AgentNode node, Member member) {
+    for (long waited = 0;
+        waited < LOG_MILLIS_MAX
+            && !node.driver().query(n -> n.ledger().hasLogOf(member.author())).join();
+        waited += POLL_MILLIS) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+    }
   }
 
   private static boolean knowsNothingOf(SwarmNode node, Member member) {
