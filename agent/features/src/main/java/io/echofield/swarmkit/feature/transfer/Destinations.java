@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.TaskId;
-import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import java.io.File;
 import java.io.IOException;
@@ -66,11 +65,8 @@ record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
             part -> {
               boolean unused = new File(part).delete();
             });
-    spool.drop(
-        id,
-        file ->
-            task.isEmpty()
-                || (file.equals(spool.fetched(task.get()))
-                    && task.get().task().status() != TaskStatus.CANCELLED));
+    // A complete file stays after a cancel too: the task still becomes done if its machine had
+    // ended it.
+    spool.drop(id, file -> task.isEmpty() || file.equals(spool.fetched(task.get())));
   }
 }
