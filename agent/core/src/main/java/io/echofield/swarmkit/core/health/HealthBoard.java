@@ -180,14 +180,16 @@ public final class HealthBoard {
             && (instead
                 ? now.peer().session() == news.session() && !isOutdated(news, now.peer())
                 : now.via().isPresent() && !newer(now.peer(), news));
-    if (suspect && same && now.suspectSince().isEmpty()) {
+    // The feed does not repeat that a node is there, so other members must not contradict it.
+    if (suspect && same && now.suspectSince().isEmpty() && (instead || !now.fed())) {
       // A carried report may be days old: the node has not vanished just now.
       long heard = now.peer().heardWallMillis();
       put(now.suspect(!instead && nowWallMillis - heard > maxAgeMillis ? heard : nowWallMillis));
     } else if (!suspect && same && instead && !now.fed()) {
       // Nothing new, but from now on the member reports it.
       long heard = Math.max(now.peer().heardWallMillis(), news.heardWallMillis());
-      put(now.from(Optional.of(via), true).heardAt(heard));
+      KnownPeer there = now.via().isPresent() ? now.cleared() : now;
+      put(there.from(Optional.of(via), true).heardAt(heard));
     }
     return after;
   }

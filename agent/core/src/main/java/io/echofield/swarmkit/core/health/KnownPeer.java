@@ -90,6 +90,10 @@ record KnownPeer(
         same, step.moved(stateSince), suspect, via, fed, step.moved(reportedMillis));
   }
 
+  KnownPeer cleared() {
+    return new KnownPeer(peer, stateSince, OptionalLong.empty(), via, fed, reportedMillis);
+  }
+
   KnownPeer suspect(long sinceWallMillis) {
     return new KnownPeer(
         peer, stateSince, OptionalLong.of(sinceWallMillis), via, fed, reportedMillis);

@@ -43,6 +43,35 @@ class HealthBoardTest {
   }
 
   @Test
+  @Shows("X-49")
+  void aNeighbourDoesNotMakeANodeSuspectThatTheFeedReports() {
+    offer(1, 1, 1, T, HealthState.OK);
+    offer(2, 1, 1, T, HealthState.OK);
+    Peer far = peer(3, 1, 1, T, Optional.of(report(HealthState.OK)));
+    board.offerFar(far, author(1), false, true, T);
+
+    board.offerFar(far, author(2), true, false, T + 1);
+    assertThat(view(3, T + 2).state()).isEqualTo(PeerState.OK);
+
+    board.offerFar(far, author(1), true, true, T + 3);
+    assertThat(view(3, T + 4).state()).isEqualTo(PeerState.SUSPECT);
+  }
+
+  @Test
+  @Shows("X-49")
+  void theFeedEndsASuspicionThatANeighbourRaised() {
+    offer(1, 1, 1, T, HealthState.OK);
+    offer(2, 1, 1, T, HealthState.OK);
+    Peer far = peer(3, 1, 1, T, Optional.of(report(HealthState.OK)));
+    board.offerFar(far, author(2), true, false, T);
+    assertThat(view(3, T + 1).state()).isEqualTo(PeerState.SUSPECT);
+
+    board.offerFar(far, author(1), false, true, T + 2);
+
+    assertThat(view(3, T + 3).state()).isEqualTo(PeerState.OK);
+  }
+
+  @Test
   void aPeerThatStartsAgainHasNotLeftEvenBeforeItsFirstReport() {
     offer(1, 1, 1, T, HealthState.OFFLINE);
 
