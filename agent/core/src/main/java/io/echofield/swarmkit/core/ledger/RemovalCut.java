@@ -28,7 +28,7 @@ public final class RemovalCut {
 
   /** Returns the revokes that keep all entries of the member, also those that arrive later. */
   public static List<Revoke> open(Ledger ledger, Author member) {
-    // No log has the epoch 0: this head marks the member as lost even if no log of it is known.
+    // Released nodes need a head for each log.
     List<Head> heads = new ArrayList<>(List.of(open(0)));
     logsOf(ledger, member).forEach(log -> heads.add(open(log.log().epoch())));
     return with(new Revoke(member, ledger.headsOf(member)), heads);
@@ -38,7 +38,12 @@ public final class RemovalCut {
     return new Head(epoch, Entry.SEQ_MAX, NO_CHAIN);
   }
 
-  /** Returns revokes for the logs of lost members that their removal did not know. */
+  /** Whether a head accepts every log of its author. No log has the epoch 0. */
+  static boolean coversAllLogs(Head head) {
+    return head.equals(open(0));
+  }
+
+  /** Returns revokes that name the further logs of lost members, for released nodes. */
   public static List<Revoke> missing(Ledger ledger, RosterState roster) {
     List<Revoke> revokes = new ArrayList<>();
     for (Author member : roster.revoked().keySet()) {

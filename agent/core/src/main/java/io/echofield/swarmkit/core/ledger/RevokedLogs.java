@@ -187,7 +187,7 @@ final class RevokedLogs {
     if (known == null) {
       known = new ArrayList<>();
       for (Body.RosterItem.Head head : roster.revoked().getOrDefault(log.author(), List.of())) {
-        if (head.epoch() == log.epoch()) {
+        if (head.epoch() == log.epoch() || RemovalCut.coversAllLogs(head)) {
           known.add(prefix(log, head));
         }
       }

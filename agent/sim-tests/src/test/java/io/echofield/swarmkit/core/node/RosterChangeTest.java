@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.sync.Channel;
@@ -72,6 +73,22 @@ class RosterChangeTest {
     assertThat(a.core().roster().version()).isEqualTo(2);
     assertThat(a.core().ledger().log(ownLog(x)).signedSeq()).isPositive();
     fallsSilent();
+  }
+
+  @Test
+  @Shows("K-20")
+  void aLostMemberKeepsALogThatItsRemovalDidNotKnow() {
+    TaskId task = x.add(a, "noop").orElseThrow();
+    swarm.run(MINUTE);
+    Body.RosterItem.Head open =
+        new Body.RosterItem.Head(0, Entry.SEQ_MAX, Bytes.copyOf(new byte[SwarmHash.CHAIN_BYTES]));
+    a.importEntries(
+        List.of(
+            swarm.parts().rosterItem(2, 1, new Body.RosterItem.Revoke(x.author(), List.of(open)))));
+    swarm.run(MINUTE);
+    assertThat(b.core().roster().lost(x.author())).isPresent();
+    assertThat(view(b, task).counts()).isTrue();
+    assertThat(swarm.converged()).isTrue();
   }
 
   @Test

@@ -192,8 +192,8 @@ public final class SwarmMembership {
   }
 
   /**
-   * Gives a new machine time to receive a lost member's log. Members drop the entries of a log that
-   * the removal does not name, until a further one does. A member may also have no log.
+   * Gives a new machine time to receive a lost member's log. Released members drop the entries of a
+   * log that the removal does not name, until a further one does. A member may also have no log.
    */
   private static void awaitLog(AgentNode node, Member member) {
     for (long waited = 0;
