@@ -1,11 +1,14 @@
 package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.heal.Episode;
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.claim.BacklogGate;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.context.NextStep;
 import io.echofield.swarmkit.core.node.context.NodeContext;
@@ -21,12 +24,17 @@ import java.util.Optional;
  * thread, no state.
  */
 final class TargetedTasks {
+  /** A new task may overtake the roster by this time, before any beacon shows that. */
+  private static final long OVERTAKE_MILLIS = 3_000;
+
   // fixed
   private final NodeContext node;
   private final ExecutionGate gate;
   private final RepairRecorder repairs;
+  private final BacklogGate backlog;
 
-  TargetedTasks(NodeContext node, ExecutionGate gate, RepairRecorder repairs) {
+  TargetedTasks(NodeContext node, ExecutionGate gate, RepairRecorder repairs, BacklogGate backlog) {
+    this.backlog = backlog;
     this.node = node;
     this.gate = gate;
     this.repairs = repairs;
@@ -76,8 +84,22 @@ final class TargetedTasks {
           .flatMap(rule -> repairs.held(rule, run.dryRun(), now))
           .orElseGet(() -> start(asked, run, episode, now));
     }
+    if (mayGainRights(task.creator(), task, now)
+        || mayGainRights(task.specEntry().author(), task, now)) {
+      return new NextStep.WaitsUntil(
+          WaitCode.WAIT_ROSTER.reason(), now.monoMillis() + TaskRunner.LOOK_AGAIN_MILLIS);
+    }
     episode.ifPresent(rule -> repairs.refused(rule, now));
     return refuse(task, ((ExecutionGate.Refuse) verdict).reason());
+  }
+
+  /** Whether a roster that makes a member an operator may be on its way. A refusal is final. */
+  private boolean mayGainRights(Author author, TaskView task, Now now) {
+    return !author.equals(node.self)
+        && node.roster.member(author).filter(one -> !one.may(Capability.OPERATOR)).isPresent()
+        && (Math.abs(now.wallMillis() - task.specEntry().hlc().wallMillis()) < OVERTAKE_MILLIS
+            || backlog.hasNewerRoster(author)
+            || backlog.mayArrive());
   }
 
   private NextStep start(

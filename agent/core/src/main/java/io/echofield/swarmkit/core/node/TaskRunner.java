@@ -105,8 +105,8 @@ final class TaskRunner {
         (asked, self, roster, wallMillis) ->
             node.parts.gate().judge(approvals.with(asked), self, roster, wallMillis);
     this.leases = new LeaseTable(node.settings.leaseMillis());
-    this.bound = new TargetedTasks(node, gate, repairs);
     this.claims = new ClaimPlanner(node, gate, leases);
+    this.bound = new TargetedTasks(node, gate, repairs, claims.backlog());
     this.restore = new RestoreGate(node, claims.backlog());
     this.orphans = new OrphanedTasks(node, claims.backlog(), steps);
     this.repairs = repairs;

@@ -12,6 +12,7 @@ public enum WaitCode implements Reason.Code {
   WAIT_EARLIER_UNKNOWN,
   WAIT_TERMS_USED,
   WAIT_FLOOR,
+  WAIT_ROSTER,
   WAIT_RESTORED,
   /** {@code text}: the refusal, as the ledger would store it. */
   WAIT_REFUSED,

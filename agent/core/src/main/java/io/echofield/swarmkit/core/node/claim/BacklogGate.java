@@ -59,6 +59,9 @@ public final class BacklogGate {
   /** The gateways that forward a backlog, and when each last said so. */
   private final SortedMap<Author, Long> forwarding = new TreeMap<>();
 
+  /** The members whose last beacon named a roster that this node lacked, with its version. */
+  private final SortedMap<Author, Long> rosters = new TreeMap<>();
+
   private Optional<Outage> outage = Optional.empty();
   private long startedMono = NEVER;
   private boolean compared;
@@ -125,6 +128,16 @@ public final class BacklogGate {
     } else {
       forwarding.remove(sender);
     }
+    if (beacon.rosterVersion() > node.roster.version() && node.roster.member(sender).isPresent()) {
+      rosters.put(sender, beacon.rosterVersion());
+    } else {
+      rosters.remove(sender);
+    }
+  }
+
+  /** Whether a member has announced a roster that has not arrived here. */
+  public boolean hasNewerRoster(Author member) {
+    return rosters.getOrDefault(member, 0L) > node.roster.version();
   }
 
   /** Returns why this node may not claim or start a task yet. */
