@@ -26,6 +26,9 @@ final class EventHandler implements Event.Visitor {
   @Override
   public void tick(Event.Tick tick) {
     core.writer.runner().timePassed(node.now);
+    if (node.mode.writable() && node.ledger.mayWrite(node.self)) {
+      core.writer.runner().running().showSecondRuns(core.writer);
+    }
     core.card.timePassed(node.now);
   }
 
@@ -151,6 +154,10 @@ final class EventHandler implements Event.Visitor {
     }
     core.writer.writeEnd(
         task.get(), remedied.gen(), run.orElseThrow().term(), remedied.done(), remedied.text());
+    core.writer
+        .runner()
+        .running()
+        .endSecond(run.get(), remedied.done(), remedied.text(), core.writer);
   }
 
   @Override

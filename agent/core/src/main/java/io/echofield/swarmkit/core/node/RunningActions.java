@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.node.event.Job;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -27,6 +28,9 @@ final class RunningActions {
 
     /** A scheduled run gets a task only if it lasts long. */
     private Optional<TaskKey> task;
+
+    /** Shows it while its any-node task names another machine. */
+    private Optional<TaskKey> second = Optional.empty();
 
     private boolean stopped;
 
@@ -97,17 +101,51 @@ final class RunningActions {
   Optional<TaskId> show(Command.ShowRun show, LedgerWriter writer) {
     Optional<Run> run = of(show.id().key()).filter(one -> one.job.isScript());
     if (run.isPresent() && run.get().task.isEmpty()) {
-      TaskKey task =
-          writer
-              .addTask(
-                  new Command.AddTask(
-                      run.get().job.action(), node.self, Spec.of(new TreeMap<>()), false))
-              .key();
-      writer.writeOwn(task.bytes(), new Body.Note(show.note()));
-      writer.writeOwn(task.bytes(), new Body.Life(0, 1, Phase.RUNNING, ""));
-      run.get().task = Optional.of(task);
+      run.get().task = Optional.of(write(run.get(), new TreeMap<>(), show.note(), writer));
     }
     return run.flatMap(Run::task).flatMap(node.ledger::task).map(TaskView::id);
+  }
+
+  /**
+   * Gives a task of its own to each script whose any-node task another machine has taken or done.
+   * Otherwise nobody could see it, or stop it once that task is done.
+   */
+  void showSecondRuns(LedgerWriter writer) {
+    for (Run run : runs) {
+      if (run.job.isScript() && !run.stopped && run.second.isEmpty()) {
+        run.second =
+            run.task
+                .flatMap(node.ledger::task)
+                .filter(task -> task.target().isEmpty())
+                .filter(task -> !task.holder().equals(Optional.of(node.self)))
+                .map(task -> write(run, task.spec().parameters(), secondRunOf(run), writer));
+      }
+    }
+  }
+
+  /** Ends the task of a second run. A failure is reported once, by the any-node task. */
+  void endSecond(Run run, boolean done, String text, LedgerWriter writer) {
+    for (TaskView task : run.second.flatMap(node.ledger::task).stream().toList()) {
+      if (!done && !task.settled()) {
+        writer.writeOwn(task.id().bytes(), new Body.Cancel(0, secondRunOf(run) + " ended early"));
+      }
+      writer.writeEnd(task.id().key(), 0, 1, done, text);
+    }
+  }
+
+  private static String secondRunOf(Run run) {
+    return "a second run of task " + run.job.task().key().brief();
+  }
+
+  private TaskKey write(
+      Run run, SortedMap<String, String> parameters, String note, LedgerWriter writer) {
+    TaskKey task =
+        writer
+            .addTask(new Command.AddTask(run.job.action(), node.self, Spec.of(parameters), false))
+            .key();
+    writer.writeOwn(task.bytes(), new Body.Note(note));
+    writer.writeOwn(task.bytes(), new Body.Life(0, 1, Phase.RUNNING, ""));
+    return task;
   }
 
   /** Returns the run whose job has this key. */
@@ -130,11 +168,8 @@ final class RunningActions {
     for (Run run : runs) {
       if (run.job.isScript() && !run.stopped && run.task.isPresent()) {
         run.stopped =
-            node.ledger
-                .task(run.task.get())
-                .filter(
-                    task -> task.status() != TaskStatus.CANCELLED && task.gen() == run.job.gen())
-                .isEmpty();
+            isCancelled(run.task.get(), run.job.gen())
+                || run.second.filter(task -> isCancelled(task, 0)).isPresent();
         if (run.stopped) {
           node.out.job(new Job.Stop(run.job));
         }
@@ -142,12 +177,20 @@ final class RunningActions {
     }
   }
 
+  private boolean isCancelled(TaskKey key, int gen) {
+    return node.ledger
+        .task(key)
+        .filter(task -> task.status() != TaskStatus.CANCELLED && task.gen() == gen)
+        .isEmpty();
+  }
+
   boolean any() {
     return !runs.isEmpty();
   }
 
   boolean runs(TaskKey task) {
-    return runs.stream().anyMatch(run -> run.task.equals(Optional.of(task)));
+    Optional<TaskKey> key = Optional.of(task);
+    return runs.stream().anyMatch(run -> run.task.equals(key) || run.second.equals(key));
   }
 
   /** Whether an order may start now, or else any other action. */
