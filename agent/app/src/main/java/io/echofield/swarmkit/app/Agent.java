@@ -190,8 +190,8 @@ public final class Agent implements NodeHost, AutoCloseable {
     folders.requireDisk();
     try {
       FileDates.mend(folder);
-      // A command may open a node that was once allowed there.
-      folders.make(settings.unprotectedData() || (!live && Files.exists(folders.keys())));
+      // The first release put keys on any disk. A refusal would not protect those; status warns.
+      folders.make(settings.unprotectedData() || Files.exists(folders.keys()));
       String holder = settings.nodeId().text();
       hold =
           Optional.of(

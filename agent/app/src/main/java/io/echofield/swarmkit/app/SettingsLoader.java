@@ -3,8 +3,10 @@ package io.echofield.swarmkit.app;
 import io.echofield.swarmkit.app.settings.ConfigFile;
 import io.echofield.swarmkit.app.settings.FlagReader;
 import io.echofield.swarmkit.app.settings.SettingsResolver;
+import io.echofield.swarmkit.app.settings.ToleratedErrors;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.Layer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +25,10 @@ public final class SettingsLoader {
     this.surroundings = surroundings;
   }
 
-  /** Reads the settings; never throws for what a user wrote. */
+  /**
+   * Reads the settings; never throws for what a user wrote. An error that an earlier release
+   * accepted is only a notice.
+   */
   public SettingsResult load(AgentFlags flags) {
     Faults faults = new Faults();
     List<String> notices = new ArrayList<>();
@@ -33,8 +38,12 @@ public final class SettingsLoader {
         file.flatMap(found -> found.read(surroundings, faults, notices)).orElseGet(Layer::new);
     SettingsResolver choice = new SettingsResolver(typed, written, surroundings, faults, notices);
     Settings settings = choice.settings(file.map(ConfigFile::path));
-    return faults.isEmpty()
-        ? new SettingsResult.Loaded(settings, notices, choice.chosen(), file.map(ConfigFile::path))
-        : new SettingsResult.Faulty(faults.inOrder());
+    if (!faults.areTolerated()) {
+      return new SettingsResult.Faulty(faults.inOrder());
+    }
+    faults.inOrder().forEach(fault -> notices.add(fault.line()));
+    Optional<Path> path = file.map(ConfigFile::path);
+    return new SettingsResult.Loaded(
+        ToleratedErrors.addTo(settings, faults.inOrder(), path), notices, choice.chosen(), path);
   }
 }

@@ -51,7 +51,7 @@ public record Surroundings(
    * it is a phrase that follows the name of the option.
    */
   public Decoded<Path> path(String text) {
-    return PathText.read(text, workingFolder, homeFolder);
+    return PathText.readOrExisting(text, workingFolder, homeFolder);
   }
 
   /** Returns the folder for small files about this user's agents and commands. */

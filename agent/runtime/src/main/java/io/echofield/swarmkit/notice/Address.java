@@ -110,6 +110,15 @@ public record Address(
 
   /** Reads an address. The reason for a refusal follows the name of the setting. */
   public static Decoded<Address> parse(String text) {
+    return parse(text, true);
+  }
+
+  /** Also reads what only the release 0.1.0 accepts, so that alerts still go where they did. */
+  public static Decoded<Address> parseTolerant(String text) {
+    return parse(text, false) instanceof Decoded.Accepted<Address> earlier ? earlier : parse(text);
+  }
+
+  private static Decoded<Address> parse(String text, boolean strict) {
     Matcher scheme = SCHEME.matcher(text);
     String word = scheme.matches() ? scheme.group(1).toLowerCase(Locale.ROOT) : "";
     Service service = SCHEMES.get(word);
@@ -118,19 +127,22 @@ public record Address(
     }
     if (text.chars().anyMatch(c -> c <= ' ' || c == 0x7f)) {
       return refused("must not have blanks; write a blank within a password as %20");
-    } else if (SEVERAL.matcher(text).matches()) {
+    } else if (strict && SEVERAL.matcher(text).matches()) {
       return refused("must be one address; write several as a list, or in a file one in each line");
-    } else if (VARIABLE.matcher(text).find()) {
+    } else if (strict && VARIABLE.matcher(text).find()) {
       return refused("has a variable, which nothing replaces; write its value, and a $ as %24");
     }
     try {
-      return service == Service.TELEGRAM ? TelegramAddress.parse(text) : parse(service, word, text);
+      return service == Service.TELEGRAM
+          ? TelegramAddress.parse(text, strict)
+          : parse(service, word, text, strict);
     } catch (IllegalArgumentException e) {
       return refused("must not have a lone %; write it as %25");
     }
   }
 
-  private static Decoded<Address> parse(Service service, String scheme, String text) {
+  private static Decoded<Address> parse(
+      Service service, String scheme, String text, boolean strict) {
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
       return refused(
@@ -168,11 +180,13 @@ public record Address(
     if (service == Service.WEBHOOK) {
       return new Decoded.Accepted<>(address);
     }
-    return UrlOptions.read(form.group(6), ALIASES)
+    return UrlOptions.read(form.group(6), ALIASES, strict)
         .fold(
             options -> {
               Address read = address.with(address.path, options);
-              return service == Service.NTFY ? NtfyAddress.of(read) : read.mail(scheme);
+              return service == Service.NTFY
+                  ? NtfyAddress.of(read, strict)
+                  : read.mail(scheme, strict);
             },
             Address::refused);
   }
@@ -195,7 +209,7 @@ public record Address(
     };
   }
 
-  private Decoded<Address> mail(String scheme) {
+  private Decoded<Address> mail(String scheme, boolean strict) {
     List<String> known = List.of("from", "to", "tls");
     SortedMap<String, String> all = new TreeMap<>(options);
     if (scheme.equals("smtps") && !tls) {
@@ -206,7 +220,7 @@ public record Address(
     }
     if (!known.containsAll(options.keySet())) {
       return refused(UrlOptions.unknown(known));
-    } else if (user.isEmpty() != password.isEmpty()) {
+    } else if (strict && user.isEmpty() != password.isEmpty()) {
       return refused("must have both user and password, or neither; write USER:PASSWORD@HOST");
     } else if (!path.isEmpty()) {
       return refused("must not have a path; write smtp://" + shownHost() + "/?from=..&to=..");

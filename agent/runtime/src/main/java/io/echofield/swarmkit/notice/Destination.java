@@ -56,7 +56,8 @@ public record Destination(
           case URL ->
               address.startsWith(FILE)
                   ? "the address in " + address.substring(FILE.length())
-                  : Address.parse(address).fold(Address::name, reason -> "an address that is none");
+                  : Address.parseTolerant(address)
+                      .fold(Address::name, reason -> "an address that is none");
         };
     return name.length() > CHARACTERS_MAX ? name.substring(0, CHARACTERS_MAX - 3) + "..." : name;
   }

@@ -24,7 +24,7 @@ final class NtfyAddress {
   private NtfyAddress() {}
 
   /** Returns the address with its topic as the path, and a token as the option of this name. */
-  static Decoded<Address> of(Address read) {
+  static Decoded<Address> of(Address read, boolean strict) {
     String topic = read.path().replaceFirst("/$", "");
     SortedMap<String, String> options = new TreeMap<>(read.options());
     // These say what applies anyway.
@@ -38,7 +38,8 @@ final class NtfyAddress {
               + "; write ntfy://"
               + read.shownHost()
               + "/TOPIC");
-    } else if (read.tls() && (read.port() == HTTP_PORT || options.remove("scheme", "http"))) {
+    } else if (read.tls()
+        && ((strict && read.port() == HTTP_PORT) || options.remove("scheme", "http"))) {
       return new Decoded.Rejected<>(
           "asks for TLS and for plain HTTP; for a server without TLS write ntfy+http://");
     } else if (!List.of("token").containsAll(options.keySet())) {
@@ -47,7 +48,7 @@ final class NtfyAddress {
     if (token || (!basic && hasTokenAsLogin(read))) {
       options.putIfAbsent("token", read.password().isEmpty() ? read.user() : read.password());
     }
-    return options.getOrDefault("token", "none").matches("[!-~]+")
+    return !strict || options.getOrDefault("token", "none").matches("[!-~]+")
         ? new Decoded.Accepted<>(read.with(topic, options))
         : new Decoded.Rejected<>("has no valid token; write the one that begins with tk_");
   }

@@ -37,20 +37,20 @@ final class TelegramAddress {
 
   private TelegramAddress() {}
 
-  static Decoded<Address> parse(String text) {
+  static Decoded<Address> parse(String text, boolean strict) {
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
       return new Decoded.Rejected<>(NO_CHAT);
     }
     String path = form.group(2) == null ? "" : UrlOptions.decoded(form.group(2));
-    return UrlOptions.read(form.group(3), ALIASES)
+    return UrlOptions.read(form.group(3), ALIASES, strict)
         .fold(
-            options -> parse(UrlOptions.decoded(form.group(1)), path, options),
+            options -> parse(UrlOptions.decoded(form.group(1)), path, options, strict),
             Decoded.Rejected::new);
   }
 
   private static Decoded<Address> parse(
-      String token, String path, SortedMap<String, String> options) {
+      String token, String path, SortedMap<String, String> options, boolean strict) {
     String listed = options.getOrDefault("to", "");
     String chats = path.isEmpty() || listed.isEmpty() ? path + listed : path + "," + listed;
     String[] chat = chats.split(":", 2);
@@ -67,12 +67,12 @@ final class TelegramAddress {
       return new Decoded.Rejected<>("must have a number as its topic; write it like -100123:45");
     }
     String server = options.getOrDefault("server", "https://" + HOST);
-    if (!server.matches("https?://[^?#@]+")) {
+    if (!server.matches(strict ? "https?://[^?#@]+" : "https?://[^?#]+")) {
       return new Decoded.Rejected<>(
           "server: must be a URL without a login or options; write server=https://HOST");
     }
     options.keySet().retainAll(List.of("topic"));
-    return Address.parse(server)
+    return (strict ? Address.parse(server) : Address.parseTolerant(server))
         .fold(
             at ->
                 new Decoded.Accepted<>(

@@ -18,9 +18,11 @@ final class UrlOptions {
    *
    * @param query null if the address has none
    * @param aliases what other tools call an option, with its name here
+   * @param strict false: of an option that is there twice, the last one applies
    * @throws IllegalArgumentException if there is a lone %
    */
-  static Decoded<SortedMap<String, String>> read(String query, Map<String, String> aliases) {
+  static Decoded<SortedMap<String, String>> read(
+      String query, Map<String, String> aliases, boolean strict) {
     SortedMap<String, String> options = new TreeMap<>();
     for (String option : query == null ? new String[0] : query.split("&", -1)) {
       if (option.isEmpty()) {
@@ -32,10 +34,11 @@ final class UrlOptions {
       String value = pair.length == 1 ? "" : decoded(pair[1]);
       String before = options.put(name, value);
       if (before != null && !before.equals(value)) {
-        if (!name.equals("to")) {
+        if (name.equals("to")) {
+          options.put(name, before + "," + value);
+        } else if (strict) {
           return new Decoded.Rejected<>("has an option twice behind the ?; remove one");
         }
-        options.put(name, before + "," + value);
       }
     }
     return new Decoded.Accepted<>(options);

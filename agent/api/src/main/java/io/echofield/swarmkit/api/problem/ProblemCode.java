@@ -55,6 +55,8 @@ public enum ProblemCode implements ProblemKind {
   SWARM_PAUSE_OVERDUE(OPERATOR),
   CLEANING_UNCONFIRMED(YOU),
   SCRIPT_NOT_RUN(YOU),
+  CONFIG_ERROR(YOU),
+  DATA_UNPROTECTED(YOU),
 
   // missing machines and links
   CUT_OFF(YOU, "silent"),

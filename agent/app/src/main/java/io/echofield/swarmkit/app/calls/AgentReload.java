@@ -12,6 +12,7 @@ import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.node.SettingsSource;
+import io.echofield.swarmkit.app.settings.ToleratedErrors;
 import io.echofield.swarmkit.app.settings.explain.ClientKeyFaults;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.core.text.ShellWord;
@@ -104,9 +105,11 @@ final class AgentReload {
       throw refusal(faulty.faults());
     }
     SettingsResult.Loaded loaded = (SettingsResult.Loaded) result;
-    List<Fault> keys = ClientKeyFaults.of(loaded.settings(), loaded.chosen());
-    if (!keys.isEmpty()) {
-      throw refusal(keys);
+    List<Fault> faults = new ArrayList<>(ClientKeyFaults.of(loaded.settings(), loaded.chosen()));
+    // Errors with which the node started must not block other changes, such as withdrawn consent.
+    faults.addAll(ToleratedErrors.added(agent.configured(), loaded.settings()));
+    if (!faults.isEmpty()) {
+      throw refusal(faults);
     }
     return loaded;
   }

@@ -34,6 +34,7 @@ import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.roster.EnrolmentDispatcher;
 import io.echofield.swarmkit.app.orders.OrderRegistry;
 import io.echofield.swarmkit.app.plugins.Plugins;
+import io.echofield.swarmkit.app.settings.ToleratedErrors;
 import io.echofield.swarmkit.app.settings.explain.DryRunSettings;
 import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
@@ -88,6 +89,7 @@ public final class AgentNode implements AutoCloseable {
   private final AgentApi api;
   private final Authority authority;
   private final FeatureSet features;
+  private final List<Reason> tolerated;
 
   // set while it starts
   private final List<LocalClient> brokerClients = new ArrayList<>();
@@ -119,6 +121,7 @@ public final class AgentNode implements AutoCloseable {
     this.live = live;
     this.brokerSlot = brokerSlot;
     this.jobs = jobs;
+    this.tolerated = ToleratedErrors.problems(configured);
     this.sharedTexts = SharedFile.read(folder.root()).texts();
     this.settings = SharedLayers.over(StoredSettings.read(folder).over(configured), sharedTexts);
     LostKeys.refuse(folder, Optional.of(settings.nodeId()));
@@ -465,6 +468,7 @@ public final class AgentNode implements AutoCloseable {
     if (closed().isPresent() && authority.hasLeft()) {
       problems.add(ProblemCode.REMOVED.reason());
     }
+    problems.addAll(tolerated);
     problems.addAll(DryRunSettings.problems(settings));
     problems.addAll(OrderRegistry.problems(catalog.orders()));
     broker.flatMap(BrokerHost::problem).ifPresent(problems::add);

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -73,7 +75,7 @@ final class FileReader {
   }
 
   private void read() {
-    SettingKey.values().forEach(this::value);
+    SettingKey.values().stream().filter(key -> !key.equals(SettingKey.ALIVE)).forEach(this::value);
     flat(SettingKey.HEALTH_INTERVAL, "health_interval_seconds");
     flat(SettingKey.SYNC_INTERVAL, "sync_interval_seconds");
     flat(SettingKey.MAX_AGE, "max_sync_age_seconds");
@@ -81,7 +83,7 @@ final class FileReader {
     labels();
     peers();
     ProxyReader.exceptions(root, layer);
-    LinkListReader.read(root, this::path, base, home, faults)
+    LinkListReader.read(root, base, home, faults)
         .ifPresent(links -> layer.put(SettingKey.LINKS, Optional.of(links)));
     section("health")
         .flatMap(health -> health.section("checks"))
@@ -110,12 +112,31 @@ final class FileReader {
 
   private <T> void value(SettingKey.Value<T> setting) {
     int dot = setting.name().lastIndexOf('.');
+    String key = setting.name().substring(dot + 1);
     section(setting.name().substring(0, Math.max(0, dot)))
         .flatMap(
             section ->
                 section.value(
-                    setting.name().substring(dot + 1), text -> setting.read(text, this::path)))
+                    key,
+                    section.tolerant(
+                        key,
+                        text -> setting.read(text, this::path),
+                        text -> setting.read(text, earlierPaths(setting)))))
         .ifPresent(given -> layer.put(setting, given.value(), given.origin()));
+  }
+
+  /** The first release took any name for its data folder, and created the folder. */
+  private Function<String, Decoded<Path>> earlierPaths(SettingKey<?> setting) {
+    if (setting.equals(SettingKey.TASK_STORE) || setting.equals(SettingKey.STATE_STORE)) {
+      return text ->
+          PathText.literal(text, base, home) instanceof Decoded.Accepted<Path> store
+                  && Files.exists(store.value().resolveSibling("."))
+              ? store
+              : path(text);
+    }
+    return setting.equals(SettingKey.DATA_DIR)
+        ? text -> PathText.readOrExisting(text, base, home)
+        : this::path;
   }
 
   /** One section at the beginning of a line, always the same object; the root has no name. */

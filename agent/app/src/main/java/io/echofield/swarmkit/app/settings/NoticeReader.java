@@ -49,13 +49,21 @@ final class NoticeReader {
     this.paths = paths;
   }
 
-  /** Reads {@code notices.to}: one destination or a list of them. */
+  /** Reads {@code notices.to}, one destination or a list of them, and {@code notices.alive}. */
   static void read(Section notices, Function<String, Decoded<Path>> paths, Layer layer) {
     NoticeReader reader = new NoticeReader(notices, paths);
     notices
         .entry("to")
         .map(Yaml.Entry::value)
         .ifPresent(value -> layer.put(SettingKey.NOTICES_TO, reader.all(value), value.at()));
+    Function<String, Decoded<String>> alive = text -> SettingKey.ALIVE.read(text, paths);
+    Function<String, Decoded<String>> earlier =
+        text ->
+            UrlReader.isWeb(text)
+                    && Address.parseTolerant(text) instanceof Decoded.Accepted<Address>
+                ? new Decoded.Accepted<>(text)
+                : alive.apply(text);
+    layer.put(SettingKey.ALIVE, notices.value("alive", notices.tolerant("alive", alive, earlier)));
   }
 
   private List<Destination> all(Yaml value) {
@@ -64,8 +72,13 @@ final class NoticeReader {
       if (item instanceof Yaml.Mapping) {
         notices.section(notices.name("to"), item).flatMap(this::mapping).ifPresent(all::addAll);
       } else {
+        String name = notices.name("to");
         notices
-            .value(notices.name("to"), item, this::address)
+            .value(
+                name,
+                item,
+                notices.tolerant(
+                    name, item.at(), text -> address(text, true), text -> address(text, false)))
             .ifPresent(some -> all.addAll(some.value()));
       }
       if (all.size() > Bounds.DESTINATIONS_MAX) {
@@ -81,14 +94,17 @@ final class NoticeReader {
     return all;
   }
 
-  private Decoded<List<Destination>> address(String text) {
+  private Decoded<List<Destination>> address(String text, boolean strict) {
     return text.startsWith(Destination.FILE)
         ? ofFile(text)
-        : Address.parse(text)
+        : (strict ? Address.parse(text) : Address.parseTolerant(text))
             .fold(
                 good ->
                     (good.service() == Address.Service.WEBHOOK
-                            ? unless(Template.urlFault(text), text)
+                            ? unless(
+                                Template.urlFault(text)
+                                    .filter(any -> strict || !Template.isUsableUrl(text)),
+                                text)
                             : new Decoded.Accepted<>(text))
                         .fold(
                             url -> new Decoded.Accepted<>(List.of(Destination.of(Kind.URL, url))),
@@ -163,11 +179,22 @@ final class NoticeReader {
   }
 
   private Optional<List<Destination>> webhook(Section one) {
-    Optional<List<Destination>> addresses = one.given("webhook", this::webAddress);
+    Optional<List<Destination>> addresses =
+        one.given(
+            "webhook",
+            one.tolerant(
+                "webhook", text -> webAddress(text, true), text -> webAddress(text, false)));
     SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     one.section("headers").ifPresent(section -> headers(section, headers));
     String type = headers.getOrDefault("Content-Type", "");
-    String template = one.given("template", text -> template(text, type)).orElse("");
+    String template =
+        one.given(
+                "template",
+                one.tolerant(
+                    "template",
+                    text -> template(text, type, true),
+                    text -> template(text, type, false)))
+            .orElse("");
     String method = one.given("method", NoticeReader::method).orElse("");
     if (method.equals("GET") && !template.isEmpty()) {
       one.fault(one.at(), one.name("template") + ": GET sends no text; write method: POST");
@@ -179,18 +206,21 @@ final class NoticeReader {
                 .toList());
   }
 
-  private Decoded<List<Destination>> webAddress(String text) {
+  private Decoded<List<Destination>> webAddress(String text, boolean strict) {
     return text.startsWith(Destination.FILE) || UrlReader.isWeb(text)
-        ? address(text)
+        ? address(text, strict)
         : new Decoded.Rejected<>(
             "must begin with https://, http:// or file:/; give other addresses without `webhook`");
   }
 
-  private static Decoded<String> template(String text, String contentType) {
+  private static Decoded<String> template(String text, String contentType, boolean strict) {
     return text.length() > TEMPLATE_CHARACTERS_MAX
         ? new Decoded.Rejected<>(
             "must have at most " + TEMPLATE_CHARACTERS_MAX + " characters; shorten it")
-        : unless(Template.fault(text, contentType), text);
+        : unless(
+            Template.fault(text, contentType)
+                .filter(any -> strict || !Template.isUsable(text, contentType)),
+            text);
   }
 
   private static Decoded<String> unless(Optional<String> fault, String text) {
@@ -217,20 +247,26 @@ final class NoticeReader {
             section.name() + ": " + Wording.shown(name) + " is no header to set; remove it");
       } else {
         section
-            .value(section.name(name), entry.value(), this::header)
+            .value(
+                section.name(name),
+                entry.value(),
+                section.tolerant(name, text -> header(text, true), text -> header(text, false)))
             .ifPresent(value -> headers.put(name, value.value()));
       }
     }
   }
 
-  private Decoded<String> header(String text) {
+  private Decoded<String> header(String text, boolean strict) {
     if (text.startsWith(Destination.FILE)) {
       return UrlReader.file(text, paths)
           .fold(
               path -> new Decoded.Accepted<>(AddressFile.address(path, 1)), Decoded.Rejected::new);
     }
     return text.length() <= HEADER_CHARACTERS_MAX && text.chars().allMatch(c -> c >= ' ' && c < 127)
-        ? unless(Template.headerFault(text), text)
+        ? unless(
+            Template.headerFault(text)
+                .filter(any -> strict || !Template.isUsable(text, "text/plain")),
+            text)
         : new Decoded.Rejected<>(
             "must be one line of at most "
                 + HEADER_CHARACTERS_MAX

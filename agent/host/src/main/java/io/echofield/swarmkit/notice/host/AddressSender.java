@@ -55,7 +55,7 @@ record AddressSender(
   static Address address(String text) throws DeliveryException {
     Decoded<Address> read;
     try {
-      read = Address.parse(AddressFile.resolve(text));
+      read = Address.parseTolerant(AddressFile.resolve(text));
     } catch (IOException e) {
       throw new DeliveryException(e.getMessage(), true, e);
     }

@@ -103,7 +103,6 @@ public final class Template {
    * @param contentType the header of this name; empty if there is none
    */
   public static Optional<String> fault(String template, String contentType) {
-    Form form = form(template, contentType);
     boolean lacksText = !TEXT_PLACE.matcher(template).find();
     if (lacksText && ForeignPlaceholders.seemToBeIn(template)) {
       return Optional.of(FOREIGN);
@@ -111,25 +110,38 @@ public final class Template {
     return unknownPlace(template)
         .or(
             () ->
-                form != Form.JSON || isJson(fill(template, form, SAMPLE))
+                isUsable(template, contentType)
                     ? Optional.empty()
                     : Optional.of(
                         "is no valid JSON; check quotes and commas, and write places within"
                             + " quotes: \"{text}\""));
   }
 
+  /** Returns whether the release 0.1.0 accepts it. Placeholders of other tools stay as they are. */
+  public static boolean isUsable(String template, String contentType) {
+    Form form = form(template, contentType);
+    return PLACE.matcher(template).results().allMatch(place -> NAMES.contains(place.group(1)))
+        && (form != Form.JSON || isJson(fill(template, form, SAMPLE)));
+  }
+
   /** As {@link #fault}, for the URL of a webhook. */
   public static Optional<String> urlFault(String url) {
     return unknownPlace(withoutUser(url))
         .or(
-            () -> {
-              try {
-                uri(url, SAMPLE);
-                return Optional.empty();
-              } catch (IllegalArgumentException e) {
-                return Optional.of("must be a URL; write a lone % as %25");
-              }
-            });
+            () ->
+                isUsableUrl(url)
+                    ? Optional.empty()
+                    : Optional.of("must be a URL; write a lone % as %25"));
+  }
+
+  /** As {@link #isUsable}, for the URL of a webhook. */
+  public static boolean isUsableUrl(String url) {
+    try {
+      uri(url, SAMPLE);
+      return isUsable(withoutUser(url), Form.PLAIN.type());
+    } catch (IllegalArgumentException e) {
+      return false;
+    }
   }
 
   /** As {@link #fault}, for the value of a header. */

@@ -67,6 +67,28 @@ class ConfigCheckIT extends InLab {
   }
 
   @Test
+  void wouldStartPassesWhatAnEarlierReleaseAcceptedAndNothingElse() throws Exception {
+    Path data = lab.data("van");
+    String earlier = "data_dir: " + data + "\nnotices: {to: 'http://127.0.0.1/$MY_HOOK'}\n";
+    String file = Files.writeString(folder.resolve("van.yaml"), earlier).toString();
+    assertThat(lab.run("config", "check", file).exit()).isEqualTo(78);
+    assertThat(said(lab.run("config", "check", "--would-start", "-c", file)))
+        .contains("van.yaml:2:15", "would start");
+    assertThat(data).doesNotExist();
+
+    Files.createDirectories(data.resolve("keys"));
+    Files.createDirectories(data.resolve("store"));
+    Lab.Result keyless = lab.run("config", "check", "--would-start", file);
+    assertThat(keyless.exit()).as(keyless.toString()).isEqualTo(78);
+    assertThat(keyless.err()).contains("lost its key");
+
+    Files.writeString(Path.of(file), "lables: {a: b}\n");
+    Lab.Result wrong = lab.run("config", "check", "--would-start", file);
+    assertThat(wrong.exit()).as(wrong.toString()).isEqualTo(78);
+    assertThat(wrong.err()).contains("van.yaml:1:1");
+  }
+
+  @Test
   void aSharedFileIsCheckedWithItsScripts() throws Exception {
     Path script = Files.writeString(folder.resolve("sync_data"), "PASSWORD=made-up");
     Path file = folder.resolve("fleet.yaml");

@@ -59,6 +59,11 @@ class UnprotectedDataIT extends InLab {
     node.stop();
     Lab.Result list = lab.run("task", "list", "--data-dir", data.toString(), "-o", "jsonl");
     assertThat(list.out()).as(list.toString()).contains(task);
+
+    // The first release needed no setting for such a folder.
+    Lab.Result once =
+        lab.run("agent", "once", "-n", "usb", "--data-dir", data.toString(), "-o", "json");
+    assertThat(once.out()).as(once.toString()).contains("data-unprotected");
   }
 
   private void asRoot(String... command) throws Exception {

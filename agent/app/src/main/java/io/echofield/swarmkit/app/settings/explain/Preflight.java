@@ -8,6 +8,7 @@ import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security.Client;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.settings.links.PasswordFile;
 import io.echofield.swarmkit.app.settings.schedules.ScheduleCheck;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
@@ -114,8 +115,9 @@ public final class Preflight {
     Path folder = settings.dataDir();
     Path nearest = FileErrors.nearestFolder(folder);
     if (!settings.unprotectedData() && isUnprotected.test(nearest)) {
+      boolean hasKeys = Files.exists(new NodeFolders(folder).keys());
       lines.add(
-          "agent run refuses "
+          (hasKeys ? "every user can read the keys in " : "agent run refuses ")
               + folder
               + " on this machine, because its file system has no Unix rights; choose another "
               + "folder, or see unprotected_data");

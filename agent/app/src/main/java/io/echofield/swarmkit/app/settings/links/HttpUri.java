@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.settings.links;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.settings.value.PathText;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.setting.Wording;
@@ -76,7 +77,7 @@ record HttpUri(boolean tls, String host, int port, String path, LinkOptions opti
       if (unknown.isPresent()) {
         return new Decoded.Rejected<>(unknown.get());
       }
-      return LinkOptions.of(query, user, base, home)
+      return LinkOptions.of(query, user, base, home, file -> PathText.read(file, base, home))
           .fold(
               options -> new Decoded.Accepted<>(new HttpUri(tls, host, port, path, options)),
               Decoded.Rejected::new);
@@ -138,6 +139,7 @@ record HttpUri(boolean tls, String host, int port, String path, LinkOptions opti
             return KNOWN.contains(key) ? keys.read(key, how) : Optional.empty();
           }
         };
-    return LinkOptions.read(known, name, userName, base, home);
+    return LinkOptions.read(
+        known, name, userName, base, home, file -> PathText.read(file, base, home));
   }
 }

@@ -34,11 +34,11 @@ public final class LinkListReader {
 
   /** Reads the links; empty if the file has none of these keys. */
   public static Optional<SourcedValue<List<SourcedValue<LinkSetting>>>> read(
-      Section root, Function<String, Decoded<Path>> path, Path base, Path home, Faults faults) {
+      Section root, Path base, Path home, Faults faults) {
     LinkListReader reader = new LinkListReader(base, home);
     Optional<SourcedValue<List<Yaml>>> items = root.items("links", Bounds.LINKS_MAX);
     items.ifPresent(list -> reader.list(root, list.value()));
-    Optional<SourcedValue<Path>> folder = root.value("sync_path", path);
+    Optional<SourcedValue<Path>> folder = root.value("sync_path", reader.path(root, "sync_path"));
     folder.ifPresent(
         given ->
             reader.drafts.add(
@@ -58,8 +58,7 @@ public final class LinkListReader {
   private void link(Section link) {
     Optional<LinkName> name = link.given("name", LinkTexts::name);
     Optional<SourcedValue<MqttUri>> mqtt = broker(link);
-    Optional<SourcedValue<Path>> files =
-        link.value("files", text -> PathText.read(text, base, home));
+    Optional<SourcedValue<Path>> files = link.value("files", path(link, "files"));
     KINDS_OF_OTHER_VERSIONS.forEach(link::unsupported);
     if (link.entry("mqtt").isPresent()) {
       mqtt(link, name, mqtt);
@@ -88,6 +87,19 @@ public final class LinkListReader {
     link.finish();
   }
 
+  /** Reads a path that the first release knew. */
+  private Function<String, Decoded<Path>> path(Section section, String key) {
+    return section.tolerant(key, this::path, this::literal);
+  }
+
+  private Decoded<Path> path(String text) {
+    return PathText.read(text, base, home);
+  }
+
+  private Decoded<Path> literal(String text) {
+    return PathText.literal(text, base, home);
+  }
+
   /** One address or a list of them. */
   private static Optional<SourcedValue<MqttUri>> broker(Section link) {
     return link.texts("mqtt", MqttUri.BROKERS_MAX, MqttUri::parse)
@@ -100,10 +112,14 @@ public final class LinkListReader {
 
   private void mqtt(Section link, Optional<LinkName> name, Optional<SourcedValue<MqttUri>> uri) {
     Optional<String> user = link.given("username", ValueReader::someText);
-    LinkOptions beside = LinkOptions.read(link::given, name, user, base, home);
+    LinkOptions beside =
+        LinkOptions.read(link::given, name, user, base, home, path(link, MqttUri.PASSWORD_FILE));
     if (uri.isPresent()) {
+      String option = link.name("mqtt") + ": " + MqttUri.PASSWORD_FILE;
+      Function<String, Decoded<Path>> password =
+          link.tolerant(option, uri.get().origin(), this::path, this::literal);
       Decoded<LinkDraft> read =
-          MqttDraft.of(uri.get().value(), base, home)
+          MqttDraft.of(uri.get().value(), base, home, password)
               .fold(
                   draft -> draft.draft(beside, link.at(), link.name() + ": "),
                   Decoded.Rejected::new);

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.setting.ValueReader;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -46,11 +47,12 @@ record LinkOptions(
       Optional<LinkName> name,
       Optional<String> userName,
       Path base,
-      Path home) {
+      Path home,
+      Function<String, Decoded<Path>> password) {
     return new LinkOptions(
         name,
         userName,
-        parts.read(MqttUri.PASSWORD_FILE, text -> PathText.read(text, base, home)),
+        parts.read(MqttUri.PASSWORD_FILE, password),
         parts.read(MqttUri.SWARM, ValueReader::flag),
         parts.read(MqttUri.CA_FILE, text -> LinkTexts.caFile(text, base, home)),
         parts.read(MqttUri.PIN, LinkTexts::pin),
@@ -69,10 +71,14 @@ record LinkOptions(
 
   /** Reads the options of an address. */
   static Decoded<LinkOptions> of(
-      Map<String, String> query, Optional<String> userName, Path base, Path home) {
+      Map<String, String> query,
+      Optional<String> userName,
+      Path base,
+      Path home,
+      Function<String, Decoded<Path>> password) {
     UriOptions reader = new UriOptions(query);
     Optional<LinkName> name = reader.read(MqttUri.NAME, LinkTexts::name);
-    LinkOptions options = read(reader::read, name, userName, base, home);
+    LinkOptions options = read(reader::read, name, userName, base, home, password);
     return reader.fault().isPresent()
         ? new Decoded.Rejected<>(reader.fault().get())
         : new Decoded.Accepted<>(options);

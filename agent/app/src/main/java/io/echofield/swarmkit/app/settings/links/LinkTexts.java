@@ -171,7 +171,9 @@ public final class LinkTexts {
               + "file:/srv/swarm");
     }
     return MqttUri.parse(text)
-        .fold(uri -> MqttDraft.of(uri, base, home), Decoded.Rejected<MqttDraft>::new)
+        .fold(
+            uri -> MqttDraft.of(uri, base, home, file -> PathText.readOrExisting(file, base, home)),
+            Decoded.Rejected<MqttDraft>::new)
         .fold(draft -> draft.draft(at, ""), Decoded.Rejected<LinkDraft>::new);
   }
 
@@ -184,7 +186,7 @@ public final class LinkTexts {
       return new Decoded.Rejected<>(
           "must be written without %-signs, not " + Wording.shown(path) + "; write file:/DIR");
     }
-    return PathText.read(path.startsWith("//") ? path.substring(2) : path, base, home)
+    return PathText.readOrExisting(path.startsWith("//") ? path.substring(2) : path, base, home)
         .fold(
             folder -> new Decoded.Accepted<>(LinkDraft.drop(at, "", Optional.empty(), folder)),
             Decoded.Rejected::new);

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -17,8 +18,9 @@ import java.util.stream.Stream;
 record MqttDraft(MqttUri uri, LinkOptions options) {
 
   /** Reads the options of a URI. */
-  static Decoded<MqttDraft> of(MqttUri uri, Path base, Path home) {
-    return LinkOptions.of(uri.options(), uri.userName(), base, home)
+  static Decoded<MqttDraft> of(
+      MqttUri uri, Path base, Path home, Function<String, Decoded<Path>> password) {
+    return LinkOptions.of(uri.options(), uri.userName(), base, home, password)
         .fold(
             options -> new Decoded.Accepted<>(new MqttDraft(uri, options)), Decoded.Rejected::new);
   }

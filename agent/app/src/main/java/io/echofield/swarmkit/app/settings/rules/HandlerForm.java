@@ -234,9 +234,11 @@ record HandlerForm(
     @Override
     public Optional<String> fault(String value) {
       Optional<PathText.Slip> slip = PathText.slip(value);
-      if (slip.isPresent()) {
-        return Optional.of("must be " + slip.get().what());
-      }
+      return slip.map(found -> "must be " + found.what()).or(() -> literalFault(value));
+    }
+
+    /** The first release took any name. */
+    static Optional<String> literalFault(String value) {
       boolean dots =
           List.of(value.split("/", -1)).stream().anyMatch(part -> part.matches("\\.{1,2}"));
       return ABSOLUTE.matcher(value).matches() && !dots

@@ -5,8 +5,10 @@ import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.core.id.Decoded;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Collects the faults of a configuration, so that all are reported together. One thread. */
 public final class Faults {
@@ -17,10 +19,27 @@ public final class Faults {
           .thenComparingInt(fault -> fault.at().column());
 
   private final List<Fault> faults = new ArrayList<>();
+  private final Set<Origin> tolerated = new HashSet<>();
 
   /** Names of keys come from the user and may have any character; the message stays one line. */
   public void add(Origin at, String message) {
-    faults.add(new Fault(at, message.replaceAll("\\p{Cntrl}", "?")));
+    // A tolerated fault at this place is the cause, and now prevents the start.
+    if (!tolerated.remove(at)) {
+      faults.add(new Fault(at, message.replaceAll("\\p{Cntrl}", "?")));
+    }
+  }
+
+  /** Adds a fault in something that a release accepted. It must not keep a node from starting. */
+  public void tolerate(Origin at, String message) {
+    if (faults.stream().noneMatch(fault -> fault.at().equals(at))) {
+      add(at, message);
+      tolerated.add(at);
+    }
+  }
+
+  /** Returns whether a node can start despite these faults. */
+  public boolean areTolerated() {
+    return faults.size() == tolerated.size();
   }
 
   public boolean isEmpty() {

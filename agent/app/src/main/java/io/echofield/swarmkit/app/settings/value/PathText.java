@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.settings.value;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.setting.Wording;
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,14 +91,27 @@ public final class PathText {
    * @param home what {@code ~} stands for
    */
   public static Decoded<Path> read(String text, Path base, Path home) {
-    if (text.isBlank()) {
-      return refused("a path", text, "write the name of a file or folder");
-    } else if (text.length() > CHARACTERS_MAX) {
+    if (text.length() > CHARACTERS_MAX && !text.isBlank()) {
       return refused("a path of at most " + CHARACTERS_MAX + " characters", text, "shorten it");
     }
-    Optional<Slip> slip = slip(text);
-    if (slip.isPresent()) {
-      return refused(slip.get().what(), text, slip.get().next());
+    Optional<Slip> slip = text.isBlank() ? Optional.empty() : slip(text);
+    return slip.isPresent()
+        ? refused(slip.get().what(), text, slip.get().next())
+        : literal(text, base, home);
+  }
+
+  /** As {@link #read}, but takes any name of a file or folder that exists. */
+  public static Decoded<Path> readOrExisting(String text, Path base, Path home) {
+    return literal(text, base, home) instanceof Decoded.Accepted<Path> path
+            && Files.exists(path.value())
+        ? path
+        : read(text, base, home);
+  }
+
+  /** As {@link #read}, but takes any name, as the first release did. */
+  public static Decoded<Path> literal(String text, Path base, Path home) {
+    if (text.isBlank()) {
+      return refused("a path", text, "write the name of a file or folder");
     }
     try {
       boolean atHome = text.equals("~") || text.startsWith("~/");

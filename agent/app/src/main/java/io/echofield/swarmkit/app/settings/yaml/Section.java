@@ -88,6 +88,33 @@ public final class Section {
             });
   }
 
+  /**
+   * Returns a reader that also takes what only an earlier release accepts, as a {@linkplain
+   * Faults#tolerate tolerated} fault.
+   */
+  public <T> Function<String, Decoded<T>> tolerant(
+      String name,
+      Origin at,
+      Function<String, Decoded<T>> read,
+      Function<String, Decoded<T>> earlier) {
+    return text -> {
+      Decoded<T> now = read.apply(text);
+      if (now instanceof Decoded.Rejected<T> rejected
+          && earlier.apply(text) instanceof Decoded.Accepted<T> accepted) {
+        faults.tolerate(at, name + ": " + rejected.reason());
+        return accepted;
+      }
+      return now;
+    };
+  }
+
+  /** As {@link #tolerant(String, Origin, Function, Function)}, for the value of a key. */
+  public <T> Function<String, Decoded<T>> tolerant(
+      String key, Function<String, Decoded<T>> read, Function<String, Decoded<T>> earlier) {
+    return tolerant(
+        name(key), entry(key).map(found -> found.value().at()).orElse(at()), read, earlier);
+  }
+
   public Optional<SourcedValue<Boolean>> flag(String key) {
     return value(key, ValueReader::flag);
   }

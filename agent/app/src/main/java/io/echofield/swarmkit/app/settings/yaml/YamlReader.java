@@ -38,6 +38,9 @@ public final class YamlReader {
   /** Of one mapping. The advice for an unknown key looks at all others. */
   static final int KEYS_MAX = 256;
 
+  /** The level of named checks and of headers, whose number earlier releases did not limit. */
+  private static final int DEPTH_OF_NAMES = 4;
+
   private static final Set<String> NULLS = Set.of("", "~", "null");
 
   /**
@@ -173,11 +176,10 @@ public final class YamlReader {
     if (!event.isPlain()) {
       return new Yaml.Scalar(at(event), text);
     } else if (QUOTED.matcher(text).lookingAt()) {
-      faults.add(
+      faults.tolerate(
           at(event),
           Wording.shown(text)
               + " begins with a typographic quote, which is none in YAML; write a straight one");
-      return new Yaml.Scalar(at(event), QUOTED.matcher(text).replaceAll(""));
     }
     return NULLS.contains(text) ? new Yaml.Nothing(at(event)) : new Yaml.Scalar(at(event), text);
   }
@@ -207,8 +209,11 @@ public final class YamlReader {
       Yaml key = node(keyEvent, depth + 1);
       Origin at = at(keyEvent);
       if (entries.size() == KEYS_MAX) {
-        throw new BeyondLimitException(
-            at, "more than " + KEYS_MAX + " keys in one section; none needs so many");
+        String message = "more than " + KEYS_MAX + " keys in one section; none needs so many";
+        if (depth < DEPTH_OF_NAMES) {
+          throw new BeyondLimitException(at, message);
+        }
+        faults.tolerate(at, message);
       }
       Yaml value = node((NodeEvent) events.next(), depth + 1);
       Optional<KeyAdvice.Parted> parted = parted(keyEvent, value);

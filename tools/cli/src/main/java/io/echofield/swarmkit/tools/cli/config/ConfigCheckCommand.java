@@ -2,11 +2,15 @@ package io.echofield.swarmkit.tools.cli.config;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.membership.LostKeys;
+import io.echofield.swarmkit.app.settings.ToleratedErrors;
 import io.echofield.swarmkit.app.settings.explain.ClientKeyFaults;
 import io.echofield.swarmkit.app.settings.explain.NoticeSentences;
 import io.echofield.swarmkit.app.settings.explain.OrderSentences;
@@ -15,6 +19,7 @@ import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
 import io.echofield.swarmkit.app.settings.shared.ScriptList;
 import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.app.settings.shared.SharedReader;
+import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.feature.shared.SharedContent;
@@ -41,6 +46,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -51,7 +57,7 @@ import picocli.CommandLine.Parameters;
 
 /** Checks a configuration file, and explains what an agent would do with it. */
 @Command(
-    customSynopsis = "echofield config check [FILE] [--now] [--shared] [-o json]",
+    customSynopsis = "echofield config check [FILE] [--now|--shared|--would-start] [-o json]",
     description = {
       "Lists every fault in a configuration file, with line and column.",
       "If the file is valid, it explains what each rule does, whether it is true now,",
@@ -83,21 +89,55 @@ public final class ConfigCheckCommand extends Subcommand {
       description = "FILE is for \"config share\" (default: if it has scripts)")
   private boolean shared;
 
+  @Option(
+      names = "--would-start",
+      description = "only ask whether this version would start with it")
+  private boolean wouldStart;
+
   @Override
   public Integer call() {
-    if (shared && file == null) {
+    if (wouldStart && (shared || now)) {
+      throw new Failure(
+          Exit.USAGE, "--would-start goes with neither --now nor --shared", "use one of them");
+    } else if (shared && file == null) {
       throw new Failure(
           Exit.USAGE,
           "--shared needs a file",
           "for example: echofield config check --shared fleet.yaml");
-    } else if (shared || (file != null && hasScripts())) {
+    } else if (shared || (file != null && !wouldStart && hasScripts())) {
       return checkShared();
     }
     if (file == null && AgentChoice.meansService(globals)) {
       file = ServiceNode.file().toString();
     }
     AgentFlags flags = AgentOptions.globalFlags(globals).with(Flag.CONFIG, file);
-    return RequiredSettings.read(flags).fold(this::right, this::wrong);
+    return wouldStart
+        ? starts(RequiredSettings.load(flags))
+        : ToleratedErrors.refused(RequiredSettings.read(flags)).fold(this::right, this::wrong);
+  }
+
+  /** Also asks what a start asks of the data folder, as far as that changes nothing. */
+  private int starts(SettingsResult.Loaded loaded) {
+    loaded.file().ifPresent(OwnerProcess::judge);
+    NodeFolders folder = new NodeFolders(loaded.settings().dataDir());
+    try {
+      LostKeys.refuse(
+          folder, Optional.of(StoredSettings.read(folder).over(loaded.settings()).nodeId()));
+    } catch (AgentException e) {
+      throw new Failure(Exit.CONFIG, e.getMessage(), e.next(), e);
+    }
+    String read = loaded.file().map(Path::toString).orElse("");
+    Map<String, Object> document = document(read, List.of());
+    document.put("notices", loaded.notices());
+    String verdict = "this version would start with " + (read.isEmpty() ? "the defaults" : read);
+    List<String> lines =
+        Stream.concat(loaded.notices().stream(), Stream.of(verdict))
+            .flatMap(line -> Paragraph.lines(line).stream())
+            .toList();
+    return print(
+        new ApiAnswer(Exit.OK, document),
+        "faults",
+        (doc, colours, time) -> Paragraph.fit(lines, colours));
   }
 
   private boolean hasScripts() {
