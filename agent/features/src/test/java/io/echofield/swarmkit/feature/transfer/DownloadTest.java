@@ -6,6 +6,9 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
 import io.echofield.swarmkit.wire.TransferMessage.Part;
@@ -153,6 +156,21 @@ class DownloadTest {
 
   private void assertStored(String name, Bytes content) {
     assertThat(maps.resolve(name)).hasBinaryContent(content.toArray());
+  }
+
+  @Test
+  void aCompleteFetchOutlastsACancelBecauseItsTaskMayStillBecomeDone() throws IOException {
+    TaskView task = node.put(1, BASE, maps, Bytes.EMPTY, 0, TaskStatus.CANCELLED).task();
+    Transfer fetch = new Transfer(task, TransferKind.GET);
+    Spool spool = destinations.spool();
+    spool.open().close();
+    Path complete = Files.createFile(spool.fetched(fetch));
+    Path partial = Files.createFile(complete.resolveSibling(Spool.partName(fetch)));
+
+    destinations.drop(task.id(), Optional.of(fetch));
+
+    assertThat(complete).exists();
+    assertThat(partial).doesNotExist();
   }
 
   @ParameterizedTest(name = "{0} files of {1} bytes")

@@ -42,6 +42,10 @@ record TestNode(Path dataDir, Signer signer) implements FeatureContext {
 
   /** Returns a running put for this node. A higher {@code number} is a later one. */
   Transfer put(int number, Author creator, Path path, Bytes file, long size) {
+    return put(number, creator, path, file, size, TaskStatus.RUNNING);
+  }
+
+  Transfer put(int number, Author creator, Path path, Bytes file, long size, TaskStatus status) {
     Map<String, String> parameters =
         Map.of(Transfer.PATH, "" + path, Transfer.FILE, file.hex(), Transfer.SIZE, "" + size);
     Spec spec = new Spec(0, Spec.PRIORITY_DEFAULT, 0, 1, new TreeMap<>(parameters));
@@ -68,7 +72,7 @@ record TestNode(Path dataDir, Signer signer) implements FeatureContext {
             create,
             0,
             1,
-            TaskStatus.RUNNING,
+            status,
             self,
             1,
             List.of(),
