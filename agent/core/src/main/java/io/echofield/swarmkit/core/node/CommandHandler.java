@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
+import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
@@ -258,22 +259,26 @@ final class CommandHandler implements Command.Visitor {
   }
 
   @Override
-  public Reply.Result endTransfer(Command.EndTransfer end) {
-    Optional<TaskView> running =
-        node.ledger
-            .task(end.task())
-            .filter(task -> TransferKind.of(task).isPresent())
-            .filter(task -> task.target().equals(Optional.of(node.self)))
-            .filter(task -> task.status() == TaskStatus.RUNNING)
-            .filter(task -> task.gen() == end.gen() && task.term() == end.term());
-    if (running.isEmpty()) {
-      return new Reply.Refused(Reply.Refused.Kind.NOT_LEGAL, "that transfer does not run here");
-    }
+  public Reply.Result endTransfers(Command.EndTransfers command) {
     return write(
         () -> {
-          writer.writeEnd(end.task(), end.gen(), end.term(), end.done(), end.text());
-          return running.map(TaskView::id);
+          for (Command.EndTransfers.End end : command.ends()) {
+            if (node.ledger.task(end.task()).filter(task -> isEndedBy(task, end)).isPresent()) {
+              writer.writeEnd(end.task(), end.gen(), end.term(), end.done(), end.text());
+            }
+          }
+          return Optional.empty();
         });
+  }
+
+  /** A file that was stored is done, even if a cancel has arrived since. */
+  private boolean isEndedBy(TaskView task, Command.EndTransfers.End end) {
+    return TransferKind.of(task).isPresent()
+        && task.target().equals(Optional.of(node.self))
+        && task.phase() == Phase.RUNNING
+        && (end.done() || task.status() == TaskStatus.RUNNING)
+        && task.gen() == end.gen()
+        && task.term() == end.term();
   }
 
   private Reply.Result writeTo(TaskView task, Body body) {

@@ -109,6 +109,11 @@ final class Downloads {
         .reduce(last, (one, other) -> one.isAfter(other) ? other : one);
   }
 
+  /** Whether a download has not ended. */
+  boolean anyWaits() {
+    return sources.values().stream().anyMatch(source -> !source.queue().isEmpty());
+  }
+
   private Source sourceOf(Download download) {
     return sources.get(download.transfer().source());
   }

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Command.EndTransfers.End;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.OnDemandTimer;
@@ -83,6 +84,7 @@ final class TransferRunner implements AutoCloseable {
   // guarded by this
   private final Downloads downloads;
   private final StoredPuts stored;
+  private final PendingEnds ends = new PendingEnds(this::write);
   private final IdentityHashMap<TaskView, ExecutionGate.Verdict> verdicts = new IdentityHashMap<>();
   private final Map<TaskKey, Integer> receipts = new HashMap<>();
   private Set<Bytes> needed = Set.of();
@@ -167,6 +169,7 @@ final class TransferRunner implements AutoCloseable {
       deliver(message);
     }
     long wakeMillis = Math.min(judgeMillis, downloads.step(LinkThread.monoMillis()));
+    wakeMillis = Math.min(wakeMillis, ends.write(downloads.anyWaits(), LinkThread.monoMillis()));
     if (news || LinkThread.monoMillis() >= tidyMillis) {
       tidy();
     }
@@ -375,17 +378,19 @@ final class TransferRunner implements AutoCloseable {
   private void end(Transfer transfer, Download.End end) {
     TaskView task = transfer.task();
     String text = end.text().replaceAll("[\\p{Cc}\\p{Cf}]", " ");
-    Command command =
-        new Command.EndTransfer(transfer.key(), task.gen(), task.term(), end.done(), text);
-    // If the store refuses it, the next judgement tries again.
-    if (node.driver().command(command).exceptionally(e -> null).join() instanceof Reply.Accepted) {
-      LOG.info(
-          "task={} action={} done={} text=\"{}\"",
-          task.id(),
-          task.body().action(),
-          end.done(),
-          text);
+    ends.add(new End(transfer.key(), task.gen(), task.term(), end.done(), text));
+  }
+
+  /** If the store refuses them, the next judgement tries again. */
+  private boolean write(List<End> all) {
+    Reply.Result result =
+        node.driver().command(new Command.EndTransfers(all)).exceptionally(e -> null).join();
+    if (result instanceof Reply.Accepted) {
+      for (End end : all) {
+        LOG.info("task={} transfer=ended done={} text=\"{}\"", end.task(), end.done(), end.text());
+      }
     }
+    return result instanceof Reply.Accepted;
   }
 
   /** Deletes the files of tasks that have ended. */
@@ -435,6 +440,7 @@ final class TransferRunner implements AutoCloseable {
     offers.close();
     synchronized (this) {
       closed = true;
+      ends.write(false, 0);
       List<Download> unused = downloads.keep(List.of(), 0);
     }
   }

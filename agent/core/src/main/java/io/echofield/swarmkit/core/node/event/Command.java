@@ -52,7 +52,7 @@ public sealed interface Command {
 
     Reply.Result addFloor(AddFloor addFloor);
 
-    Reply.Result endTransfer(EndTransfer endTransfer);
+    Reply.Result endTransfers(EndTransfers endTransfers);
 
     Reply.Result importEntries(ImportEntries importEntries);
 
@@ -271,16 +271,14 @@ public sealed interface Command {
     }
   }
 
-  /**
-   * End the attempt of a transfer that runs on this node.
-   *
-   * @param text the result, or the reason of a failure
-   */
-  record EndTransfer(TaskKey task, int gen, int term, boolean done, String text)
-      implements Command {
+  /** End the attempts of transfers that run on this node; those that have ended are skipped. */
+  record EndTransfers(List<End> ends) implements Command {
+    /** {@code text}: the result, or the reason of a failure. */
+    public record End(TaskKey task, int gen, int term, boolean done, String text) {}
+
     @Override
     public Reply.Result accept(Visitor visitor) {
-      return visitor.endTransfer(this);
+      return visitor.endTransfers(this);
     }
   }
 

@@ -1,0 +1,49 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.node.event.Command.EndTransfers.End;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+/**
+ * Collects the ends of transfers while further files arrive. Written one by one, each would cost a
+ * message and a flush of the disk. One thread.
+ */
+final class PendingEnds {
+  static final long PAUSE_MILLIS = 1_000;
+
+  /** Returns whether the store has taken the ends. */
+  private final Predicate<List<End>> writer;
+
+  private final Map<TaskKey, End> pending = new LinkedHashMap<>();
+  private List<End> written = List.of();
+  private long dueMillis = Long.MIN_VALUE;
+
+  PendingEnds(Predicate<List<End>> writer) {
+    this.writer = writer;
+  }
+
+  /** Takes an end; it is repeated until the ledger shows it. */
+  void add(End end) {
+    if (!written.contains(end)) {
+      pending.putIfAbsent(end.task(), end);
+    }
+  }
+
+  /**
+   * Writes what is due, and returns when to call again. {@code more}: whether files are to come.
+   */
+  @CanIgnoreReturnValue
+  long write(boolean more, long nowMillis) {
+    if (!pending.isEmpty() && (!more || nowMillis >= dueMillis)) {
+      List<End> ends = List.copyOf(pending.values());
+      pending.clear();
+      dueMillis = nowMillis + PAUSE_MILLIS;
+      written = writer.test(ends) ? ends : List.of();
+    }
+    return pending.isEmpty() ? Long.MAX_VALUE : dueMillis;
+  }
+}
