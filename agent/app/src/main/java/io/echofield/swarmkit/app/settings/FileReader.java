@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -113,30 +112,20 @@ final class FileReader {
   private <T> void value(SettingKey.Value<T> setting) {
     int dot = setting.name().lastIndexOf('.');
     String key = setting.name().substring(dot + 1);
+    Section.Versions<T> reader =
+        (text, strict) -> setting.read(text, strict ? this::path : name -> earlier(setting, name));
     section(setting.name().substring(0, Math.max(0, dot)))
-        .flatMap(
-            section ->
-                section.value(
-                    key,
-                    section.tolerant(
-                        key,
-                        text -> setting.read(text, this::path),
-                        text -> setting.read(text, earlierPaths(setting)))))
+        .flatMap(section -> section.value(key, section.tolerant(key, reader)))
         .ifPresent(given -> layer.put(setting, given.value(), given.origin()));
   }
 
   /** The first release took any name for its data folder, and created the folder. */
-  private Function<String, Decoded<Path>> earlierPaths(SettingKey<?> setting) {
-    if (setting.equals(SettingKey.TASK_STORE) || setting.equals(SettingKey.STATE_STORE)) {
-      return text ->
-          PathText.literal(text, base, home) instanceof Decoded.Accepted<Path> store
-                  && Files.exists(store.value().resolveSibling("."))
-              ? store
-              : path(text);
+  private Decoded<Path> earlier(SettingKey<?> key, String text) {
+    boolean isStore = key.equals(SettingKey.TASK_STORE) || key.equals(SettingKey.STATE_STORE);
+    if (isStore && PathText.literal(text, base, home) instanceof Decoded.Accepted<Path> store) {
+      return Files.exists(store.value().resolveSibling(".")) ? store : path(text);
     }
-    return setting.equals(SettingKey.DATA_DIR)
-        ? text -> PathText.readOrExisting(text, base, home)
-        : this::path;
+    return key.equals(SettingKey.DATA_DIR) ? PathText.readOrExisting(text, base, home) : path(text);
   }
 
   /** One section at the beginning of a line, always the same object; the root has no name. */

@@ -56,14 +56,13 @@ final class NoticeReader {
         .entry("to")
         .map(Yaml.Entry::value)
         .ifPresent(value -> layer.put(SettingKey.NOTICES_TO, reader.all(value), value.at()));
-    Function<String, Decoded<String>> alive = text -> SettingKey.ALIVE.read(text, paths);
-    Function<String, Decoded<String>> earlier =
-        text ->
-            UrlReader.isWeb(text)
-                    && Address.parseTolerant(text) instanceof Decoded.Accepted<Address>
-                ? new Decoded.Accepted<>(text)
-                : alive.apply(text);
-    layer.put(SettingKey.ALIVE, notices.value("alive", notices.tolerant("alive", alive, earlier)));
+    layer.put(SettingKey.ALIVE, notices.value("alive", notices.tolerant("alive", reader::alive)));
+  }
+
+  private Decoded<String> alive(String text, boolean strict) {
+    boolean isUsable =
+        UrlReader.isWeb(text) && Address.parseTolerant(text) instanceof Decoded.Accepted<Address>;
+    return isUsable && !strict ? new Decoded.Accepted<>(text) : SettingKey.ALIVE.read(text, paths);
   }
 
   private List<Destination> all(Yaml value) {
@@ -74,11 +73,7 @@ final class NoticeReader {
       } else {
         String name = notices.name("to");
         notices
-            .value(
-                name,
-                item,
-                notices.tolerant(
-                    name, item.at(), text -> address(text, true), text -> address(text, false)))
+            .value(name, item, notices.tolerant(name, item.at(), this::address))
             .ifPresent(some -> all.addAll(some.value()));
       }
       if (all.size() > Bounds.DESTINATIONS_MAX) {
@@ -95,16 +90,14 @@ final class NoticeReader {
   }
 
   private Decoded<List<Destination>> address(String text, boolean strict) {
+    boolean tolerated = !strict && Template.isUsableUrl(text);
     return text.startsWith(Destination.FILE)
         ? ofFile(text)
         : (strict ? Address.parse(text) : Address.parseTolerant(text))
             .fold(
                 good ->
                     (good.service() == Address.Service.WEBHOOK
-                            ? unless(
-                                Template.urlFault(text)
-                                    .filter(any -> strict || !Template.isUsableUrl(text)),
-                                text)
+                            ? unless(Template.urlFault(text).filter(any -> !tolerated), text)
                             : new Decoded.Accepted<>(text))
                         .fold(
                             url -> new Decoded.Accepted<>(List.of(Destination.of(Kind.URL, url))),
@@ -180,21 +173,12 @@ final class NoticeReader {
 
   private Optional<List<Destination>> webhook(Section one) {
     Optional<List<Destination>> addresses =
-        one.given(
-            "webhook",
-            one.tolerant(
-                "webhook", text -> webAddress(text, true), text -> webAddress(text, false)));
+        one.given("webhook", one.tolerant("webhook", this::webAddress));
     SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     one.section("headers").ifPresent(section -> headers(section, headers));
     String type = headers.getOrDefault("Content-Type", "");
-    String template =
-        one.given(
-                "template",
-                one.tolerant(
-                    "template",
-                    text -> template(text, type, true),
-                    text -> template(text, type, false)))
-            .orElse("");
+    Section.Versions<String> body = (text, strict) -> template(text, type, strict);
+    String template = one.given("template", one.tolerant("template", body)).orElse("");
     String method = one.given("method", NoticeReader::method).orElse("");
     if (method.equals("GET") && !template.isEmpty()) {
       one.fault(one.at(), one.name("template") + ": GET sends no text; write method: POST");
@@ -214,13 +198,11 @@ final class NoticeReader {
   }
 
   private static Decoded<String> template(String text, String contentType, boolean strict) {
+    boolean tolerated = !strict && Template.isUsable(text, contentType);
     return text.length() > TEMPLATE_CHARACTERS_MAX
         ? new Decoded.Rejected<>(
             "must have at most " + TEMPLATE_CHARACTERS_MAX + " characters; shorten it")
-        : unless(
-            Template.fault(text, contentType)
-                .filter(any -> strict || !Template.isUsable(text, contentType)),
-            text);
+        : unless(Template.fault(text, contentType).filter(any -> !tolerated), text);
   }
 
   private static Decoded<String> unless(Optional<String> fault, String text) {
@@ -247,10 +229,7 @@ final class NoticeReader {
             section.name() + ": " + Wording.shown(name) + " is no header to set; remove it");
       } else {
         section
-            .value(
-                section.name(name),
-                entry.value(),
-                section.tolerant(name, text -> header(text, true), text -> header(text, false)))
+            .value(section.name(name), entry.value(), section.tolerant(name, this::header))
             .ifPresent(value -> headers.put(name, value.value()));
       }
     }
@@ -262,11 +241,9 @@ final class NoticeReader {
           .fold(
               path -> new Decoded.Accepted<>(AddressFile.address(path, 1)), Decoded.Rejected::new);
     }
+    boolean tolerated = !strict && Template.isUsable(text, "text/plain");
     return text.length() <= HEADER_CHARACTERS_MAX && text.chars().allMatch(c -> c >= ' ' && c < 127)
-        ? unless(
-            Template.headerFault(text)
-                .filter(any -> strict || !Template.isUsable(text, "text/plain")),
-            text)
+        ? unless(Template.headerFault(text).filter(any -> !tolerated), text)
         : new Decoded.Rejected<>(
             "must be one line of at most "
                 + HEADER_CHARACTERS_MAX

@@ -25,10 +25,8 @@ public final class ToleratedErrors {
 
   /** Returns settings that carry the errors of their file. */
   public static Settings addTo(Settings settings, List<Fault> errors, Optional<Path> file) {
-    return errors.isEmpty()
-        ? settings
-        : settings.with(
-            settings.features().with(ERRORS, errors).with(FILE, file.stream().toList()));
+    List<Path> faulty = file.filter(any -> !errors.isEmpty()).stream().toList();
+    return settings.with(settings.features().with(ERRORS, errors).with(FILE, faulty));
   }
 
   /** Returns a result in which these errors count like all others. */
@@ -50,12 +48,8 @@ public final class ToleratedErrors {
     List<Reason> problems = new ArrayList<>();
     List<Fault> errors = of(settings);
     for (Path file : settings.features().get(FILE)) {
-      problems.add(
-          ProblemCode.CONFIG_ERROR
-              .reason()
-              .with("count", errors.size())
-              .with("cause", errors.get(0).line())
-              .with("file", file.toString()));
+      Reason problem = ProblemCode.CONFIG_ERROR.reason().with("count", errors.size());
+      problems.add(problem.with("cause", errors.get(0).line()).with("file", file.toString()));
     }
     try {
       if (!settings.unprotectedData() && UnixPermissions.areMissing(settings.dataDir())) {

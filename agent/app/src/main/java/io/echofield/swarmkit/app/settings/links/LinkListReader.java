@@ -38,7 +38,8 @@ public final class LinkListReader {
     LinkListReader reader = new LinkListReader(base, home);
     Optional<SourcedValue<List<Yaml>>> items = root.items("links", Bounds.LINKS_MAX);
     items.ifPresent(list -> reader.list(root, list.value()));
-    Optional<SourcedValue<Path>> folder = root.value("sync_path", reader.path(root, "sync_path"));
+    Optional<SourcedValue<Path>> folder =
+        root.value("sync_path", root.tolerant("sync_path", reader::path));
     folder.ifPresent(
         given ->
             reader.drafts.add(
@@ -58,7 +59,7 @@ public final class LinkListReader {
   private void link(Section link) {
     Optional<LinkName> name = link.given("name", LinkTexts::name);
     Optional<SourcedValue<MqttUri>> mqtt = broker(link);
-    Optional<SourcedValue<Path>> files = link.value("files", path(link, "files"));
+    Optional<SourcedValue<Path>> files = link.value("files", link.tolerant("files", this::path));
     KINDS_OF_OTHER_VERSIONS.forEach(link::unsupported);
     if (link.entry("mqtt").isPresent()) {
       mqtt(link, name, mqtt);
@@ -88,16 +89,8 @@ public final class LinkListReader {
   }
 
   /** Reads a path that the first release knew. */
-  private Function<String, Decoded<Path>> path(Section section, String key) {
-    return section.tolerant(key, this::path, this::literal);
-  }
-
-  private Decoded<Path> path(String text) {
-    return PathText.read(text, base, home);
-  }
-
-  private Decoded<Path> literal(String text) {
-    return PathText.literal(text, base, home);
+  private Decoded<Path> path(String text, boolean strict) {
+    return strict ? PathText.read(text, base, home) : PathText.literal(text, base, home);
   }
 
   /** One address or a list of them. */
@@ -112,14 +105,17 @@ public final class LinkListReader {
 
   private void mqtt(Section link, Optional<LinkName> name, Optional<SourcedValue<MqttUri>> uri) {
     Optional<String> user = link.given("username", ValueReader::someText);
-    LinkOptions beside =
-        LinkOptions.read(link::given, name, user, base, home, path(link, MqttUri.PASSWORD_FILE));
+    Function<String, Decoded<Path>> password = link.tolerant(MqttUri.PASSWORD_FILE, this::path);
+    LinkOptions beside = LinkOptions.read(link::given, name, user, base, home, password);
     if (uri.isPresent()) {
       String option = link.name("mqtt") + ": " + MqttUri.PASSWORD_FILE;
-      Function<String, Decoded<Path>> password =
-          link.tolerant(option, uri.get().origin(), this::path, this::literal);
+
       Decoded<LinkDraft> read =
-          MqttDraft.of(uri.get().value(), base, home, password)
+          MqttDraft.of(
+                  uri.get().value(),
+                  base,
+                  home,
+                  link.tolerant(option, uri.get().origin(), this::path))
               .fold(
                   draft -> draft.draft(beside, link.at(), link.name() + ": "),
                   Decoded.Rejected::new);

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads the parameters of one use of a handler, wherever it stands in the configuration. */
@@ -119,13 +118,14 @@ final class ActionReader {
       parameter.ifPresent(variable::add);
       return parameter.isPresent();
     }
-    Function<String, Decoded<String>> earlier =
-        text ->
-            form instanceof HandlerForm.Folder && HandlerForm.Folder.literalFault(text).isEmpty()
+    Section.Versions<String> reader =
+        (text, strict) ->
+            !strict
+                    && form instanceof HandlerForm.Folder
+                    && HandlerForm.Folder.literalFault(text).isEmpty()
                 ? new Decoded.Accepted<>(text)
                 : checked(text, form);
-    Optional<SourcedValue<String>> good =
-        section.value(key, section.tolerant(key, text -> checked(text, form), earlier));
+    Optional<SourcedValue<String>> good = section.value(key, section.tolerant(key, reader));
     good.ifPresent(given -> fixed.put(name, given.value()));
     return good.isPresent();
   }

@@ -91,7 +91,7 @@ public final class PathText {
    * @param home what {@code ~} stands for
    */
   public static Decoded<Path> read(String text, Path base, Path home) {
-    if (text.length() > CHARACTERS_MAX && !text.isBlank()) {
+    if (text.length() > CHARACTERS_MAX) {
       return refused("a path of at most " + CHARACTERS_MAX + " characters", text, "shorten it");
     }
     Optional<Slip> slip = text.isBlank() ? Optional.empty() : slip(text);

@@ -88,19 +88,20 @@ public final class Section {
             });
   }
 
+  /** Reads a value as this version does, or else as an earlier release did. */
+  public interface Versions<T> {
+    Decoded<T> read(String text, boolean strict);
+  }
+
   /**
    * Returns a reader that also takes what only an earlier release accepts, as a {@linkplain
    * Faults#tolerate tolerated} fault.
    */
-  public <T> Function<String, Decoded<T>> tolerant(
-      String name,
-      Origin at,
-      Function<String, Decoded<T>> read,
-      Function<String, Decoded<T>> earlier) {
+  public <T> Function<String, Decoded<T>> tolerant(String name, Origin at, Versions<T> reader) {
     return text -> {
-      Decoded<T> now = read.apply(text);
+      Decoded<T> now = reader.read(text, true);
       if (now instanceof Decoded.Rejected<T> rejected
-          && earlier.apply(text) instanceof Decoded.Accepted<T> accepted) {
+          && reader.read(text, false) instanceof Decoded.Accepted<T> accepted) {
         faults.tolerate(at, name + ": " + rejected.reason());
         return accepted;
       }
@@ -108,11 +109,9 @@ public final class Section {
     };
   }
 
-  /** As {@link #tolerant(String, Origin, Function, Function)}, for the value of a key. */
-  public <T> Function<String, Decoded<T>> tolerant(
-      String key, Function<String, Decoded<T>> read, Function<String, Decoded<T>> earlier) {
-    return tolerant(
-        name(key), entry(key).map(found -> found.value().at()).orElse(at()), read, earlier);
+  /** As {@link #tolerant(String, Origin, Versions)}, for the value of a key. */
+  public <T> Function<String, Decoded<T>> tolerant(String key, Versions<T> reader) {
+    return tolerant(name(key), entry(key).map(found -> found.value().at()).orElse(at()), reader);
   }
 
   public Optional<SourcedValue<Boolean>> flag(String key) {

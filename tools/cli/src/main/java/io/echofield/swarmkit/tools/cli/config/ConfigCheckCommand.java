@@ -130,10 +130,9 @@ public final class ConfigCheckCommand extends Subcommand {
     Map<String, Object> document = document(read, List.of());
     document.put("notices", loaded.notices());
     String verdict = "this version would start with " + (read.isEmpty() ? "the defaults" : read);
-    List<String> lines =
-        Stream.concat(loaded.notices().stream(), Stream.of(verdict))
-            .flatMap(line -> Paragraph.lines(line).stream())
-            .toList();
+    List<String> lines = new ArrayList<>();
+    loaded.notices().forEach(line -> lines.addAll(Paragraph.lines(line)));
+    lines.addAll(Paragraph.lines(verdict));
     return print(
         new ApiAnswer(Exit.OK, document),
         "faults",
