@@ -1,8 +1,11 @@
 package io.echofield.swarmkit.app.settings;
 
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.host.ScriptHandler;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -10,14 +13,13 @@ import java.util.stream.Stream;
 
 /** The order that installs signed packages, on a machine whose owner has named their keys. */
 final class UpgradeOrder {
-  private static final String NAME = "upgrade";
+  private static final String NAME = Upgrades.ACTION.text();
 
-  /** Where operators put the packages. */
-  static final String FOLDER = "/var/lib/echofield/upgrades";
+  static final String FOLDER = Upgrades.FOLDER;
 
   private static final String SCRIPT = "/usr/share/echofield/upgrade";
 
-  /** The script waits for packages that are still arriving. */
+  /** For the wait for dpkg's lock, the installation and its trial. */
   private static final Duration TIMEOUT = Duration.ofHours(2);
 
   /** X.509 form of a key on the curve P-256, in Base64. */
@@ -35,7 +37,12 @@ final class UpgradeOrder {
 
   static Action of(List<String> keys) {
     return ScriptHandler.ofPackage(NAME, SCRIPT, String.join(",", keys), TIMEOUT)
-        .withHelp("installs the signed packages in " + FOLDER);
+        .withHelp(Upgrades.HELP + Upgrades.PACKAGE + addOn("broker") + addOn("lab"));
+  }
+
+  /** Tells operators which packages this machine needs. */
+  private static String addOn(String name) {
+    return Files.isDirectory(Path.of("/usr/lib/echofield/lib", name)) ? ", echofield-" + name : "";
   }
 
   /** Returns the keys of this order, if it is among these. */

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.claim.ClaimPlanner;
 import io.echofield.swarmkit.core.node.claim.LeaseTable;
 import io.echofield.swarmkit.core.node.claim.LeaseView;
@@ -554,7 +555,7 @@ final class TaskRunner {
         return new NextStep.Rests();
       }
     }
-    Optional<TaskId> earlier = undone(task);
+    Optional<TaskId> earlier = undone(task).or(() -> arrivingPackage(task));
     boolean begun = task.status() == TaskStatus.CLAIMED || task.status() == TaskStatus.RUNNING;
     if (earlier.isPresent() && !begun) {
       return new NextStep.Behind(behind(earlier.get()), earlier.get());
@@ -598,6 +599,17 @@ final class TaskRunner {
         .filter(after -> !after.isEmpty())
         .map(TaskId::new)
         .filter(id -> other(id).filter(t -> t.status() == TaskStatus.DONE).isEmpty());
+  }
+
+  /** Returns a put that an upgrade waits for, so that other orders can run meanwhile (G-7). */
+  private Optional<TaskId> arrivingPackage(TaskView task) {
+    return !task.body().action().equals(Upgrades.ACTION)
+        ? Optional.empty()
+        : transfers.list().stream()
+            .filter(put -> Upgrades.bringsPackage(put, node.self) && undone(put).isEmpty())
+            .map(TaskView::id)
+            .filter(id -> other(id).filter(put -> !put.settled()).isPresent())
+            .findFirst();
   }
 
   private Reason behind(TaskId earlier) {

@@ -1,0 +1,60 @@
+package io.echofield.swarmkit.core.ledger;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What all nodes know about the order that installs signed packages (G-7). Pure. */
+public final class Upgrades {
+  public static final ActionName ACTION = new ActionName("upgrade");
+
+  /** Where operators put the packages. */
+  public static final String FOLDER = "/var/lib/echofield/upgrades";
+
+  public static final String PACKAGE = "echofield";
+
+  /** Begins the order's help. The installed packages follow; in release 3775dedd, the folder. */
+  public static final String HELP = "installs the signed packages ";
+
+  /** The time and the commit at the end of a package's version. */
+  private static final Pattern BUILD = Pattern.compile("[~+][0-9]{14}\\.(\\w{7,8})");
+
+  private Upgrades() {}
+
+  /** Whether a task is a put that brings a package to a machine. */
+  public static boolean bringsPackage(TaskView task, Author machine) {
+    return task.target().equals(Optional.of(machine))
+        && task.body().action().equals(TransferKind.PUT.action())
+        && task.spec().parameters().getOrDefault("path", "").startsWith(FOLDER + "/");
+  }
+
+  /** Whether the help of an action {@code upgrade} shows that it is a script of the owner. */
+  public static boolean isOwnersScript(String help) {
+    return !help.isEmpty() && !help.startsWith(HELP); // a full card drops the help
+  }
+
+  /** Returns the version that a program of this package reports; empty unless a commit has it. */
+  public static Optional<String> programVersion(String packageVersion) {
+    Matcher build = BUILD.matcher(packageVersion);
+    return build.find() && !packageVersion.endsWith(".changed")
+        ? Optional.of(
+            packageVersion.substring(0, build.start())
+                + (build.group().startsWith("~") ? "-dev+" : "+")
+                + build.group(1))
+        : Optional.empty();
+  }
+
+  /** Whether a program's version shows that it is not from this package; false if it is empty. */
+  public static boolean isOtherBuild(String programVersion, String packageVersion) {
+    Matcher build = BUILD.matcher(packageVersion);
+    if (programVersion.isEmpty() || !build.find()) {
+      return false;
+    }
+    // Builds up to 3775dedd report no commit.
+    return programVersion.contains("+")
+        ? !programVersion.contains("+" + build.group(1))
+        : !packageVersion.startsWith(programVersion.replace("-dev", ""));
+  }
+}
