@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.api.task.TaskCheck.Found;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.text.DidYouMean;
 import io.echofield.swarmkit.remedy.Action;
@@ -96,6 +97,12 @@ final class OrderAdvice {
               "on "
                   + name
                   + ", type sudo echofield config accept orders, or write accept: {orders: true} into its configuration"));
+    }
+    if (task.action().equals(Upgrades.ACTION) && known.isEmpty()) {
+      return Optional.of(
+          Found.wrong(
+              name + " does not accept upgrades",
+              "on " + name + ", type sudo echofield config accept upgrades=KEY"));
     }
     String typed = service == null ? "NAME" : service;
     String next = "on " + name + ", type sudo echofield config accept repairs=" + typed;

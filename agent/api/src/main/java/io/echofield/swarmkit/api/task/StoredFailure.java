@@ -25,6 +25,8 @@ enum StoredFailure implements Reason.Code {
   FAILED_NO_MEMBER(".*" + SafetyGate.NO_MEMBER),
   // It can, perhaps after a change of the configuration.
   FAILED_UNSUPPORTED(ActionCatalog.UNSUPPORTED),
+  /** No text of its own: the one above, in a task for the order {@code upgrade}. */
+  FAILED_NO_UPGRADES("(?!)"),
   FAILED_BY_SETTING("the setting " + FromMembers.SETTING + ".*"),
   FAILED_NO_ORDERS(Pattern.quote(Orders.NOT_ACCEPTED)),
   FAILED_NO_SERVICE(Orders.NO_SERVICE),

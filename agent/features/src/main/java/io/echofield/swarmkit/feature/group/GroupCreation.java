@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -269,9 +270,11 @@ final class GroupCreation {
             slice.forEach(
                 machine -> found.put(machine, context.api().tasks().check(task, machine, node))));
     Author self = client.ask(SwarmNode::self);
+    boolean isUpgrade = task.action().equals(Upgrades.ACTION);
     boolean isNamed = choice.names().contains(context.name().text());
     if (found.size() > 1 && found.containsKey(self) && found.get(self).isError() && !isNamed) {
-      notices.add("left out: " + found.remove(self).text("error"));
+      ApiAnswer own = found.remove(self);
+      notices.add("left out: " + own.text("error") + (isUpgrade ? "; " + own.text("next") : ""));
     }
     List<Author> unable =
         found.keySet().stream().filter(machine -> found.get(machine).isError()).toList();
@@ -280,7 +283,9 @@ final class GroupCreation {
     } else if (strict && !unable.isEmpty()) {
       ApiAnswer first = found.get(unable.get(0));
       throw new CallRefusal(
-          first.exit(), first.text("error") + ", so the roll would stop there", leaveOut(unable));
+          first.exit(),
+          first.text("error") + ", so the roll would stop there",
+          (isUpgrade ? first.text("next") + "; " : "") + leaveOut(unable));
     }
     unable.forEach(
         machine -> notices.add(found.get(machine).text("error") + ", so its task may fail"));

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.ThisUser;
@@ -223,12 +224,13 @@ public final class AcceptedFolders {
     // Nobody is advised to open the whole machine or its settings.
     String folder = folderOf(path);
     boolean isSystem = folder.equals("/") || SYSTEM.stream().anyMatch(Path.of(folder)::startsWith);
+    String word = folder.equals(Upgrades.FOLDER) ? "upgrades=KEY" : "files=" + folder;
     return accepted(path)
         .orElseThrow(
             () ->
                 isSystem
                     ? new IOException("its owner has not accepted the folder " + folder)
-                    : notAccepted("that folder", "files=" + folder));
+                    : notAccepted("that folder", word));
   }
 
   /** Returns the refusal of what the owner has not named, with the line that would name it. */
