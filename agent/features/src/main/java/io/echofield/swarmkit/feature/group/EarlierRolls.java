@@ -82,6 +82,7 @@ record EarlierRolls(FeatureContext context, NodeClient client, GroupRunner runne
               + id);
     } else if (!roll.next().isEmpty()
         || !roll.missing().isEmpty()
+        || roll.receives()
         || roll.members().stream().anyMatch(roll::holdsBatch)) {
       throw new CallRefusal(
           Exit.FAILED,

@@ -7,6 +7,8 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import java.util.Optional;
 
 /**
  * Cancels, retries and approves all tasks of a group. Each may be repeated after a crash. Any
@@ -59,6 +61,10 @@ final class GroupChanges {
     int changed =
         writer.retry(group, roll.in(GroupMember.State.FAILED))
             + writer.retry(group, roll.in(GroupMember.State.CANCELLED)); // on their replacements
+    Optional<GroupReader> puts = group.earlier().filter(any -> group.plan().isUpgrade());
+    if (puts.filter(one -> one.plan().action().equals(TransferKind.PUT.action())).isPresent()) {
+      changed += writer.retry(puts.get(), puts.get().read().in(GroupMember.State.FAILED));
+    }
     boolean continues =
         !group.isOver()
             && (group.notes().stop().isPresent()
@@ -69,7 +75,10 @@ final class GroupChanges {
       if (group.plan().isRoll()) {
         writer.note(group, texts.retried(group, roll));
       }
-      group.notes().continuing(roll.toSkip()).forEach(note -> writer.note(group, note));
+      group
+          .notes()
+          .continuing((puts.isPresent() ? group.read() : roll).toSkip())
+          .forEach(note -> writer.note(group, note));
     }
     return document("task.retry", changed, continues, "no task of this group has failed")
         .with("continued", continues);

@@ -97,7 +97,10 @@ final class GroupDocuments {
             && group.notes().cancel().isEmpty()
             && !group.isOver();
     boolean follows =
-        isLed && !isHalted && roll.in(State.BEHIND).stream().anyMatch(GroupMember::isReachable);
+        isLed
+            && !isHalted
+            && (roll.receives()
+                || roll.in(State.BEHIND).stream().anyMatch(GroupMember::isReachable));
     if (continues
         || stops
         || follows
@@ -108,7 +111,11 @@ final class GroupDocuments {
       return "cancelled";
     } else if (group.notes().stop().isPresent()
         || has(
-            state -> state == State.FAILED || state == State.EXPIRED || state == State.BLOCKED,
+            state ->
+                state == State.FAILED
+                    || state == State.EXPIRED
+                    || state == State.BLOCKED
+                    || state == State.OTHER_BUILD,
             false)) {
       return "failed";
     } else if (has(State::isOpen, false)) {
@@ -271,6 +278,10 @@ final class GroupDocuments {
             .filter(line -> !line.isBlank())
             .reduce((earlier, later) -> later)
             .orElse("");
+    Optional<TaskView> put =
+        group
+            .arriving(node, one.index())
+            .filter(any -> one.state() == State.RECEIVING && one.isReachable() && !isHalted);
     String text =
         switch (one.state()) {
           case DONE -> group.plan().awaitsBoot() ? "back after the reboot" : last;
@@ -281,12 +292,21 @@ final class GroupDocuments {
                   .or(() -> task.map(TaskView::reason))
                   .orElse("not started");
           case EXPIRED -> "";
-          case BLOCKED, BEHIND ->
-              "task " + group.plan().after().orElseThrow().key().brief() + " must be done first";
+          case BLOCKED, BEHIND -> behind(node, one);
           case REMOVED -> "no longer a member";
-          case UNCONFIRMED ->
-              group.plan().awaitsBoot() ? "rebooting" : "done, but not verified yet";
+          case UNCONFIRMED, OTHER_BUILD ->
+              group
+                  .otherBuild(node, one.index())
+                  .orElse(group.plan().awaitsBoot() ? "rebooting" : "done, but not verified yet");
           case RUNNING -> one.isReachable() ? "" : "silent" + since(node, one);
+          case RECEIVING ->
+              put.map(
+                      open ->
+                          "for its package, task "
+                              + open.id().key().brief()
+                              + ": "
+                              + documents.brief(open).get("why"))
+                  .orElseGet(() -> waits(node, one, brief));
           case WAITING -> waits(node, one, brief);
         };
     return new Row()
@@ -295,19 +315,33 @@ final class GroupDocuments {
         .with("reachable", one.isReachable())
         .with("cancelling", brief.map(row -> row.get("cancelling")))
         .with("id", task.map(found -> found.id().toString()))
+        .with("transfer", put.map(open -> open.id().toString()))
         .with("code", brief.map(row -> row.get("code")))
         .with("seconds", task.flatMap(found -> seconds(node, found, one)))
         .with("text", text)
         .with("result", result);
   }
 
-  private static String failure(String reason, String output) {
-    Matcher exit = EXIT.matcher(reason);
-    String cause = exit.matches() ? "exit " + exit.group(1) : reason;
-    return output.isEmpty() || output.equals(reason) ? cause : cause + ": " + output;
+  private String behind(SwarmNode node, GroupMember one) {
+    String first =
+        "task " + group.plan().after().orElseThrow().key().brief() + " must be done first";
+    return group
+        .after(node, one.index())
+        .flatMap(id -> node.ledger().task(id.key()))
+        .filter(put -> group.isPackage(put, one.index()))
+        .map(put -> "its package did not arrive: " + put.reason())
+        .orElse(first);
   }
 
-  private static Optional<String> result(TaskView task) {
+  private String failure(String reason, String output) {
+    Matcher exit = EXIT.matcher(reason);
+    String cause = exit.matches() ? "exit " + exit.group(1) : reason;
+    // After a rollback the reason says all, and the output is the new version's log.
+    boolean isLog = group.plan().isUpgrade() && !exit.matches();
+    return output.isEmpty() || output.equals(reason) || isLog ? cause : cause + ": " + output;
+  }
+
+  static Optional<String> result(TaskView task) {
     return task.remarks().stream()
         .filter(remark -> task.target().equals(Optional.of(remark.author())))
         .flatMap(

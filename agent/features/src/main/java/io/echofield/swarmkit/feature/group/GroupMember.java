@@ -22,20 +22,36 @@ record GroupMember(int index, Author machine, State state, boolean hasTask, Cont
     /** The task that must be done first never will be. */
     BLOCKED,
     REMOVED,
+    /** It installed an upgrade but runs another build, and the roll has stopped waiting for it. */
+    OTHER_BUILD,
     RUNNING,
-    /** It reported that it is done, but that is not verified, or it is not back from its reboot. */
+    /**
+     * It reported that it is done, but that is not verified, or its reboot or build is not seen.
+     */
     UNCONFIRMED,
     /** It must follow its task of an earlier roll, which it does not have yet. */
     BEHIND,
+    /** It gets its upgrade once its packages have arrived. */
+    RECEIVING,
     WAITING;
 
     /** Whether it may still become done without a person. */
     boolean isOpen() {
-      return this == RUNNING || this == UNCONFIRMED || this == BEHIND || this == WAITING;
+      return this == RUNNING
+          || this == UNCONFIRMED
+          || this == BEHIND
+          || this == RECEIVING
+          || this == WAITING;
     }
 
     String word() {
-      State shown = this == UNCONFIRMED ? RUNNING : this == BEHIND ? WAITING : this;
+      State shown =
+          switch (this) {
+            case UNCONFIRMED -> RUNNING;
+            case BEHIND, RECEIVING -> WAITING;
+            case OTHER_BUILD -> FAILED;
+            default -> this;
+          };
       return shown.name().toLowerCase(Locale.ROOT);
     }
   }

@@ -34,6 +34,9 @@ final class GroupNotes {
   static final String APPROVED = "approved";
   static final String ENDED = "ended";
 
+  /** With a machine's index: it was seen running the build that it installed. */
+  static final String RUNS = "runs ";
+
   /** Tasks in one note, and so in one step of the node's thread. */
   static final int TASKS_MAX = 16;
 
@@ -55,6 +58,7 @@ final class GroupNotes {
   private final Map<Integer, TaskKey> tasks = new TreeMap<>();
   private final Map<Integer, Long> addedAt = new TreeMap<>();
   private final Map<Integer, Long> skippedAt = new TreeMap<>();
+  private final Set<String> runs = new TreeSet<>();
   private final Set<Integer> epochs = new TreeSet<>();
   private final List<StoredEntry> unverified = new ArrayList<>();
 
@@ -184,6 +188,7 @@ final class GroupNotes {
       texts = Optional.of(stored.entry());
     } else if (text.equals(APPROVED)
         || text.startsWith(TEXTS)
+        || (ofCreator && text.startsWith(RUNS))
         || CONTINUED.matcher(text).matches()) {
       unverified.add(stored);
     }
@@ -194,6 +199,9 @@ final class GroupNotes {
     Matcher note = CONTINUED.matcher(text(entry));
     if (text(entry).startsWith(TEXTS)) {
       texts = texts.map(known -> known.hlc().compareTo(entry.hlc()) > 0 ? known : entry);
+      return;
+    } else if (text(entry).startsWith(RUNS)) {
+      runs.add(text(entry));
       return;
     } else if (!note.matches()) {
       approved = true;
@@ -218,6 +226,11 @@ final class GroupNotes {
   /** Whether a person has let the roll pass a machine. That ends when the machine gets its task. */
   boolean isSkipped(int index) {
     return skippedAt.getOrDefault(index, 0L) > addedAt.getOrDefault(index, 0L);
+  }
+
+  /** Whether the leader has seen a machine run the build that it installed. */
+  boolean hasRun(int index) {
+    return runs.contains(RUNS + index);
   }
 
   /** Returns why the roll is stopped; empty if it is not. */

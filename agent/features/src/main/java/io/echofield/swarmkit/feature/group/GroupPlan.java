@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.remedy.Orders;
@@ -62,6 +63,10 @@ record GroupPlan(
 
   boolean isRoll() {
     return batch > 0;
+  }
+
+  boolean isUpgrade() {
+    return action.equals(Upgrades.ACTION);
   }
 
   /** Whether a machine is done only when it has reported that it is back. */

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.group;
 
 import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -11,17 +12,20 @@ import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.OrphanedTasks;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.feature.Groups;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
 import io.echofield.swarmkit.feature.group.GroupMember.State;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -32,6 +36,8 @@ import java.util.stream.IntStream;
 final class GroupReader {
   /** Entries of a task that are searched for its DONE: enough for its 255 attempts. */
   private static final int HISTORY_MAX = 1_024;
+
+  private static final Pattern INSTALLED = Pattern.compile("EchoField (\\S+) is installed\\s*\\z");
 
   private final NodeClient client;
   private final TaskEntries entries;
@@ -198,12 +204,61 @@ final class GroupReader {
       return node.ledger().isVerified(back.get()) ? State.DONE : State.UNCONFIRMED;
     }
     return switch (task.status()) {
-      case DONE -> isConfirmed(node, task) ? State.DONE : State.UNCONFIRMED;
+      case DONE -> isConfirmed(node, task) ? built(node, index) : State.UNCONFIRMED;
       case CANCELLED -> cancelled(task.reason());
       case RUNNING -> State.RUNNING;
       case FAILED -> task.settled() ? State.FAILED : waiting(node, index);
       case OPEN, CLAIMED -> waiting(node, index);
     };
+  }
+
+  private State built(SwarmNode node, int index) {
+    if (otherBuild(node, index).isEmpty()) {
+      return State.DONE;
+    }
+    boolean isGivenUp =
+        notes.stop().isPresent() || notes.cancel().isPresent() || notes.isSkipped(index);
+    return isGivenUp ? State.OTHER_BUILD : notes.isEnded() ? State.DONE : State.UNCONFIRMED;
+  }
+
+  /**
+   * Says how a machine's build differs from the one that its task installed. Only the script of
+   * release 3775dedd needs this check: it succeeds as soon as apt does. On the node's thread.
+   */
+  Optional<String> otherBuild(SwarmNode node, int index) {
+    Author machine = plan.machines().get(index);
+    if (!plan.isUpgrade()
+        || !plan.isRoll()
+        || notes.hasRun(index)
+        || node.card(machine).stream()
+            .flatMap(card -> card.actions().stream())
+            .anyMatch(
+                one -> one.name().equals(plan.action()) && Upgrades.isOwnersScript(one.help()))) {
+      return Optional.empty();
+    }
+    String runs =
+        machine.equals(node.self())
+            ? node.version()
+            : node.board().peer(machine).map(Peer::version).orElse("");
+    return task(node, index)
+        .flatMap(GroupDocuments::result)
+        .map(INSTALLED::matcher)
+        .filter(result -> result.find() && Upgrades.isOtherBuild(runs, result.group(1)))
+        .map(result -> "installed " + result.group(1) + ", but runs " + runs);
+  }
+
+  boolean isPackage(TaskView task, int index) {
+    return plan.isUpgrade() && Upgrades.bringsPackage(task, plan.machines().get(index));
+  }
+
+  /** Returns a put by which this node still sends a package to a machine. On the node's thread. */
+  Optional<TaskView> arriving(SwarmNode node, int index) {
+    return !plan.isUpgrade() || notes.task(index).isPresent()
+        ? Optional.empty()
+        : node.transfers().stream()
+            .filter(put -> isPackage(put, index))
+            .filter(put -> put.body().after().isEmpty() || put.status() == TaskStatus.RUNNING)
+            .min(Comparator.comparing((TaskView put) -> put.create().hlc()));
   }
 
   private boolean isConfirmed(SwarmNode node, TaskView task) {
@@ -234,6 +289,8 @@ final class GroupReader {
   private State waiting(SwarmNode node, int index) {
     if (plan.isExpired()) {
       return State.EXPIRED;
+    } else if (arriving(node, index).isPresent()) {
+      return State.RECEIVING;
     } else if (plan.after().isEmpty()) {
       return State.WAITING;
     }
@@ -246,6 +303,8 @@ final class GroupReader {
     return node.ledger()
         .task(after.get().key())
         .filter(first -> first.settled() && first.status() != TaskStatus.DONE)
+        // A failed package stops the roll, which only a task can do.
+        .filter(first -> notes.task(index).isPresent() || !isPackage(first, index))
         .map(first -> State.BLOCKED)
         .orElse(State.WAITING);
   }

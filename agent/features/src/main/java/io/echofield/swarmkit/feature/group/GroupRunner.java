@@ -41,6 +41,9 @@ final class GroupRunner implements AutoCloseable {
 
   private static final int PAGE_TASKS = 100;
 
+  /** A new agent's first beacons, which name its build, may follow the result of its upgrade. */
+  private static final long BUILD_MILLIS_MAX = 60_000;
+
   static final String EXPIRED_BEFORE = "it expired before the turn of ";
 
   /** An unfinished group. */
@@ -200,6 +203,15 @@ final class GroupRunner implements AutoCloseable {
       pauseMillis = PAUSE_MILLIS_MIN;
     }
     watched.last = Optional.of(roll);
+    // The machine may get further builds while this roll waits for others.
+    roll.in(GroupMember.State.DONE).stream()
+        .filter(
+            one ->
+                group.plan().isUpgrade()
+                    && group.plan().isRoll()
+                    && !notes.isPending()
+                    && !notes.hasRun(one.index()))
+        .forEach(one -> writer.note(group, GroupNotes.RUNS + one.index()));
     Optional<String> cause =
         roll.isDone()
             ? Optional.empty()
@@ -249,16 +261,19 @@ final class GroupRunner implements AutoCloseable {
                   .filter(
                       one ->
                           TimeUnit.NANOSECONDS.toMillis(now - watched.missing.get(one.machine()))
-                              >= patienceMillis(node, one))
+                              >= patienceMillis(node, watched.group, one))
                   .toList();
           return roll.failure()
-              .map(one -> failure(node, one))
+              .map(one -> failure(node, watched.group, one))
               .or(() -> silence(node, watched.group, overdue));
         });
   }
 
   /** By radio, a head signature may take long. */
-  private long patienceMillis(SwarmNode node, GroupMember one) {
+  private long patienceMillis(SwarmNode node, GroupReader group, GroupMember one) {
+    if (one.isReachable() && group.otherBuild(node, one.index()).isPresent()) {
+      return Math.min(silentAfterMillis, BUILD_MILLIS_MAX);
+    }
     return node.links().stream()
         .filter(link -> one.isReachable())
         .mapToLong(link -> node.patienceMillis(link.name(), silentAfterMillis))
@@ -266,10 +281,12 @@ final class GroupRunner implements AutoCloseable {
         .orElse(silentAfterMillis);
   }
 
-  private static String failure(SwarmNode node, GroupMember one) {
+  private static String failure(SwarmNode node, GroupReader group, GroupMember one) {
     String name = node.nameOf(one.machine());
     return switch (one.state()) {
       case FAILED -> GroupTasks.FAILED_ON + name;
+      case OTHER_BUILD, UNCONFIRMED ->
+          name + " " + group.otherBuild(node, one.index()).orElse("ran another build");
       case REMOVED -> name + " was removed";
       case EXPIRED -> one.hasTask() ? "the task of " + name + " expired" : EXPIRED_BEFORE + name;
       default -> "the task of " + name + " was " + one.state().word();
@@ -285,6 +302,8 @@ final class GroupRunner implements AutoCloseable {
         MessageCatalog.names(overdue.stream().map(one -> node.nameOf(one.machine())).toList());
     if (overdue.stream().noneMatch(GroupMember::isReachable)) {
       return Optional.of(names + " fell silent");
+    } else if (group.otherBuild(node, overdue.get(0).index()).isPresent()) {
+      return Optional.of(failure(node, group, overdue.get(0)));
     }
     return Optional.of(
         names

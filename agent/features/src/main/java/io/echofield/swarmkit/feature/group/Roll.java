@@ -44,7 +44,10 @@ record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skip
    */
   List<GroupMember> missing() {
     boolean waitsOnlyForAbsent =
-        members.stream().limit(present).noneMatch(one -> one.state().isOpen() && !isSkipped(one));
+        members.stream()
+            .limit(present)
+            .filter(one -> one.state() != State.RECEIVING || one.isReachable())
+            .noneMatch(one -> one.state().isOpen() && !isSkipped(one));
     return members.stream()
         .filter(one -> batch > 0 && !isSkipped(one))
         .filter(one -> one.contact() == Contact.AWAY || one.state() == State.UNCONFIRMED)
@@ -69,10 +72,26 @@ record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skip
       return List.of();
     }
     List<GroupMember> reachable =
-        due.stream().filter(GroupMember::isReachable).limit(batch).toList();
-    return reachable.isEmpty()
-        ? due.stream().filter(one -> one.contact() == Contact.INDIRECT).toList()
-        : reachable;
+        members.stream()
+            .filter(one -> one.isReachable() && (one.isDue() || keepsTurn(one)))
+            .limit(batch)
+            .toList();
+    if (reachable.isEmpty()) {
+      return due.stream().filter(one -> one.contact() == Contact.INDIRECT).toList();
+    }
+    return reachable.stream().allMatch(GroupMember::isDue) ? reachable : List.of();
+  }
+
+  /**
+   * Whether a batch waits for a machine's packages. Else the leader, which has them, came first.
+   */
+  private boolean keepsTurn(GroupMember one) {
+    return one.state() == State.RECEIVING && one.index() < present;
+  }
+
+  /** Whether a machine is receiving its packages now. */
+  boolean receives() {
+    return in(State.RECEIVING).stream().anyMatch(GroupMember::isReachable);
   }
 
   /** Whether the next batch waits for a machine's task. */

@@ -119,6 +119,11 @@ record TransferList(FeatureContext node, TransferParts parts) {
         : percent;
   }
 
+  /** A machine of an upgrade has no task while its package arrives. */
+  private static String idOf(Map<?, ?> task) {
+    return String.valueOf(task.get(task.containsKey("transfer") ? "transfer" : "id"));
+  }
+
   /** Adds the progress to an answer about a running transfer, or a group of them. */
   void addProgress(Map<String, Object> answer) {
     Map<String, Transfer> running =
@@ -134,7 +139,7 @@ record TransferList(FeatureContext node, TransferParts parts) {
               // In steps, because commands that wait print each new text.
               Function<Map<?, ?>, Optional<String>> text =
                   task ->
-                      Optional.ofNullable(running.get(String.valueOf(task.get("id"))))
+                      Optional.ofNullable(running.get(idOf(task)))
                           .map(transfer -> text(row(transfer, core), 10));
               if (answer.get("machines") instanceof List<?> machines) {
                 for (Object machine : machines) {

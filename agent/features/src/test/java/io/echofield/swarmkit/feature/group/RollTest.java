@@ -37,7 +37,7 @@ class RollTest {
               index,
               new Author(Bytes.ofHex(Texts.format("%012x", index))),
               state.equals("due") ? State.WAITING : State.valueOf(state.toUpperCase(Locale.ROOT)),
-              !state.equals("due"),
+              !state.equals("due") && !state.equals("receiving"),
               contact));
       if (word.contains("skipped")) {
         skipped.add(index);
@@ -54,6 +54,14 @@ class RollTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
+    "a machine keeps its turn while it gets packages, 1, 2, receiving due, '', ''",
+    "and its batch waits for it, 2, 2, due receiving, '', ''",
+    "but not one that is later, 1, 2, due receiving, 0, ''",
+    "nor one that loses its link, 1, 2, receiving:away due, 1, ''",
+    "which keeps nobody from leaving, 1, 2, receiving:away done:away, '', ''",
+    "nor one that was absent, 1, 0, receiving due, 1, ''",
+    "another build releases nothing, 1, 2, other_build due, '', ''",
+    "until a retry passes it, 1, 2, other_build:skipped due, 1, ''",
     "without a batch all get it, 0, 1, due due:away, 0 1, ''",
     "the rest follows a crash, 0, 3, failed due due, 1 2, ''",
     "the first batch, 2, 3, due due due, 0 1, ''",
