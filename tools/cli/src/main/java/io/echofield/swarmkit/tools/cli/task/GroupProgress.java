@@ -61,7 +61,7 @@ final class GroupProgress {
     if (explains && screen.isEmpty()) {
       Stream<String> reasons =
           open.stream()
-              .filter(one -> one.has("id") && !one.text("text").isEmpty())
+              .filter(one -> (one.has("id") || one.has("transfer")) && !one.text("text").isEmpty())
               .map(one -> one.text("node") + ": " + one.text("text"));
       // Other next steps can wait for the summary.
       Stream<String> approval =

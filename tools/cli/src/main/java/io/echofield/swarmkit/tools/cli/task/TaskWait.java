@@ -14,10 +14,11 @@ import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.GroupFormatter;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
@@ -28,14 +29,18 @@ public final class TaskWait {
   private static final long PAUSE_MILLIS_MIN = 100;
   private static final long PAUSE_MILLIS_MAX = 1_000;
 
-  /** Longest wait for an agent that has stopped: the task may be its upgrade. */
-  private static final long RESTART_NANOS_MAX = TimeUnit.MINUTES.toNanos(2);
-
   private final Globals globals;
   private final String id;
+  private final Duration restart;
   private AgentCalls agent;
 
   public TaskWait(Globals globals, AgentCalls agent, String id) {
+    this(globals, agent, id, Duration.ofMinutes(2));
+  }
+
+  /** {@code restart}: longest wait for an agent that has stopped; the task may be its upgrade. */
+  public TaskWait(Globals globals, AgentCalls agent, String id, Duration restart) {
+    this.restart = restart;
     this.agent = agent;
     this.globals = globals;
     this.id = id;
@@ -45,7 +50,7 @@ public final class TaskWait {
   public int untilEnd() {
     ApiAnswer first = ask("task.show");
     return GroupFormatter.isGroup(new AnswerFields(first.document()))
-        ? untilGroupEnds(first)
+        ? untilGroupEnds(first, (any, answer) -> answer)
         : untilTaskEnds(first);
   }
 
@@ -71,19 +76,26 @@ public final class TaskWait {
     }
   }
 
-  private int untilGroupEnds(ApiAnswer first) {
+  /**
+   * Like {@link #untilEnd} for a group. {@code shown} adds to each answer, by the current agent.
+   */
+  public int untilGroupEnds(BiFunction<AgentCalls, ApiAnswer, ApiAnswer> shown) {
+    return untilGroupEnds(ask("task.show"), shown);
+  }
+
+  private int untilGroupEnds(ApiAnswer first, BiFunction<AgentCalls, ApiAnswer, ApiAnswer> shown) {
     GroupProgress progress = new GroupProgress(globals);
     ApiAnswer answer = first;
     for (long pause = PAUSE_MILLIS_MIN;
         answer.text("task", "status").equals("running") || awaitsStop(answer);
         pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
-      AnswerFields fields = new AnswerFields(answer.document());
+      AnswerFields fields = new AnswerFields(shown.apply(agent, answer).document());
       progress.show(fields, pause == PAUSE_MILLIS_MAX);
       // Each answer costs the agent a read of every task.
       sleep(pause + fields.docs("machines").size());
       answer = ask("task.show");
     }
-    return progress.end(answer);
+    return progress.end(shown.apply(agent, answer));
   }
 
   private static boolean awaitsStop(ApiAnswer group) {
@@ -124,7 +136,7 @@ public final class TaskWait {
     if (answer.exit() == Exit.UNAVAILABLE) {
       HintPrinter.print(globals, List.of("The agent does not answer; waiting for it."));
     }
-    long end = System.nanoTime() + RESTART_NANOS_MAX;
+    long end = System.nanoTime() + restart.toNanos();
     while (answer.exit() == Exit.UNAVAILABLE && System.nanoTime() - end < 0) {
       sleep(PAUSE_MILLIS_MAX);
       Optional<RunningAgent> next = AgentChoice.running(globals);

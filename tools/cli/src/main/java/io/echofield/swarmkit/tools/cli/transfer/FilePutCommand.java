@@ -16,10 +16,12 @@ import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.FileAccess;
 import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.MachineOptions;
 import io.echofield.swarmkit.tools.cli.ProgressDisplay;
@@ -74,6 +76,8 @@ import picocli.CommandLine.Parameters;
       "  echofield file put app.conf.new --on van-2 --to /srv/app --as app.conf"
     })
 public final class FilePutCommand extends Subcommand {
+  static final AgentRequirement EFFORT = new AgentRequirement(Duration.ofMinutes(2), false, true);
+
   private static final int CALL_BYTES = 512 * 1_024;
 
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "a file on this machine")
@@ -105,23 +109,16 @@ public final class FilePutCommand extends Subcommand {
     if (files.stream().map(this::pathOf).distinct().count() < files.size()) {
       throw new Failure(Exit.USAGE, "two files would get the same name", "put them one by one");
     }
-    try (AgentCalls agent =
-        globals.agent(new AgentRequirement(Duration.ofMinutes(2), false, true))) {
+    try (AgentCalls agent = globals.agent(EFFORT)) {
       AnswerFields checked =
-          AnswerPrinter.check(
-              machines
-                  .addTo(request("file.check"))
-                  .with("action", TransferKind.PUT.action().text())
-                  .with("params", Map.of(Transfer.PATH, pathOf(files.get(0))))
-                  .send(agent));
-      HintPrinter.notice(globals, checked);
+          check(globals, agent, machines.addTo(request("file.check")), pathOf(files.get(0)));
       List<String> names = checked.docs("machines").stream().map(one -> one.text("node")).toList();
       warnOfEarlierReleases(checked);
       if (globals.isDryRun()) {
         return DryRun.say(
             globals, "send " + Texts.size(bytes) + " to each of " + DryRun.counted(names), names);
       }
-      boolean paid = acceptsCost(named(checked, "metered"), bytes);
+      boolean paid = acceptsCost(globals, named(checked, "metered"), bytes);
       List<String> narrow = named(checked, "narrow");
       if (!narrow.isEmpty()) {
         hint(
@@ -131,6 +128,15 @@ public final class FilePutCommand extends Subcommand {
       List<ApiAnswer> added = files.stream().map(file -> add(agent, checked, file, paid)).toList();
       return options.waits() ? await(agent, added) : print(added, names);
     }
+  }
+
+  /** Returns the machines of a put, with the way to each. */
+  static AnswerFields check(Globals globals, AgentCalls agent, AgentRequest call, String path) {
+    AgentRequest put = call.with("action", TransferKind.PUT.action().text());
+    AnswerFields checked =
+        AnswerPrinter.check(put.with("params", Map.of(Transfer.PATH, path)).send(agent));
+    HintPrinter.notice(globals, checked);
+    return checked;
   }
 
   private long checkedSize(Path file) {
@@ -208,7 +214,8 @@ public final class FilePutCommand extends Subcommand {
         .toList();
   }
 
-  private boolean acceptsCost(List<String> metered, long bytes) {
+  /** Returns whether the transfer may use metered links; throws if it needs them and may not. */
+  static boolean acceptsCost(Globals globals, List<String> metered, long bytes) {
     if (metered.isEmpty()) {
       return globals.isYes();
     }
@@ -219,7 +226,7 @@ public final class FilePutCommand extends Subcommand {
                 metered.size() > 1 ? "each of " : "",
                 MessageCatalog.names(metered));
     if (globals.isYes() || bytes <= Transfer.UNASKED_BYTES_MAX) {
-      hint("This costs " + cost + ".");
+      HintPrinter.print(globals, Paragraph.lines("This costs " + cost + "."));
       return globals.isYes();
     } else if (Prompt.isPossible(globals)
         && Prompt.yes(globals, "This costs " + cost + ". Send it?")) {
@@ -229,10 +236,7 @@ public final class FilePutCommand extends Subcommand {
   }
 
   private ApiAnswer add(AgentCalls agent, AnswerFields checked, Path file, boolean paid) {
-    Map<String, String> parameters = upload(agent, file);
-    if (paid) {
-      parameters.put(Transfer.PAID, "true");
-    }
+    Map<String, String> parameters = upload(globals, agent, file, pathOf(file), paid);
     String on =
         machines.names()
             + (checked.has("leaves_out_self") ? ",!" + checked.text("leaves_out_self") : "");
@@ -246,7 +250,8 @@ public final class FilePutCommand extends Subcommand {
   }
 
   /** Gives the node its copy, and returns the parameters of the task. */
-  private Map<String, String> upload(AgentCalls agent, Path file) {
+  static Map<String, String> upload(
+      Globals globals, AgentCalls agent, Path file, String path, boolean paid) {
     String id = UUID.randomUUID().toString();
     try (FileChannel channel = FileChannel.open(file);
         ProgressLine line = ProgressDisplay.line(globals)) {
@@ -266,16 +271,10 @@ public final class FilePutCommand extends Subcommand {
                     Map.of("id", id, "size", size, "offset", offset, "bytes", text)));
         line.at("copying", offset, size);
         if (stored.has("file")) {
-          return new TreeMap<>(
-              Map.of(
-                  Transfer.PATH,
-                  pathOf(file),
-                  Transfer.FILE,
-                  stored.text("file"),
-                  Transfer.MODE,
-                  mode,
-                  Transfer.SIZE,
-                  "" + size));
+          Map<String, String> put = new TreeMap<>(paid ? Map.of(Transfer.PAID, "true") : Map.of());
+          put.putAll(Map.of(Transfer.PATH, path, Transfer.FILE, stored.text("file")));
+          put.putAll(Map.of(Transfer.MODE, mode, Transfer.SIZE, "" + size));
+          return put;
         }
       }
     } catch (IOException e) {

@@ -27,7 +27,9 @@ public final class TransferOptions {
           "start it only when that task is done; after a group, each machine waits for its own task")
   private String after;
 
-  @Option(names = "--wait", description = "wait for its end, also if one machine is away")
+  @Option(
+      names = "--wait",
+      description = "wait for its end; a single transfer also for an absent machine")
   private boolean waits;
 
   boolean waits() {
@@ -40,7 +42,7 @@ public final class TransferOptions {
   }
 
   /** Returns the call that adds the task. */
-  Map<String, Object> task(TransferKind kind, String on, Map<String, String> parameters) {
+  Row task(TransferKind kind, String on, Map<String, String> parameters) {
     boolean isFile = kind == TransferKind.GET || kind == TransferKind.PUT;
     Optional<Duration> span =
         Optional.ofNullable(expires)

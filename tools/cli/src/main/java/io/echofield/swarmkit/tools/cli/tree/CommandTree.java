@@ -52,6 +52,7 @@ import io.echofield.swarmkit.tools.cli.transfer.FileListCommand;
 import io.echofield.swarmkit.tools.cli.transfer.FilePutCommand;
 import io.echofield.swarmkit.tools.cli.transfer.LogsCommand;
 import io.echofield.swarmkit.tools.cli.transfer.TaskOutputCommand;
+import io.echofield.swarmkit.tools.cli.transfer.UpgradeCommand;
 import io.echofield.swarmkit.tools.demo.DemoCommand;
 import io.echofield.swarmkit.tools.manual.CommandText;
 import java.util.ArrayList;
@@ -97,6 +98,7 @@ final class CommandTree {
               CommandEntry.of("get", FileGetCommand::new),
               CommandEntry.of("put", FilePutCommand::new),
               CommandEntry.of("list", FileListCommand::new)),
+          CommandEntry.of("upgrade", UpgradeCommand::new),
           CommandEntry.of(CheckCommand.NAME, CheckCommand::new),
           CommandEntry.of("open", OpenCommand::new),
           CommandEntry.group(

@@ -1,0 +1,67 @@
+package io.echofield.swarmkit.tools.cli.transfer;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.core.ledger.Upgrades;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.tools.cli.Failure;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A file of {@code tools/package --sign}: a line with the signature, and then a Debian package. Its
+ * name says what it is. Only the machines check the signature and the content.
+ */
+record SignedPackage(Path file, long bytes, String name, String version) {
+  private static final Pattern NAME = Pattern.compile("(echofield(?:-broker|-lab)?)_([^_]+)_.*");
+  private static final Pattern HEAD = Pattern.compile("[A-Za-z0-9+/=]+\n!<arch>\n");
+
+  /** Reads the packages of one upgrade, the main one first. Throws {@link Failure}. */
+  static List<SignedPackage> readAll(List<String> typed) {
+    List<SignedPackage> all = new ArrayList<>();
+    typed.stream().map(LocalFile::path).distinct().forEach(file -> all.add(read(file)));
+    all.sort(Comparator.comparing(SignedPackage::name));
+    List<String> versions = all.stream().map(SignedPackage::version).distinct().toList();
+    if (versions.size() > 1) {
+      String fault = "these files have different versions: " + MessageCatalog.names(versions);
+      throw new Failure(Exit.USAGE, fault, "name the files of one build");
+    } else if (!all.get(0).name().equals(Upgrades.PACKAGE)) {
+      throw all.get(0).lacks(Upgrades.PACKAGE, "an add-on needs its main package");
+    }
+    return all;
+  }
+
+  private static SignedPackage read(Path file) {
+    try (InputStream in = Files.newInputStream(file)) {
+      Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
+      if (!HEAD.matcher(new String(in.readNBytes(256), StandardCharsets.US_ASCII)).lookingAt()) {
+        String next = "use the .signed files that tools/package --sign KEY writes";
+        throw new Failure(Exit.USAGE, file + " is not a signed package", next);
+      } else if (!name.matches()) {
+        String next = "keep its name, such as echofield_VERSION_all.deb.signed";
+        throw new Failure(Exit.USAGE, file + " is not named like a package of EchoField", next);
+      }
+      return new SignedPackage(file, Files.size(file), name.group(1), name.group(2));
+    } catch (IOException e) {
+      throw new Failure(Exit.USAGE, "cannot read " + file + ": " + FileErrors.of(e), "", e);
+    }
+  }
+
+  /** Returns the error that another package of this build was not named. */
+  Failure lacks(String other, String why) {
+    return new Failure(Exit.USAGE, why, "also name " + other + "_" + version + "_all.deb.signed");
+  }
+
+  /** Returns its place on the machines. It has no version, so a later put replaces an earlier. */
+  String path() {
+    return Upgrades.FOLDER + "/" + name + ".signed";
+  }
+}

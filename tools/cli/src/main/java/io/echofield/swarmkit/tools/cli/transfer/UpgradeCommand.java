@@ -1,0 +1,289 @@
+package io.echofield.swarmkit.tools.cli.transfer;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.ledger.Upgrades;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.MachineOptions;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.cli.task.TaskWait;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Paragraph;
+import io.echofield.swarmkit.tools.show.Table;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Puts signed packages on machines, and rolls out the order that installs them. */
+@Command(
+    customSynopsis = {
+      "echofield upgrade FILE... (--on NODE | --all) [--batch N] [--no-wait]",
+      "                       [--label KEY=VALUE]... [--expires TIME] [--after ID]"
+    },
+    description = {
+      "Upgrades EchoField on machines, one at a time and this one last.",
+      "Each gets the packages that it has installed. The next one begins when the new build",
+      "runs; a failure stops the roll. This node's agent leads the roll, so it continues after",
+      "Ctrl-C, and a machine that is away is upgraded when it returns. The owner must accept",
+      "the key that \"tools/package --sign\" prints:",
+      "  sudo echofield config accept upgrades=KEY",
+      "A metered link needs --yes."
+    },
+    footerHeading = "%nExit code 1 if one fails; 2 if only absent machines are left.%n%nExamples%n",
+    footer = {
+      "  echofield upgrade *.signed --all",
+      "  echofield upgrade *.signed --all --dry-run",
+      "  echofield upgrade *.signed --on 'trial,van-*' --batch 5 --no-wait"
+    })
+public final class UpgradeCommand extends Subcommand {
+  /** This machine's own agent may be gone for as long as its trial and rollback take. */
+  private static final Duration RESTART = Duration.ofMinutes(30);
+
+  @Parameters(
+      paramLabel = "FILE",
+      arity = "1..*",
+      description = "the signed package echofield, and its add-ons of the same version")
+  private List<String> files;
+
+  @Mixin private MachineOptions machines;
+
+  @Option(names = "--batch", paramLabel = "N", description = "N machines at a time (default: 1)")
+  private int batch = 1;
+
+  @Option(names = "--unchecked", description = "send all files, whatever a machine has reported")
+  private boolean unchecked;
+
+  @Option(names = "--no-wait", description = "return as soon as the roll is stored")
+  private boolean returns;
+
+  @Mixin private TransferOptions options;
+
+  // in the order in which they are found out
+  private List<SignedPackage> packages;
+  private final Map<String, String> ways = new LinkedHashMap<>();
+  private Map<String, String> before;
+  private List<String> current;
+  private final Map<String, List<String>> gets = new LinkedHashMap<>();
+
+  @Override
+  public Integer call() {
+    if (!machines.hasNames()) {
+      throw new Failure(Exit.USAGE, "name the machines", "add --all, or --on NODE");
+    } else if (batch < 1) {
+      throw new Failure(Exit.USAGE, "--batch needs a number from 1 on", "for example: --batch 10");
+    }
+    packages = SignedPackage.readAll(files);
+    try (AgentCalls agent = globals.agent(FilePutCommand.EFFORT)) {
+      List<String> names = choose(agent);
+      if (names.isEmpty()) {
+        int exit = current.size() == ways.size() ? Exit.OK : Exit.DEGRADED;
+        return print(
+            new ApiAnswer(exit, document()),
+            "",
+            (doc, colours, now) -> List.of("Nothing was added."));
+      }
+      plan(agent, names);
+      if (globals.isDryRun()) {
+        String deed = "upgrade " + DryRun.counted(names) + " to " + packages.get(0).version();
+        return DryRun.say(globals, deed, names);
+      }
+      String id = add(agent, names);
+      if (returns) {
+        return print(
+            document().with("id", id).ok(), "", (doc, colours, now) -> List.of("added " + id));
+      }
+      note(
+          "The roll continues after Ctrl-C: echofield task show %s --wait",
+          List.of(id.substring(0, 8)));
+      return new TaskWait(globals, agent, id, RESTART).untilGroupEnds(this::withBuilds);
+    }
+  }
+
+  /** Returns the machines that need the upgrade and can get it, in the order of the roll. */
+  private List<String> choose(AgentCalls agent) {
+    AnswerFields found =
+        FilePutCommand.check(
+            globals, agent, machines.addTo(request("file.check")), packages.get(0).path());
+    found.docs("machines").forEach(one -> ways.put(one.text("node"), one.text("way")));
+    if (found.has("leaves_out_self")) {
+      ways.put(found.text("leaves_out_self"), "free"); // the check of the order says why
+    }
+    before = builds(agent);
+    Optional<String> build = Upgrades.programVersion(packages.get(0).version());
+    current =
+        named(name -> !unchecked && build.filter(it -> it.equals(before.get(name))).isPresent());
+    List<String> narrow =
+        named(name -> !unchecked && !current.contains(name) && ways.get(name).equals("narrow"));
+    note("Up to date: %s.", current);
+    note("Left out, because no broker or HTTP link leads there: %s.", narrow);
+    List<String> left = named(name -> !current.contains(name) && !narrow.contains(name));
+    if (left.isEmpty()) {
+      return left;
+    }
+    AnswerFields checked = AnswerPrinter.check(agent.call("task.check", order(left)));
+    HintPrinter.notice(globals, checked);
+    return checked.texts("nodes");
+  }
+
+  /** Finds and prints the packages of each machine, from what it last reported. */
+  private void plan(AgentCalls agent, List<String> names) {
+    List<String> given = packages.stream().map(SignedPackage::name).toList();
+    List<String> unknown = new ArrayList<>();
+    Table table = new Table(globals.errorPaint(), "NODE", "RUNS", "GETS");
+    for (String name : names) {
+      List<String> has = unchecked ? given : installed(agent, name);
+      for (String one : has) {
+        if (!given.contains(one)) {
+          throw packages.get(0).lacks(one, name + " has the add-on " + one);
+        }
+      }
+      if (has.isEmpty() && given.size() > 1) {
+        unknown.add(name);
+      }
+      gets.put(name, has.isEmpty() ? given : has);
+      table.row(name, before.get(name), String.join(", ", gets.get(name)));
+    }
+    HintPrinter.print(globals, table.lines());
+    note(
+        "Add-ons unknown: %s. Such a machine gets all files, and installs those that it has.",
+        unknown);
+    note(
+        "No rollback: %s. Version 0.1.0 cannot go back by itself if the new one fails.",
+        names.stream().filter(name -> before.get(name).startsWith("0.1.")).toList());
+    note("Away: %s. Such a machine is upgraded when it returns.", reached(names, "away"));
+  }
+
+  /** Returns the packages that a machine has reported; none if it has not. */
+  private static List<String> installed(AgentCalls agent, String name) {
+    ApiAnswer answer = agent.call("task.actions", Map.of("node", name));
+    for (AnswerFields action : new AnswerFields(answer.document()).docs("actions")) {
+      String help = action.text("action").equals(Upgrades.ACTION.text()) ? action.text("help") : "";
+      if (Upgrades.isOwnersScript(help)) {
+        String next = "to leave it out, add --on '!" + name + "'";
+        throw new Failure(Exit.USAGE, name + " has a script of its own named upgrade", next);
+      } else if (help.startsWith(Upgrades.HELP + Upgrades.PACKAGE)) {
+        return List.of(help.substring(Upgrades.HELP.length()).split(", ", -1));
+      }
+    }
+    return List.of();
+  }
+
+  /** Adds the puts and the roll, after all that takes time or can be refused. Returns its ID. */
+  private String add(AgentCalls agent, List<String> names) {
+    List<String> metered = reached(names, "metered");
+    Stream<SignedPackage> costly =
+        packages.stream().filter(one -> !Collections.disjoint(needing(one), metered));
+    boolean paid =
+        FilePutCommand.acceptsCost(globals, metered, costly.mapToLong(SignedPackage::bytes).sum());
+    List<Row> puts = new ArrayList<>();
+    for (SignedPackage one : packages.stream().filter(any -> !needing(any).isEmpty()).toList()) {
+      puts.add(
+          task(needing(one), FilePutCommand.upload(globals, agent, one.file(), one.path(), paid)));
+    }
+    List<String> ids = puts.stream().map(put -> store(agent, put)).toList();
+    // The leader awaits all puts. If the main one fails, this keeps an older file from being used.
+    return store(agent, order(names).with("after", ids.get(0)));
+  }
+
+  private static String store(AgentCalls agent, Row task) {
+    return AnswerPrinter.check(agent.call("task.add", task)).text("id");
+  }
+
+  /**
+   * Returns a put for some of the machines. It is a group even for one, so that it has a leader.
+   */
+  private Row task(List<String> names, Map<String, String> parameters) {
+    String typed = machines.names() + (machines.isSeveral() ? "" : "," + machines.names());
+    String on =
+        named(name -> !names.contains(name)).stream()
+            .reduce(typed, (all, name) -> all + ",!" + name);
+    return options.task(TransferKind.PUT, on, parameters).with("labels", machines.labels());
+  }
+
+  /** The order has the machines and the expiry of the puts. */
+  private Row order(List<String> names) {
+    Row order = task(names, Map.of()).with("action", Upgrades.ACTION.text());
+    return order.with("batch", batch).with("unchecked", unchecked);
+  }
+
+  private List<String> named(Predicate<String> test) {
+    return ways.keySet().stream().filter(test).toList();
+  }
+
+  private List<String> reached(List<String> names, String way) {
+    return named(name -> names.contains(name) && ways.get(name).equals(way));
+  }
+
+  private List<String> needing(SignedPackage one) {
+    return named(name -> gets.getOrDefault(name, List.of()).contains(one.name()));
+  }
+
+  private void note(String text, List<String> names) {
+    if (!names.isEmpty()) {
+      HintPrinter.print(globals, Paragraph.lines(text.replace("%s", MessageCatalog.names(names))));
+    }
+  }
+
+  /** Returns the build that each machine last reported. */
+  private Map<String, String> builds(AgentCalls agent) {
+    Map<String, String> builds = new HashMap<>();
+    ways.keySet().forEach(name -> builds.put(name, "unknown"));
+    for (AnswerFields node :
+        new AnswerFields(agent.call("node.list", Map.of()).document()).docs("nodes")) {
+      builds.put(node.text("node"), node.has("version") ? node.text("version") : "unknown");
+      if (before == null && node.flag("self") && node.text("version").startsWith("0.1.")) {
+        note("Upgrade %s first: a leader of 0.1.0 checks no builds.", List.of(node.text("node")));
+      }
+    }
+    return builds;
+  }
+
+  private Row document() {
+    return AnswerPrinter.document("upgrade")
+        .with("version", packages.get(0).version())
+        .with("up_to_date", current)
+        .with("machines", gets.keySet().stream().map(this::row).toList());
+  }
+
+  private Row row(String name) {
+    return new Row()
+        .with("node", name)
+        .with("packages", gets.get(name))
+        .with("before", before.get(name));
+  }
+
+  /** Adds each machine's builds to an answer of {@code task.show}. */
+  private ApiAnswer withBuilds(AgentCalls agent, ApiAnswer shown) {
+    Map<String, String> after = builds(agent);
+    List<Row> rows = new ArrayList<>();
+    for (AnswerFields one : new AnswerFields(shown.document()).docs("machines")) {
+      String name = one.text("node");
+      Row row = row(name).with("after", after.get(name));
+      row.putAll(one.fields());
+      boolean changed =
+          one.text("status").equals("done") && !Objects.equals(before.get(name), after.get(name));
+      rows.add(changed ? row.with("text", before.get(name) + " -> " + after.get(name)) : row);
+    }
+    Row document = document().with("id", shown.text("task", "id")).with("machines", rows);
+    return document.with("task", shown.document().get("task")).ok();
+  }
+}

@@ -1,0 +1,199 @@
+package io.echofield.swarmkit.tools.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.ledger.Upgrades;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code upgrade} sends to which machine, and what it prints. */
+class UpgradeCommandTest {
+  private static final String VERSION = "0.3.0~20270101000000.cccccccccccc";
+  private static final String NEW = "0.3.0-dev+cccccccc";
+  private static final String OLD = "0.2.0+aaaaaaaa";
+  private static final String ID = "7c1e04b2".repeat(4);
+  private static final Map<String, String> HELPS =
+      Map.of(
+          "van-1", Upgrades.HELP + "echofield",
+          "van-2", Upgrades.HELP + "in " + Upgrades.FOLDER,
+          "base", Upgrades.HELP + "echofield, echofield-broker");
+
+  @TempDir private Path folder;
+  private String main;
+  private String broker;
+  private String leader = "base";
+  private final List<Map<String, Object>> added = new ArrayList<>();
+  private final Map<String, String> helps = new HashMap<>(HELPS);
+
+  private final ScriptedAgent agent =
+      new ScriptedAgent() {
+        @Override
+        public ApiAnswer call(String command, Map<String, Object> arguments) {
+          if (command.equals("task.add")) {
+            added.add(arguments);
+          } else if (command.equals("task.actions")) {
+            Row action =
+                new Row()
+                    .with("action", "upgrade")
+                    .with("help", helps.get(arguments.get("node").toString()));
+            return new Row().with("actions", List.of(action)).ok();
+          } else if (command.equals("node.list")) {
+            String build = added.isEmpty() ? OLD : NEW;
+            Map<String, String> builds =
+                Map.of("van-1", build, "van-2", "0.1.0", "van-3", NEW, "base", build);
+            return new Row()
+                .with(
+                    "nodes",
+                    builds.keySet().stream()
+                        .map(
+                            name ->
+                                new Row()
+                                    .with("node", name)
+                                    .with("version", builds.get(name))
+                                    .with("self", name.equals(leader)))
+                        .toList())
+                .ok();
+          }
+          return super.call(command, arguments);
+        }
+      };
+
+  @BeforeEach
+  void describeFleet() throws IOException {
+    main = signed("echofield", VERSION);
+    broker = signed("echofield-broker", VERSION);
+    ways("free");
+    agent.answers("task.check", "{\"nodes\":[\"van-1\",\"base\",\"van-2\"]}");
+    agent.answers("file.upload", "{\"file\":\"ab\"}");
+    agent.answers("task.add", "{\"id\":\"" + ID + "\"}");
+    agent.answers(
+        "task.show",
+        """
+        {"task":{"id":"%s","status":"open","counts":{"done":2,"waiting":1},"why":"2 done, 1 waiting."},
+         "machines":[{"node":"base","status":"done"},{"node":"van-1","status":"done"},
+                     {"node":"van-2","status":"waiting","text":"away"}]}
+        """
+            .formatted(ID));
+  }
+
+  private void ways(String ofVan1) throws IOException {
+    agent.answers(
+        "file.check",
+        """
+        {"machines":[{"node":"base","way":"free"},{"node":"van-1","way":"%s"},
+                     {"node":"van-2","way":"away"},{"node":"van-3","way":"free"}]}
+        """
+            .formatted(ofVan1));
+  }
+
+  private String signed(String name, String version) throws IOException {
+    return write(name + "_" + version + "_all.deb.signed", "MEUCIQ==\n!<arch>\n");
+  }
+
+  private String write(String name, String text) throws IOException {
+    return Files.writeString(folder.resolve(name), text).toString();
+  }
+
+  @Test
+  void eachMachineGetsItsPackagesAndItsBuildsAreShown() {
+    assertThat(agent.run("upgrade", broker, main, "--all")).isEqualTo(Exit.DEGRADED);
+
+    assertThat(added)
+        .extracting(task -> task.get("action") + " " + task.get("on"))
+        .containsExactly("file-put *,!van-3", "file-put *,!van-1,!van-3", "upgrade *,!van-3");
+    assertThat(added.get(1).toString()).contains(Upgrades.FOLDER + "/echofield-broker.signed");
+    assertThat(added.get(2)).containsEntry("batch", 1).containsEntry("after", ID);
+    assertThat(agent.err())
+        .containsPattern("van-1 +0.2.0.aaaaaaaa +echofield\n")
+        .contains(
+            "Up to date: van-3", "Add-ons unknown: van-2", "No rollback: van-2", "Away: van-2");
+    assertThat(agent.out()).contains(OLD + " -> " + NEW, "2 done, 1 waiting.");
+    assertThat((agent.err() + agent.out()).lines()).allMatch(line -> line.length() <= 80);
+  }
+
+  @Test
+  void aLeaderOfTheReleaseShouldBeUpgradedFirst() {
+    assertThat(agent.run("upgrade", main, broker, "--all", "--dry-run")).isZero();
+    assertThat(agent.err()).doesNotContain(" first");
+    leader = "van-2";
+    assertThat(agent.run("upgrade", main, broker, "--all", "--dry-run")).isZero();
+    assertThat(agent.err()).contains("Upgrade van-2 first");
+    assertThat(added).isEmpty();
+  }
+
+  @Test
+  void jsonIsOneDocument() throws IOException {
+    assertThat(agent.run("upgrade", main, broker, "--all", "-o", "json")).isEqualTo(Exit.DEGRADED);
+
+    AnswerFields answer = new AnswerFields(JSON.std.mapFrom(agent.out()));
+    assertThat(answer.text("schema")).isEqualTo("echofield.upgrade/1");
+    assertThat(answer.texts("up_to_date")).containsExactly("van-3");
+    assertThat(answer.docs("machines").get(1).fields())
+        .containsAllEntriesOf(
+            Map.of(
+                "node",
+                "van-1",
+                "status",
+                "done",
+                "before",
+                OLD,
+                "after",
+                NEW,
+                "packages",
+                List.of("echofield")));
+  }
+
+  @Test
+  void aMachineThatNoFileCanReachIsLeftOut() throws IOException {
+    ways("narrow");
+    agent.answers("task.check", "{\"nodes\":[\"base\",\"van-2\"]}");
+
+    assertThat(agent.run("upgrade", main, broker, "--all", "--no-wait")).isZero();
+
+    assertThat(agent.err()).contains("no broker or HTTP link leads there: van-1");
+    assertThat(agent.out()).isEqualTo("added " + ID + "\n");
+    assertThat(added).allMatch(task -> task.get("on").equals("*,!van-1,!van-3"));
+  }
+
+  @Test
+  void mistakesAreRefusedBeforeAnythingIsSent() throws IOException {
+    refuses(
+        "is not a signed package; use the .signed files",
+        write("echofield_1_all.deb", "!<arch>\n"));
+    refuses("cannot read", folder.resolve("missing").toString());
+    refuses("cannot read", folder.toString());
+    refuses("is not a signed package", Files.writeString(folder.resolve("empty"), "").toString());
+    refuses("is not named like a package of EchoField", signed("nginx", "1"));
+    refuses("different versions", main, signed("echofield-broker", "0.2.0"));
+    refuses("also name echofield_" + VERSION + "_all.deb.signed", broker);
+    refuses("base has the add-on echofield-broker", main);
+    refuses("--batch needs", main, "--batch=0");
+    helps.put("van-1", "runs a script");
+    refuses("van-1 has a script of its own", main, broker);
+  }
+
+  private void refuses(String text, String... words) {
+    assertThat(
+            agent.run(
+                Stream.concat(Stream.of("upgrade", "--all"), Stream.of(words))
+                    .toArray(String[]::new)))
+        .as(text)
+        .isEqualTo(Exit.USAGE);
+    assertThat(agent.err()).contains(text);
+    assertThat(added).isEmpty();
+  }
+}
