@@ -4,6 +4,8 @@ set -euo pipefail
 packages=$1
 # shellcheck source-path=SCRIPTDIR
 source "${BASH_SOURCE[0]%/*}/steps.sh"
+# shellcheck source-path=SCRIPTDIR
+source "${BASH_SOURCE[0]%/*}/offers.sh"
 
 # What the machine says if a step fails.
 tell() {
@@ -297,30 +299,30 @@ radio add '"device": "/dev/ttyACM0", "device_group": "dialout"'
 [[ $(stat -L -c '%U:%G %a' /dev/ttyACM0) == 'root:dialout 660' ]] || fail "$(ls -lL /dev/ttyACM0)"
 echo 'links: [{name: radio, meshtastic: usb}]' >>/etc/echofield/service.yaml
 
-step upgrade
+step 'go back from a bad upgrade, and keep a good one'
+sed -i 's/^remediation:$/&\n  limits: {script: 20 in 1h}/' /etc/echofield/service.yaml
 systemctl start echofield
 before=$(echofield task list -o jsonl | sort)
-mkdir /tmp/next
-for name in echofield echofield-broker; do
-  dpkg-deb -R "$packages/${name}"_*.deb "/tmp/next/$name"
-  sed -i 's/^Version: .*/Version: 99/; s/(= .*)/(= 99)/' "/tmp/next/$name/DEBIAN/control"
-  dpkg-deb --root-owner-group -Znone -b "/tmp/next/$name" "/tmp/next/$name.deb" >/dev/null
-done
-openssl genpkey -algorithm EC -pkeyopt ec_paramgen_curve:P-256 -out /tmp/key
-inbox=/var/lib/echofield/upgrades
-signed() { openssl dgst -sha256 -sign /tmp/key "$1" | base64 -w 0 && echo && cat "$1"; }
+accept_upgrades
 is_refused() { [[ $(echofield task add upgrade --wait 2>&1) == *"$1"* ]] || fail "not refused: $1"; }
-echofield config accept "upgrades=$(openssl pkey -in /tmp/key -pubout -outform DER | base64 -w 0)" >/dev/null
-{ signed /tmp/next/echofield.deb && echo more; } >$inbox/changed.signed
+offer 0.0.1 :
+rm $inbox/echofield-broker.signed
+cp $inbox/echofield.signed /tmp/old.signed
+echo more >>$inbox/echofield.signed
 is_refused 'no accepted key has signed it'
-mkdir -p /tmp/old/DEBIAN
-sed 's/^Version: .*/Version: 0.0.1/' /tmp/next/echofield/DEBIAN/control >/tmp/old/DEBIAN/control
-dpkg-deb -b /tmp/old /tmp/old.deb >/dev/null
-signed /tmp/old.deb >$inbox/old.signed
+mv /tmp/old.signed $inbox/
 is_refused '0.0.1 is older than'
-for name in echofield echofield-broker; do signed "/tmp/next/$name.deb" >"$inbox/$name.signed"; done
+installed=$(dpkg-query --show --showformat '${Version}' echofield)
+echo STEADY_SECONDS=3 >/etc/default/echofield-upgrade
+offer 100 'launcher "echo no such class; exit 3"'
+said=$(echofield task add upgrade --wait 2>&1) && fail "an agent that does not start was accepted: $said"
+[[ $said == *'no such class'*"went back to $installed: 100 ended 3 times, last with status 3"* ]] || fail "the upgrade says $said"
+is_settled "$installed"
+[[ -e $inbox/echofield.signed ]] || fail 'nothing is left for a retry'
+offer 99 :
 said=$(echofield task add upgrade --wait 2>&1) || fail "the upgrade failed: $said"
-[[ $said == *'EchoField 99 is installed'* && -z $(ls $inbox) ]] || fail "the upgrade says $said"
+[[ $said == *"EchoField 99 is installed and runs; before: $installed"* && -z $(ls $inbox) ]] || fail "the upgrade says $said"
+is_settled 99
 echofield config accept --remove upgrades >/dev/null
 grep -q '^node_id: station' /etc/echofield/service.yaml || fail 'the upgrade changed the settings'
 fine echofield status

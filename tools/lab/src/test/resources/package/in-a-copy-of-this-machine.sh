@@ -55,7 +55,7 @@ how=$1 folder=$2
 shift 2
 
 layers=$(mktemp -d)
-mount -t tmpfs layers "$layers"
+mount -t tmpfs -o size=3g layers "$layers"
 mkdir "$layers"/{upper,work,root}
 root=$layers/root
 mount -t overlay overlay -o "lowerdir=/,upperdir=$layers/upper,workdir=$layers/work" "$root"

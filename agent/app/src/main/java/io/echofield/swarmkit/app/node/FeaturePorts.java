@@ -20,6 +20,7 @@ import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.app.links.SharedLinksFeature;
 import io.echofield.swarmkit.app.nearby.NearbyFeature;
 import io.echofield.swarmkit.app.root.RootLogs;
+import io.echofield.swarmkit.app.root.UpgradeReport;
 import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.stored.StoredInboxes;
 import io.echofield.swarmkit.broker.LocalClient;
@@ -44,6 +45,7 @@ import io.echofield.swarmkit.feature.transfer.LogSource;
 import io.echofield.swarmkit.feature.transfer.SecretFiles;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.proxy.Proxies;
+import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.security.KeyException;
 import jakarta.inject.Singleton;
@@ -121,6 +123,19 @@ final class FeaturePorts extends AbstractModule {
     return node.isLive() && called
         ? new AddressWatch(context, OwnAddresses::all)
         : new Feature() {};
+  }
+
+  @ProvidesIntoSet
+  Feature upgradeReport() {
+    if (!node.isLive() || !ThisUser.name().equals(ThisUser.OF_SERVICE)) {
+      return new Feature() {};
+    }
+    return new UpgradeReport(
+        node.settings(),
+        node.driver(),
+        node.jobs().scripts()::resumable,
+        () ->
+            node.broker().filter(one -> !one.isStarting() && one.failure().isEmpty()).isPresent());
   }
 
   @Provides

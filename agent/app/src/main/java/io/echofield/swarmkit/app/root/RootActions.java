@@ -89,18 +89,22 @@ public final class RootActions {
       }
       Optional<RootCall> call = RootCall.find(deadlineNanos);
       if (call.isPresent()) {
-        String answer = call.get().ask(request(action, job, parameters).text(), deadlineNanos);
-        boolean endsMachine = POWER.contains(action.handler());
-        // A reboot may end the other process before it answers.
-        return answer.isEmpty() && endsMachine
-            ? "asked for " + action.handler()
-            : RootAnswer.read(answer);
+        String request = request(action, job, parameters).text();
+        return new UpgradeGuard(Path.of("/"))
+            .orResult(job, () -> read(call.get().ask(request, deadlineNanos), action));
       }
       if (OF_ROOT.contains(action.handler())) {
         return withoutRoot(local, parameters, deadlineNanos);
       }
       throw RemedyException.untried(NO_WAY);
     };
+  }
+
+  private static String read(String answer, Action action) throws RemedyException {
+    // A reboot may end the other process before it answers.
+    return answer.isEmpty() && POWER.contains(action.handler())
+        ? "asked for " + action.handler()
+        : RootAnswer.read(answer);
   }
 
   /** Some systems let other users do it, such as members of the group docker. */

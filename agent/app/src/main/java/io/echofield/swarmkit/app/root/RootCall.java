@@ -40,6 +40,13 @@ final class RootCall {
     return hasWay ? Optional.of(new RootCall(hasSocket)) : Optional.empty();
   }
 
+  /** Sends a request that is no action, and returns the text of its answer. */
+  static String askNow(String request, long deadlineNanos) throws RemedyException {
+    RootCall call =
+        find(deadlineNanos).orElseThrow(() -> new RemedyException("cannot call root's process"));
+    return RootAnswer.read(call.ask(request, deadlineNanos));
+  }
+
   /**
    * Lets root run an action.
    *

@@ -58,6 +58,8 @@ import java.util.concurrent.TimeUnit;
  * nothing that the agent can write.
  */
 public final class RootProcess {
+  /** The request that only asks whether this process can work. */
+  static final String PROBE = "can you work\n";
 
   /** Less than the agent waits, so that it gets the reason. */
   private static final long SECONDS_MAX = 55;
@@ -92,6 +94,9 @@ public final class RootProcess {
     if (new RootStop(Path.of("/")).take(text)) {
       out.println(new RootAnswer(RootAnswer.End.DONE, "stopping").line());
       return;
+    } else if (text.equals(PROBE)) {
+      out.println(probe().line());
+      return;
     }
     Decoded<RootRequest> request =
         RootRequest.read(text).fold(this::checkLane, Decoded.Rejected::new);
@@ -104,6 +109,15 @@ public final class RootProcess {
     log.println(answer.line());
     out.writeBytes((answer.line() + "\n").getBytes(StandardCharsets.UTF_8)); // in any locale
     out.flush();
+  }
+
+  private RootAnswer probe() {
+    try {
+      RootFiles.check(RootSetup.CONFIG);
+      return new RootAnswer(RootAnswer.End.DONE, settings().nodeId().text());
+    } catch (IOException | AgentException e) {
+      return new RootAnswer(RootAnswer.End.FAILED, e.getMessage());
+    }
   }
 
   /** Each lane has its own files and process, so only root's own schedules can add one. */

@@ -139,7 +139,8 @@ public final class RootResults {
 
   /** Returns the whole output of a script, or the report before a restart, if root has one. */
   public Optional<String> output(Job.RunRemedy job) {
-    return text(job.lane(), Attempt.of(job).text());
+    UpgradeGuard guard = new UpgradeGuard(root);
+    return guard.has(job) ? guard.output() : text(job.lane(), Attempt.of(job).text());
   }
 
   /** Returns the latest attempts that root began for this user, whether or not they have ended. */
@@ -196,6 +197,10 @@ public final class RootResults {
    * @throws RemedyException if it failed, or has no result
    */
   public String await(Job.RunRemedy job) throws RemedyException {
+    return new UpgradeGuard(root).orResult(job, () -> awaitProcess(job));
+  }
+
+  private String awaitProcess(Job.RunRemedy job) throws RemedyException {
     for (Path file : files(job.lane())) {
       if (job(file, job.lane()).filter(job::isSameAttempt).isPresent()) {
         try (FileChannel channel = FileChannel.open(file)) {

@@ -57,10 +57,7 @@ public final class RootStop {
   private static void askOnce(Job.RunRemedy job) {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(AGAIN_MILLIS);
     try {
-      RootCall call =
-          RootCall.find(deadline)
-              .orElseThrow(() -> new RemedyException("cannot call root's process"));
-      String unused = RootAnswer.read(call.ask(REQUEST + Attempt.of(job).text() + "\n", deadline));
+      String unused = RootCall.askNow(REQUEST + Attempt.of(job).text() + "\n", deadline);
     } catch (RemedyException e) {
       LOG.warn("script={} stop=failed reason=\"{}\"", job.action(), e.getMessage());
     }

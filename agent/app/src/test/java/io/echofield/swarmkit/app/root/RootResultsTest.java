@@ -61,6 +61,40 @@ class RootResultsTest {
     assertThat(results.await(results.latest().get(0))).isEqualTo("cleaned");
   }
 
+  @Test
+  void theGuardOfAnUpgradeDecidesHoweverRootsProcessHasEnded() throws Exception {
+    RootResults results = new RootResults(root);
+    guard("attempt", new Attempt(TASK, 0, 1).text());
+    guard("result", "failed went back to 1: 2 ended 3 times\n[...] last line");
+    guard("output", "all lines");
+    begin(1, true).close(); // as after a power cut
+    Job.RunRemedy job = results.latest().get(0);
+    assertThatThrownBy(() -> results.await(job))
+        .hasMessage("went back to 1: 2 ended 3 times\n[...] last line");
+    assertThat(results.output(job)).contains("all lines");
+
+    guard("result", "done EchoField 2 is installed and runs");
+    end(1, true, RootAnswer.End.FAILED, "the script was stopped");
+    assertThat(results.await(job)).isEqualTo("EchoField 2 is installed and runs");
+  }
+
+  @Test
+  void theResultOfAnEarlierUpgradeIsNotThatOfItsRetry() throws Exception {
+    RootResults results = new RootResults(root);
+    guard("attempt", new Attempt(TASK, 0, 1).text());
+    guard("result", "done EchoField 2 is installed and runs");
+    guard("output", "all lines");
+    begin(2, true).close();
+    Job.RunRemedy retry = results.latest().get(0);
+    assertThatThrownBy(() -> results.await(retry)).hasMessageEndingWith("outcome unknown");
+    assertThat(results.output(retry)).isEmpty();
+  }
+
+  private void guard(String file, String text) throws IOException {
+    Path folder = Files.createDirectories(root.resolve("var/lib/echofield-upgrade"));
+    Files.writeString(folder.resolve(file), text + "\n");
+  }
+
   private void end(int term, boolean order, RootAnswer.End end, String text) throws IOException {
     try (RootResults.Pending pending = begin(term, order)) {
       pending.end(new RootAnswer(end, text));

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs.Root
 @Needs.Tools
 class MachinesIT extends InLab {
-  private static final long SECONDS_MAX = 300;
+  private static final long SECONDS_MAX = 400;
+  private static final long ROLLBACK_SECONDS_MAX = 2_400;
 
   @TempDir static Path shared;
   private static Path packages;
@@ -32,7 +33,9 @@ class MachinesIT extends InLab {
         shared,
         "package/in-a-copy-of-this-machine.sh",
         "package/steps.sh",
+        "package/offers.sh",
         "package/debian.sh",
+        "package/rollback.sh",
         "package/archive.sh",
         "fleet/steps.sh");
     for (String name : names(Path.of("src/test/resources/radio/meshtastic"))) {
@@ -72,6 +75,16 @@ class MachinesIT extends InLab {
     allStepsWork("package/debian.sh", "--systemd");
   }
 
+  /** Broken packages, power cuts, a full disk and held locks. */
+  @Test
+  @LongOnly
+  @Needs.Systemd
+  @Needs.Python
+  @Needs.Mosquitto
+  void noUpgradeLeavesTheMachineWithoutAnAgent() throws Exception {
+    allStepsWork(ROLLBACK_SECONDS_MAX, "package/rollback.sh", "--systemd");
+  }
+
   @Test
   void archivesRunWhereTheyAreUnpacked() throws Exception {
     allStepsWork("package/archive.sh");
@@ -91,12 +104,16 @@ class MachinesIT extends InLab {
   }
 
   private void allStepsWork(String steps, String... options) throws Exception {
+    allStepsWork(SECONDS_MAX, steps, options);
+  }
+
+  private void allStepsWork(long secondsMax, String steps, String... options) throws Exception {
     String copy = shared.resolve("package/in-a-copy-of-this-machine.sh").toString();
     String script = shared.resolve(steps).toString();
     List<String> command = new ArrayList<>(List.of("bash", copy));
     command.addAll(List.of(options));
     command.addAll(List.of(shared.toString(), script, packages.toString()));
-    Lab.Result result = lab.runProgram(Lab.asRoot(command), SECONDS_MAX);
+    Lab.Result result = lab.runProgram(Lab.asRoot(command), secondsMax);
     assertThat(result.exit()).as(result.toString()).isZero();
     assertThat(result.out()).endsWith("step: all done\n");
   }

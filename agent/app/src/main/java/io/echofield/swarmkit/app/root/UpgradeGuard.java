@@ -1,0 +1,93 @@
+package io.echofield.swarmkit.app.root;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.remedy.RemedyException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Reads the files of the script {@code upgrade-guard}, which decides how an upgrade ends. It
+ * outlives root's process and a power cut, and may belong to an earlier version. Any thread.
+ */
+final class UpgradeGuard {
+  private static final long LOOK_MILLIS = 250;
+
+  /** A guard that somebody has stopped must not hold back all later orders. */
+  private static final long WAIT_NANOS_MAX = TimeUnit.HOURS.toNanos(3);
+
+  private final Path folder;
+
+  /** {@code root} contains var. */
+  UpgradeGuard(Path root) {
+    this.folder = root.resolve("var/lib/echofield-upgrade");
+  }
+
+  /** Whether the guard has taken over this attempt. */
+  boolean has(Job.RunRemedy job) {
+    return read("attempt").filter(Attempt.of(job).text()::equals).isPresent();
+  }
+
+  /** Whether the new version is installed and has yet to prove that it works. */
+  boolean isTrial() {
+    return read("work/phase").filter("trial"::equals).isPresent();
+  }
+
+  /** Waits for the answer of root's process. */
+  interface Answer {
+    String await() throws RemedyException;
+  }
+
+  /**
+   * Returns the text of a job that is done. If the guard has taken it over, the guard decides,
+   * however root's process has ended.
+   */
+  String orResult(Job.RunRemedy job, Answer ofProcess) throws RemedyException {
+    try {
+      String text = ofProcess.await();
+      if (!has(job)) {
+        return text;
+      }
+    } catch (RemedyException e) {
+      if (!has(job)) {
+        throw e;
+      }
+    }
+    return await(job);
+  }
+
+  private String await(Job.RunRemedy job) throws RemedyException {
+    long start = System.nanoTime();
+    try {
+      while (has(job) && System.nanoTime() - start < WAIT_NANOS_MAX) {
+        Optional<String> result = read("result");
+        if (result.isPresent()) {
+          return RootAnswer.read(result.get());
+        }
+        Thread.sleep(LOOK_MILLIS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new RemedyException("stopped waiting for the upgrade, which continues", e);
+    }
+    throw new RemedyException(
+        "the upgrade has no result, outcome unknown; see journalctl -u echofield-upgrade");
+  }
+
+  /** Returns the lines that did not fit into the result. */
+  Optional<String> output() {
+    return read("output");
+  }
+
+  private Optional<String> read(String name) {
+    try {
+      return Optional.of(new String(Files.readAllBytes(folder.resolve(name)), UTF_8).strip());
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+}

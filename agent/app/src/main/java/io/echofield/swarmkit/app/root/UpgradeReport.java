@@ -1,0 +1,161 @@
+package io.echofield.swarmkit.app.root;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.folder.ProgramVersion;
+import io.echofield.swarmkit.app.links.Contact;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.OnDemandTimer;
+import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.store.AtomicFile;
+import io.echofield.swarmkit.store.mapdb.recovery.FormatFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports to the {@linkplain UpgradeGuard guard} what works in this agent, while the order {@code
+ * upgrade} runs. The old version's report says what the new one must prove.
+ *
+ * <p>The guard belongs to the old version, so later ones must keep all lines of the report.
+ */
+public final class UpgradeReport implements Feature {
+  private static final Path FILE = Path.of("/run/echofield/upgrade-report");
+  private static final long LOOK_MILLIS = 500;
+  private static final int ENTRIES_MAX = 4_096;
+  private static final long ROOT_CALL_NANOS = TimeUnit.SECONDS.toNanos(30);
+  private static final Logger LOG = LoggerFactory.getLogger(UpgradeReport.class);
+
+  // fixed
+  private final Path store;
+  private final Contact contact;
+  private final NodeDriver driver;
+  private final NodeClient client;
+  private final Supplier<List<Job.RunRemedy>> scripts;
+  private final BooleanSupplier brokerListens;
+  private final UpgradeGuard guard = new UpgradeGuard(Path.of("/"));
+  private final OnDemandTimer timer = new OnDemandTimer("upgrade", this::look);
+
+  // the timer's thread: what this node has proven in a trial
+  private Optional<StoredEntry> note = Optional.empty();
+  private boolean confirmed;
+  private boolean reachedRoot;
+  private long nextRootCallNanos = System.nanoTime();
+
+  /** {@code scripts}: the latest of each lane. */
+  public UpgradeReport(
+      Settings settings,
+      NodeDriver driver,
+      Supplier<List<Job.RunRemedy>> scripts,
+      BooleanSupplier brokerListens) {
+    this.store = new NodeFolders(settings.dataDir()).store();
+    this.contact = new Contact(Contact.configured(settings));
+    this.driver = driver;
+    this.client = new NodeClient(driver);
+    this.scripts = scripts;
+    this.brokerListens = brokerListens;
+  }
+
+  @Override
+  public void start() {
+    driver.addHook(
+        (any, node, now) -> {
+          upgrade(node).ifPresent(task -> timer.plan(LOOK_MILLIS));
+          return Long.MAX_VALUE;
+        });
+  }
+
+  private Optional<TaskKey> upgrade(SwarmNode node) {
+    return scripts.get().stream()
+        .filter(job -> job.action().text().equals("upgrade") && node.runs(job.task()))
+        .map(job -> job.task().key())
+        .findFirst();
+  }
+
+  private void look() throws IOException {
+    Optional<TaskKey> task = client.ask(this::upgrade);
+    if (task.isEmpty()) {
+      Files.deleteIfExists(FILE);
+      return;
+    }
+    timer.plan(LOOK_MILLIS);
+    boolean trial = guard.isTrial();
+    if (trial) {
+      prove(task.get());
+    }
+    boolean writes = client.ask(node -> node.readOnly().isEmpty()) && (!trial || note.isPresent());
+    List<String> lines =
+        List.of(
+            "time=" + System.nanoTime(), // a report that stays the same is that of a hung agent
+            "build=" + ProgramVersion.text(),
+            "format=" + FormatFile.NEWEST,
+            "store=" + store.toAbsolutePath(),
+            fact("writes", writes),
+            fact("health", client.ask(SwarmNode::hasChecked)),
+            fact("root", !trial || reachedRoot),
+            fact("broker", brokerListens.getAsBoolean()),
+            fact("contact", trial ? confirmed : client.ask(contact::isLinked)));
+    Path draft = FILE.resolveSibling(FILE.getFileName() + ".new");
+    AtomicFile.write(draft, FILE, (String.join("\n", lines) + "\n").getBytes(UTF_8));
+  }
+
+  /** Writes an entry, sees whether a peer has confirmed it, and calls root's process. */
+  private void prove(TaskKey task) {
+    String text = ProgramVersion.text() + " has started and is on trial";
+    if (note.isEmpty() && !client.command(new Command.AddNote(task, text), "upgrade").isError()) {
+      note =
+          client.ask(
+              node ->
+                  node.ledger().reader().history(task, 0, ENTRIES_MAX).stream()
+                      .filter(stored -> stored.entry().author().equals(node.self()))
+                      .reduce((earlier, later) -> later));
+    }
+    confirmed = confirmed || (note.isPresent() && client.ask(this::isConfirmed));
+    if (!reachedRoot && System.nanoTime() - nextRootCallNanos >= 0) {
+      reachedRoot = reachesRoot();
+      nextRootCallNanos = System.nanoTime() + ROOT_CALL_NANOS;
+    }
+  }
+
+  /** Without root's process, no later upgrade could repair this version. */
+  private static boolean reachesRoot() {
+    try {
+      String unused = RootCall.askNow(RootProcess.PROBE, System.nanoTime() + ROOT_CALL_NANOS);
+      return true;
+    } catch (RemedyException e) {
+      LOG.warn("upgrade root=failed reason=\"{}\"", e.getMessage());
+      return false;
+    }
+  }
+
+  private boolean isConfirmed(SwarmNode node) {
+    return node.links().stream()
+        .flatMap(link -> link.peers().stream())
+        .anyMatch(peer -> contact.hears(node, peer) && node.holds(peer, note.orElseThrow()));
+  }
+
+  private static String fact(String name, boolean holds) {
+    return name + (holds ? "=yes" : "=no");
+  }
+
+  @Override
+  public void stop() {
+    timer.close();
+  }
+}

@@ -1,0 +1,61 @@
+# How the guard judges the new version. Times are counted in rounds of a second, so neither the clock nor a suspend matters.
+# shellcheck shell=bash disable=SC2154
+failures_max=3
+
+stop_service() {
+  [[ -z $before ]] || systemctl stop echofield.service || true
+  as_node rm -f "$report_file"
+}
+start_service() { [[ -z $before ]] || systemctl start --no-block echofield.service || true; }
+
+# Returns once the new version has worked for long enough. Otherwise sets $reason and returns 1.
+# Sets $run to the ID of its latest start.
+# shellcheck disable=SC2034
+pass_trial() {
+  local service id report last='' defect failures=0 steady=0 unfit=0 total=0
+  while sleep 1; do
+    require_version "$new"
+    service=$(systemctl show --property ActiveState,SubState,InvocationID,Job,ExecMainStatus echofield.service) || continue
+    id=$(field "$service" InvocationID)
+    if [[ -n $id && $id != "$run" ]]; then run=$id steady=0; fi
+    if [[ -z $(field "$service" Job) && $(field "$service" SubState) == @(dead|failed|auto-restart) ]]; then
+      reason="ended $failures_max times, last with status $(field "$service" ExecMainStatus)"
+      ((++failures < failures_max)) || return 1
+      stop_service # or the start would wait for RestartSec
+      start_service
+      unfit=0
+      continue
+    fi
+
+    report=$(read_as_node "$report_file")
+    if [[ -z $report ]]; then
+      defect='has not started'
+    elif [[ $report == "$last" ]]; then
+      defect='has stopped answering'
+    else
+      defect=$(defect "$report" "$before")
+      [[ -z $defect ]] || steady=0
+    fi
+    last=$report
+    [[ -z $report ]] || steady=$((steady + 1)) total=$((total + 1))
+    if [[ -z $defect ]]; then unfit=0; else unfit=$((unfit + 1)); fi
+    reason="$defect after $START_SECONDS s"
+    ((unfit < START_SECONDS)) || return 1
+
+    if [[ $(field "$before" contact) == yes && $(field "$report" contact) != yes ]]; then
+      reason="has reached no peer in $CONTACT_SECONDS s"
+      [[ -n $defect ]] || ((total < CONTACT_SECONDS)) || return 1
+    elif [[ -z $defect ]] && ((steady >= STEADY_SECONDS)); then
+      return 0
+    fi
+    reason="has not worked for $STEADY_SECONDS s without a break"
+    ((total < CONTACT_SECONDS + STEADY_SECONDS + START_SECONDS)) || return 1
+  done
+  return 1
+}
+
+# Of a stack trace, the causes say most.
+last_log_lines() {
+  [[ -z $run ]] || journalctl --quiet --all --output cat --lines 400 "_SYSTEMD_INVOCATION_ID=$run" |
+    grep -vE '^\s*(at [[:alnum:]_.$/<>@-]+\(|\.\.\. [0-9]+ )' || true
+}
