@@ -88,10 +88,10 @@ an_agent_that_exits() {
 }
 an_agent_that_hangs() {
   set_times START_SECONDS=10
-  next "launcher 'seq 300; exec sleep 9999'"
+  next "launcher 'seq -f \"line %g of the log\" 300; exec sleep 9999'"
   order
   ends failed "went back to $good: $version has not started after 10 s" '[...] '
-  [[ $(echofield task output "$task") == *$'\n250\n'* ]] || fail "the output is $(echofield task output "$task")"
+  [[ $(echofield task output "$task") == *'line 250 of the log'* ]] || fail "the output is $(echofield task output "$task")"
 }
 an_agent_that_cannot_connect() {
   start_peer
