@@ -201,6 +201,11 @@ final class GroupRunner implements AutoCloseable {
     Roll roll = group.read();
     if (!watched.last.equals(Optional.of(roll))) {
       pauseMillis = PAUSE_MILLIS_MIN;
+      // The wait for a machine's build begins with its result, however long its restart took.
+      watched.last.filter(any -> group.plan().isUpgrade()).stream()
+          .flatMap(last -> last.in(GroupMember.State.RUNNING).stream())
+          .filter(one -> roll.members().get(one.index()).state() != one.state())
+          .forEach(one -> watched.missing.remove(one.machine()));
     }
     watched.last = Optional.of(roll);
     // The machine may get further builds while this roll waits for others.

@@ -144,7 +144,8 @@ record TransferList(FeatureContext node, TransferParts parts) {
               if (answer.get("machines") instanceof List<?> machines) {
                 for (Object machine : machines) {
                   if (machine instanceof Row row) {
-                    text.apply(row).ifPresent(now -> row.with("text", now));
+                    String what = row.containsKey("transfer") ? "package: " : "";
+                    text.apply(row).ifPresent(now -> row.with("text", what + now));
                   }
                 }
               } else if (answer.get("task") instanceof Row task) {

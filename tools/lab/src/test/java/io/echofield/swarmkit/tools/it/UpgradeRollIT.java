@@ -9,6 +9,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.RuleNotification;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,6 +59,7 @@ class UpgradeRollIT {
   }
 
   @Test
+  @Shows("G-8")
   void aMachineThatRunsAnotherBuildStopsTheRoll() throws Exception {
     join("van-1", "", "upgrades from our repository", ORDERED + " is installed");
     join("van-2", "", RELEASED_HELP, ORDERED + " is installed");
@@ -88,6 +90,7 @@ class UpgradeRollIT {
   }
 
   @Test
+  @Shows("G-7")
   void anUpgradeWaitsForItsPackagesAndHoldsUpNoOtherOrder() throws Exception {
     join("van-1", "remediation: {mode: approve}\n", RELEASED_HELP, "99 is installed");
     join("van-2", "", RELEASED_HELP, "99 is installed");
