@@ -205,7 +205,10 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
                   heard >= leftWallMillis - VISIT_MILLIS && heard <= leftWallMillis + 2_000,
                   "the age of the carried health is wrong");
             });
-    expect(sold.get(0).core().roster().version() == 1, "a removed machine learned something");
+    // Only a van that has missed the removal may call it; the site checks that.
+    expect(
+        site.wasCalled(sold.get(0)) || sold.get(0).core().roster().version() == 1,
+        "a removed machine learned something");
   }
 
   /** The van may have no signal on the hill, and may be switched off on its way back. */

@@ -8,7 +8,6 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.RosterState;
-import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
@@ -40,6 +39,7 @@ final class Site {
     List<Author> carried = List.of();
     Optional<HubNotice> announced = Optional.empty();
     long announcedMillis;
+    boolean wasCalled;
 
     Machine(VirtualNode node, VirtualCell hub) {
       this.node = node;
@@ -115,6 +115,10 @@ final class Site {
     return calls;
   }
 
+  boolean wasCalled(VirtualNode node) {
+    return machine(node).wasCalled;
+  }
+
   /** Returns the number of calls and open hubs now. */
   int links() {
     return machines.values().stream()
@@ -143,6 +147,11 @@ final class Site {
     if (machine.called.size() > Neighbours.CALLS_MAX) {
       violation.accept(node + " has " + machine.called.size() + " calls");
     }
+    for (Called call : machine.called.values()) {
+      if (node.core().roster().member(call.hub().node.author()).isEmpty()) {
+        violation.accept(node + " calls " + call.hub().node + ", which it knows to be no member");
+      }
+    }
     if (step.open()) {
       announce(machine, step);
     } else {
@@ -155,11 +164,8 @@ final class Site {
   private void begin(Machine machine, Neighbours.Call call) {
     calls++;
     Machine hub = machine(call.hub().member());
-    SwarmNode core = machine.node.core();
-    if (core.roster().member(hub.node.author()).isEmpty()) {
-      violation.accept(machine.node + " calls " + hub.node + ", which it knows to be no member");
-    }
-    machine.called.put(call.link(), new Called(hub, Membership.of(core)));
+    hub.wasCalled = true;
+    machine.called.put(call.link(), new Called(hub, Membership.of(machine.node.core())));
     machine.node.attach(hub.hub);
   }
 
