@@ -25,6 +25,9 @@ install_packages() {
   done
 }
 
+# Later errors of dpkg only follow from the first.
+up_to_first_error() { awk 'failed && !/^ / { exit } /^dpkg: error/ { failed = 1 } !/^(.Reading database|Preparing to|Unpacking)/' "$work/log"; }
+
 # Finishes what an interrupted dpkg has left of other packages.
 configure_pending() { patiently dpkg --force-confdef --force-confold --configure --pending || true; }
 

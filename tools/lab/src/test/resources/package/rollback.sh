@@ -22,12 +22,13 @@ order() {
 }
 in_phase() { [[ $(cat $work/phase) == "$1" ]]; }
 has_ended() { systemctl is-active echofield && echofield task show "$task" -o json | grep -E '"status":"(done|failed)"'; }
-has_result() { [[ -e /var/lib/echofield-upgrade/result && $(</var/lib/echofield-upgrade/attempt) == "$task"* ]]; }
+has_result() { grep -qs "$task" /var/lib/echofield-upgrade/attempt && [[ -e /var/lib/echofield-upgrade/result ]]; }
 
 # ends STATUS TEXT...: the task has these texts, and the version that fits them runs.
 ends() {
   local said text
-  for _ in {1..600}; do if has_result 2>/dev/null || [[ $2 == *' MB on '* ]]; then break; else sleep 1; fi; done
+  # Cheaper than asking the agent each second. Without space, no guard starts.
+  for _ in {1..600}; do if has_result || [[ $case == a_full_disk ]]; then break; else sleep 1; fi; done
   await has_ended
   said=$(echofield task show "$task" -o json)
   for text in "\"status\":\"$1\"" "${@:2}"; do [[ $said == *"$text"* ]] || fail "no \"$text\" in $said"; done
@@ -56,7 +57,7 @@ hold_lock() {
 }
 # The agent starts no order while the lock is held, so it is taken while the order asks the new version.
 order_under_lock() {
-  next "sed -i '1a $(holding check)' echofield/usr/lib/echofield/bin/echofield"
+  next "sed -i '1a [[ \$* != *would-start* ]] || $(holding check)' echofield/usr/lib/echofield/bin/echofield"
   touch /run/hold-check
   order
   await test -e $work/tree
@@ -155,7 +156,7 @@ a_raised_format() {
   ends failed 'cannot go back, because the store has format 999'
 }
 a_power_cut_during_the_check() {
-  next "sed -i '1a $(holding check)' echofield/usr/lib/echofield/bin/echofield"
+  next "sed -i '1a [[ \$* != *would-start* ]] || $(holding check)' echofield/usr/lib/echofield/bin/echofield"
   touch /run/hold-check
   order
   await test -e $work/tree
