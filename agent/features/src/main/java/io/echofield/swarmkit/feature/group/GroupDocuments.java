@@ -298,14 +298,10 @@ final class GroupDocuments {
               group
                   .otherBuild(node, one.index())
                   .orElse(group.plan().awaitsBoot() ? "rebooting" : "done, but not verified yet");
-          case RUNNING -> one.isReachable() ? "" : "silent" + since(node, one);
+          case RUNNING ->
+              one.isReachable() ? phase(task.orElseThrow()) : "silent" + since(node, one);
           case RECEIVING ->
-              put.map(
-                      open ->
-                          "for its package, task "
-                              + open.id().key().brief()
-                              + ": "
-                              + documents.brief(open).get("why"))
+              put.map(open -> "for its package; see: echofield why task " + open.id().key().brief())
                   .orElseGet(() -> waits(node, one, brief));
           case WAITING -> waits(node, one, brief);
         };
@@ -320,6 +316,12 @@ final class GroupDocuments {
         .with("seconds", task.flatMap(found -> seconds(node, found, one)))
         .with("text", text)
         .with("result", result);
+  }
+
+  /** The machine writes a note when the trial of an upgrade begins. */
+  private String phase(TaskView task) {
+    boolean noted = task.remarks().stream().anyMatch(one -> one.body() instanceof Body.Note);
+    return !group.plan().isUpgrade() ? "" : noted ? "on trial" : "installing";
   }
 
   private String behind(SwarmNode node, GroupMember one) {

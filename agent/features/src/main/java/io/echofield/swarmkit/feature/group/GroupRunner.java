@@ -210,12 +210,8 @@ final class GroupRunner implements AutoCloseable {
     watched.last = Optional.of(roll);
     // The machine may get further builds while this roll waits for others.
     roll.in(GroupMember.State.DONE).stream()
-        .filter(
-            one ->
-                group.plan().isUpgrade()
-                    && group.plan().isRoll()
-                    && !notes.isPending()
-                    && !notes.hasRun(one.index()))
+        .filter(any -> group.plan().isUpgrade() && group.plan().isRoll())
+        .filter(one -> !notes.isPending() && !notes.hasRun(one.index()))
         .forEach(one -> writer.note(group, GroupNotes.RUNS + one.index()));
     Optional<String> cause =
         roll.isDone()

@@ -112,7 +112,8 @@ class UpgradeRollIT {
     await(PATIENCE).until(() -> status(other).equals("done"));
     assertThat(status(alone)).isEqualTo("open");
     assertThat(machines(roll)).noneMatch(one -> one.has("id"));
-    assertThat(machines(roll).get(0).text("text")).startsWith("for its package, task " + put);
+    assertThat(machines(roll).get(0).text("text"))
+        .isEqualTo("for its package; see: echofield why task " + put);
 
     fleet.ask("task.approve", Map.of("id", roll));
     fleet.ask("task.cancel", Map.of("id", put));
