@@ -69,6 +69,8 @@ conclude() {
   local details end
   rm -f "$work/reserve"
   details=$(tail -n 60 "$work/details" 2>/dev/null | tr -d '\000-\010\013-\037' | cut -c 1-500) || true
+  # A cancelled task shows no reason, only its result. RootStop lists its attempt.
+  if [[ $1 == failed ]] && grep -qsxFf "$state/attempt" /run/echofield-root-stopped; then details+=${details:+$'\n'}$2; fi
   end=$details
   if ((${#details} > 500)); then
     printf '%s\n' "$2" "$details" | put "$state/output"

@@ -20,6 +20,7 @@ install_packages() {
   # The guard restarts the service itself: postinst would wait for an agent that hangs.
   ECHOFIELD_GUARDED=yes patiently dpkg --install "$work/$1"/*.deb || status=$?
   ((status != 75)) || return 75
+  sync --file-system /var/cache # dpkg does not sync the class archive, which postinst has made
   for deb in "$work/$1"/*.deb; do
     is_complete "$(basename "$deb" .deb)" "$(dpkg-deb --field "$deb" Version)" || return 1
   done

@@ -22,6 +22,7 @@ order() {
 }
 in_phase() { [[ $(cat $work/phase) == "$1" ]]; }
 has_ended() { systemctl is-active echofield && echofield task show "$task" -o json | grep -E '"status":"(done|failed)"'; }
+shows() { [[ $(echofield task show "$task" -o json) == *"$1"* ]]; }
 has_result() { grep -qs "$task" /var/lib/echofield-upgrade/attempt && [[ -e /var/lib/echofield-upgrade/result ]]; }
 
 # ends STATUS TEXT...: the task has these texts, and the version that fits them runs.
@@ -55,12 +56,16 @@ hold_lock() {
   holder=$!
   await grep -q " $holder " /proc/locks
 }
-# The agent starts no order while the lock is held, so it is taken while the order asks the new version.
-order_under_lock() {
+# The order stays in its check until /run/hold-check is removed.
+order_and_hold() {
   next "sed -i '1a [[ \$* != *would-start* ]] || $(holding check)' echofield/usr/lib/echofield/bin/echofield"
   touch /run/hold-check
   order
   await test -e $work/tree
+}
+# The agent starts no order while the lock is held, so it is taken later.
+order_under_lock() {
+  order_and_hold
   hold_lock
   rm /run/hold-check
 }
@@ -155,11 +160,15 @@ a_raised_format() {
   good=$version
   ends failed 'cannot go back, because the store has format 999'
 }
+a_cancel_during_the_check() {
+  order_and_hold
+  [[ $(echofield task cancel "$task" --wait) == "cancelled $task" ]] || fail "$(echofield task show "$task")"
+  rm /run/hold-check
+  is_settled "$good"
+  [[ $(journalctl -u echofield-upgrade) == *'nothing was installed: the order was stopped'* ]] || fail 'the journal has no reason'
+}
 a_power_cut_during_the_check() {
-  next "sed -i '1a [[ \$* != *would-start* ]] || $(holding check)' echofield/usr/lib/echofield/bin/echofield"
-  touch /run/hold-check
-  order
-  await test -e $work/tree
+  order_and_hold
   cut_power
   ends failed 'nothing was installed: the upgrade was interrupted'
 }
@@ -272,6 +281,19 @@ a_cancel_and_a_second_order_during_the_trial() {
   task=$second good=$((version++))
   ends 'done' "EchoField $version is installed and runs; before: $good"
 }
+a_cancel_before_a_rollback() {
+  next "launcher 'exit 3'"
+  rm -f /run/holds /run/echofield-root-stopped
+  sed -i "1a $(holding cancel)" /var/lib/dpkg/info/echofield.postrm
+  touch /run/hold-cancel
+  order
+  await test -e /run/holds
+  echofield task cancel "$task" >/dev/null
+  await test -e /run/echofield-root-stopped
+  rm /run/hold-cancel /run/holds
+  await shows "went back to $good: $version ended 3 times"
+  is_settled "$good"
+}
 a_rescue_by_hand() {
   offer "$good" :
   mkdir -p /tmp/rescue
@@ -324,11 +346,11 @@ while sleep 1; do systemctl is-active --quiet echofield || echo >>/tmp/down; don
 shift
 (($#)) || set -- a_good_version_stays the_same_version_changes_nothing an_agent_that_exits an_agent_that_hangs \
   an_agent_that_cannot_connect a_broken_broker no_way_to_root no_peers a_failing_postinst a_hanging_postinst \
-  a_refused_configuration a_missing_add_on a_missing_dependency a_raised_format a_power_cut_during_the_check \
-  a_power_cut_while_dpkg_unpacks a_power_cut_in_postinst_and_a_retry two_power_cuts_during_the_trial \
+  a_refused_configuration a_missing_add_on a_missing_dependency a_raised_format a_cancel_during_the_check \
+  a_power_cut_during_the_check a_power_cut_while_dpkg_unpacks a_power_cut_in_postinst_and_a_retry two_power_cuts_during_the_trial \
   three_power_cuts_during_the_trial a_power_cut_while_going_back a_full_disk a_disk_that_fills_up_during_the_trial \
   a_lock_that_is_released a_lock_that_stays another_package_that_is_broken a_cancel_and_a_second_order_during_the_trial \
-  a_rescue_by_hand a_purge_during_the_trial
+  a_cancel_before_a_rollback a_rescue_by_hand a_purge_during_the_trial
 for case; do
   step "${case//_/ }"
   set_times
