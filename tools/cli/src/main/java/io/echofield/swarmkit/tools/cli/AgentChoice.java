@@ -252,6 +252,9 @@ public final class AgentChoice {
     try {
       return addingOnce(agent.calls(timeoutMillis), agent.dataDir());
     } catch (NoSuchFileException e) {
+      if (!agent.tokenFile().startsWith(agent.dataDir())) {
+        return new Stopping(agent.node());
+      }
       throw new Failure(
           Exit.UNAVAILABLE,
           agent.node().text() + " runs, but its data is no longer in " + agent.dataDir(),
@@ -264,6 +267,17 @@ public final class AgentChoice {
           "check that this user owns the agent, and that its disk works",
           e);
     }
+  }
+
+  /** A service that has removed its copy of the token since it was found. */
+  private record Stopping(NodeId node) implements AgentCalls {
+    @Override
+    public ApiAnswer call(String name, Map<String, Object> arguments) {
+      return ApiAnswer.error(Exit.UNAVAILABLE, node + " is stopping", "type the command again");
+    }
+
+    @Override
+    public void close() {}
   }
 
   private static AgentCalls addingOnce(AgentCalls calls, Path dataDir) {
