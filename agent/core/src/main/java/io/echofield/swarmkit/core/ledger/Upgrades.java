@@ -2,9 +2,11 @@ package io.echofield.swarmkit.core.ledger;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What all nodes know about the order that installs signed packages (G-7). Pure. */
 public final class Upgrades {
@@ -20,6 +22,8 @@ public final class Upgrades {
 
   /** The time and the commit at the end of a package's version. */
   private static final Pattern BUILD = Pattern.compile("[~+][0-9]{14}\\.(\\w{7,8})");
+
+  private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}(?:\\.[0-9]{1,9}){2}");
 
   private Upgrades() {}
 
@@ -44,6 +48,17 @@ public final class Upgrades {
                 + (build.group().startsWith("~") ? "-dev+" : "+")
                 + build.group(1))
         : Optional.empty();
+  }
+
+  /** Whether a package has a lower release number than a program. Commits have no order. */
+  public static boolean isOlder(String packageVersion, String programVersion) {
+    Matcher one = NUMBER.matcher(packageVersion);
+    Matcher other = NUMBER.matcher(programVersion);
+    return one.lookingAt() && other.lookingAt() && Arrays.compare(parts(one), parts(other)) < 0;
+  }
+
+  private static int[] parts(Matcher number) {
+    return Stream.of(number.group().split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
   }
 
   /** Whether a program's version shows that it is not from this package; false if it is empty. */

@@ -23,6 +23,14 @@ class UpgradesTest {
   }
 
   @Test
+  void releasesAreOrderedByTheirNumbers() {
+    assertThat(Upgrades.isOlder("0.9.0+20270101000000.1a2b3c4d", "0.10.0+1a2b3c4d")).isTrue();
+    assertThat(Upgrades.isOlder("0.10.0+20270101000000.1a2b3c4d", "0.9.0")).isFalse();
+    assertThat(Upgrades.isOlder("0.2.0~20270101000000.1a2b3c4d", "0.2.0-dev+bbbbbbbb")).isFalse();
+    assertThat(Upgrades.isOlder("0.1.0", "unknown")).isFalse();
+  }
+
+  @Test
   void aPackageNamesTheVersionOfItsProgram() {
     assertThat(Upgrades.programVersion("0.2.0~20270101000000.1a2b3c4d5e6f"))
         .hasValue("0.2.0-dev+1a2b3c4d");

@@ -136,6 +136,17 @@ class UpgradeCommandTest {
   }
 
   @Test
+  void aMachineIsNotUpToDateWhileItsRollRuns() throws IOException {
+    agent.answers("file.check", "{\"machines\":[{\"node\":\"van-3\",\"way\":\"free\"}]}");
+    assertThat(agent.run("upgrade", main, "--on", "van-3")).isZero();
+    assertThat(agent.err()).contains("Up to date: van-3");
+
+    agent.refuses("task.check", Exit.FAILED, "an earlier roll of upgrade is still running");
+    assertThat(agent.run("upgrade", main, "--on", "van-3")).isEqualTo(Exit.FAILED);
+    assertThat(agent.err()).contains("still running").doesNotContain("Up to date");
+  }
+
+  @Test
   void jsonIsOneDocument() throws IOException {
     assertThat(agent.run("upgrade", main, broker, "--all", "-o", "json")).isEqualTo(Exit.DEGRADED);
 
@@ -181,6 +192,7 @@ class UpgradeCommandTest {
     refuses("different versions", main, signed("echofield-broker", "0.2.0"));
     refuses("also name echofield_" + VERSION + "_all.deb.signed", broker);
     refuses("base has the add-on echofield-broker", main);
+    refuses("van-1 runs " + OLD + ", which is newer", signed("echofield", "0.1.10+2027"));
     refuses("--batch needs", main, "--batch=0");
     helps.put("van-1", "runs a script");
     refuses("van-1 has a script of its own", main, broker);

@@ -133,6 +133,11 @@ public final class UpgradeCommand extends Subcommand {
         named(name -> !unchecked && build.filter(it -> it.equals(before.get(name))).isPresent());
     List<String> narrow =
         named(name -> !unchecked && !current.contains(name) && ways.get(name).equals("narrow"));
+    if (!current.isEmpty()) {
+      // This refuses during an earlier roll, in which a machine may still go back.
+      AnswerFields unused =
+          AnswerPrinter.check(agent.call("task.check", order(current).with("unchecked", true)));
+    }
     note("Up to date: %s.", current);
     note("Left out, because no broker or HTTP link leads there: %s.", narrow);
     List<String> left = named(name -> !current.contains(name) && !narrow.contains(name));
@@ -150,6 +155,10 @@ public final class UpgradeCommand extends Subcommand {
     List<String> unknown = new ArrayList<>();
     Table table = new Table(globals.errorPaint(), "NODE", "RUNS", "GETS");
     for (String name : names) {
+      if (!unchecked && Upgrades.isOlder(packages.get(0).version(), before.get(name))) {
+        String fault = name + " runs " + before.get(name) + ", which is newer than these files";
+        throw new Failure(Exit.USAGE, fault, "name newer ones, or add --on '!" + name + "'");
+      }
       List<String> has = unchecked ? given : installed(agent, name);
       for (String one : has) {
         if (!given.contains(one)) {
