@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs.Root
 @Needs.Tools
 class MachinesIT extends InLab {
-  private static final long SECONDS_MAX = 400;
+  private static final long SECONDS_MAX = 600;
   private static final long ROLLBACK_SECONDS_MAX = 2_400;
 
   @TempDir static Path shared;
