@@ -109,7 +109,7 @@ public final class TaskDocuments {
     }
     detailed.put("attempts_max", task.spec().attemptsMax());
     detailed.put("exclusive", task.body().exclusive());
-    detailed.with("after", TaskOrder.earlierId(task).map(TaskId::toString));
+    detailed.with("after", task.after().map(TaskId::toString));
     detailed.put("starters", task.starters().stream().map(names::field).toList());
     node.lease(task.id().key())
         .ifPresent(lease -> detailed.put("lease_until", Documents.time(lease.untilWallMillis())));

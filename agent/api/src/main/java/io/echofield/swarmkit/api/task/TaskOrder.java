@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.api.task;
 
-import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -62,13 +61,9 @@ final class TaskOrder {
         && task.status() != TaskStatus.RUNNING;
   }
 
-  static Optional<TaskId> earlierId(TaskView task) {
-    return Optional.of(task.body().after()).filter(id -> !id.isEmpty()).map(TaskId::new);
-  }
-
   /** Returns the task that must be done first; empty if there is none, or if it is unknown here. */
   Optional<TaskView> earlier(TaskView task) {
-    return earlierId(task)
+    return task.after()
         .flatMap(id -> node.ledger().task(id.key()).filter(found -> found.id().equals(id)));
   }
 }

@@ -197,7 +197,7 @@ final class TaskReasons {
 
   /** Returns a reason if a task that must be done first is not done. */
   private Optional<Reason> behind(TaskView task) {
-    Optional<TaskId> id = TaskOrder.earlierId(task);
+    Optional<TaskId> id = task.after();
     Optional<TaskStatus> status = order.earlier(task).map(TaskView::status);
     if (id.isEmpty() || status.equals(Optional.of(TaskStatus.DONE))) {
       return Optional.empty();
@@ -217,7 +217,7 @@ final class TaskReasons {
           case FAILED -> TaskCode.AFTER_FAILED;
           case OPEN, CLAIMED, RUNNING, DONE -> TaskCode.AFTER_EXPIRED;
         };
-    Optional<TaskId> between = TaskOrder.earlierId(task).filter(id -> !id.equals(blocker.id()));
+    Optional<TaskId> between = task.after().filter(id -> !id.equals(blocker.id()));
     return about(task, code)
         .with("earlier", between.map(id -> id.key().brief()).orElse(""))
         .with("blocker", blocker.id().key().brief())

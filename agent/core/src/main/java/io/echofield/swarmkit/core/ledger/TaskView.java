@@ -67,6 +67,11 @@ public record TaskView(
     return body().target();
   }
 
+  /** Returns the task that must be done before this one. */
+  public Optional<TaskId> after() {
+    return Optional.of(body().after()).filter(id -> !id.isEmpty()).map(TaskId::new);
+  }
+
   /** Returns whether the generation has ended: done, cancelled, or failed with no attempt left. */
   public boolean settled() {
     return switch (status) {

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
@@ -110,9 +109,9 @@ public final class OrphanedTasks {
     } else if (task.target().isEmpty() && isOfRemoved(task)) {
       return Optional.of(AUTHOR_REMOVED); // a target refuses such a task itself
     }
-    return Optional.of(task.body().after())
-        .filter(after -> !held && !after.isEmpty())
-        .flatMap(after -> node.ledger.task(new TaskId(after).key()))
+    return task.after()
+        .filter(any -> !held)
+        .flatMap(after -> node.ledger.task(after.key()))
         .filter(this::isLost)
         .map(earlier -> EARLIER_LOST);
   }

@@ -595,9 +595,7 @@ final class TaskRunner {
 
   /** Returns the task that must be done before this one, if it is not done yet. */
   private Optional<TaskId> undone(TaskView task) {
-    return Optional.of(task.body().after())
-        .filter(after -> !after.isEmpty())
-        .map(TaskId::new)
+    return task.after()
         .filter(id -> other(id).filter(t -> t.status() == TaskStatus.DONE).isEmpty());
   }
 

@@ -170,7 +170,7 @@ final class GroupReader {
   /** Returns the task that a machine's own must wait for. On the node's thread, after a read. */
   Optional<TaskId> after(SwarmNode node, int index) {
     return task(node, index)
-        .map(task -> Optional.of(task.body().after()).filter(id -> !id.isEmpty()).map(TaskId::new))
+        .map(TaskView::after)
         .orElseGet(
             () ->
                 earlier.isEmpty()

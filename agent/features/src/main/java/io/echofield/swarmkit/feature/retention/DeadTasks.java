@@ -77,9 +77,7 @@ final class DeadTasks {
 
   /** Returns the task that must be done before this one. */
   static Optional<TaskKey> earlier(TaskView task) {
-    return Optional.of(task.body().after())
-        .filter(id -> !id.isEmpty())
-        .map(id -> new TaskId(id).key());
+    return task.after().map(TaskId::key);
   }
 
   void add(TaskKey task, String reason) {

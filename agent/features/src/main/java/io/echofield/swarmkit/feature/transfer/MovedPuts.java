@@ -92,12 +92,11 @@ final class MovedPuts implements Feature {
     // Only the last put to a path is sent: added again, an earlier one could count as later (Y-7).
     Map<String, TaskView> lastPuts = new LinkedHashMap<>();
     tasks.stream().filter(MovedPuts::isWaitingPut).forEach(put -> lastPuts.put(pathOf(put), put));
-    lastPuts.values().removeIf(put -> !put.body().after().isEmpty());
+    lastPuts.values().removeIf(put -> put.after().isPresent());
     Map<TaskId, TaskId> moved = new LinkedHashMap<>();
     List<Command> cancels = new ArrayList<>();
     for (TaskView task : tasks) {
-      Optional<TaskId> earlier =
-          Optional.of(task.body().after()).filter(id -> !id.isEmpty()).map(TaskId::new);
+      Optional<TaskId> earlier = task.after();
       boolean isPut = isWaitingPut(task);
       if (isPut || (isWaiting(task) && earlier.filter(moved::containsKey).isPresent())) {
         TaskView sent = isPut ? lastPuts.getOrDefault(pathOf(task), task) : task;

@@ -37,7 +37,7 @@ final class OpenTasks {
     List<TaskView> own = find(node, task -> task.creator().equals(node.self()));
     own.removeIf(
         task ->
-            !awaited(task).map(id -> ids.contains(id) || isDone(node, id)).orElse(true)
+            !task.after().map(id -> ids.contains(id) || isDone(node, id)).orElse(true)
                 || !ids.add(task.id()));
     return own;
   }
@@ -61,7 +61,7 @@ final class OpenTasks {
                     || task.body().labels().contains(label));
     Set<TaskId> staying = new TreeSet<>();
     for (TaskView task : found) {
-      Optional<TaskView> earlier = awaited(task).flatMap(id -> node.ledger().task(id.key()));
+      Optional<TaskView> earlier = task.after().flatMap(id -> node.ledger().task(id.key()));
       if (stays(node, task, target)
           || earlier
               .filter(one -> staying.contains(one.id()) || stays(node, one, target))
@@ -90,11 +90,6 @@ final class OpenTasks {
 
   private static String labelOf(NodeId name) {
     return Settings.NODE_LABEL + "=" + name;
-  }
-
-  /** Returns the task that must be done first. */
-  private static Optional<TaskId> awaited(TaskView task) {
-    return Optional.of(task.body().after()).filter(id -> !id.isEmpty()).map(TaskId::new);
   }
 
   private static boolean isDone(SwarmNode node, TaskId id) {
@@ -136,7 +131,7 @@ final class OpenTasks {
     Map<TaskId, TaskId> added = new LinkedHashMap<>();
     for (TaskView task : tasks) {
       Optional<TaskId> after =
-          awaited(task)
+          task.after()
               .flatMap(old -> Optional.ofNullable(added.get(old)).or(() -> node.map(same -> old)));
       try {
         Reply.Result result = driver.command(again(task, after, node)).join();
