@@ -215,7 +215,10 @@ public final class Section {
   public void finish() {
     for (Yaml.Entry entry : mapping.entries()) {
       if (!known.contains(entry.key())) {
-        String advice = KeyAdvice.unknown(path, mapping, entry, known, lists::contains);
+        String advice =
+            isLarge()
+                ? "remove it"
+                : KeyAdvice.unknown(path, mapping, entry, known, lists::contains);
         fault(entry.at(), "unknown key " + Wording.shown(path + entry.key()) + "; " + advice);
       }
     }
@@ -244,7 +247,14 @@ public final class Section {
 
   /** The whole value of which a key without one is the rest, and how to write it. */
   public Optional<String> cutValue(Yaml.Entry entry, boolean takesList) {
-    return KeyAdvice.cutValue(mapping, entry, known, key -> takesList);
+    return isLarge()
+        ? Optional.empty()
+        : KeyAdvice.cutValue(mapping, entry, known, key -> takesList);
+  }
+
+  /** Advice for one key looks at all others, which would take too long here. */
+  private boolean isLarge() {
+    return mapping.entries().size() > YamlReader.KEYS_MAX;
   }
 
   /** Reports a fault. */

@@ -41,6 +41,9 @@ public final class YamlReader {
   /** The level of named checks and of headers, whose number earlier releases did not limit. */
   private static final int DEPTH_OF_NAMES = 4;
 
+  /** So many of those are tolerated. Each check has a thread in every health cycle. */
+  private static final int NAMES_MAX = 4_096;
+
   private static final Set<String> NULLS = Set.of("", "~", "null");
 
   /**
@@ -208,9 +211,9 @@ public final class YamlReader {
     while (event instanceof NodeEvent keyEvent) {
       Yaml key = node(keyEvent, depth + 1);
       Origin at = at(keyEvent);
-      if (entries.size() == KEYS_MAX) {
+      if (entries.size() == KEYS_MAX || entries.size() == NAMES_MAX) {
         String message = "more than " + KEYS_MAX + " keys in one section; none needs so many";
-        if (depth < DEPTH_OF_NAMES) {
+        if (depth < DEPTH_OF_NAMES || entries.size() == NAMES_MAX) {
           throw new BeyondLimitException(at, message);
         }
         faults.tolerate(at, message);
