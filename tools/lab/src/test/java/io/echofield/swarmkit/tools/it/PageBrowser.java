@@ -19,6 +19,7 @@ import org.openqa.selenium.WebDriverException;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.remote.http.ClientConfig;
 
 /** Debian's Chromium without a window. It reaches this machine alone. */
@@ -90,7 +91,21 @@ final class PageBrowser implements AutoCloseable {
   void open(String link) {
     driver.get("about:blank"); // else a link that differs in its key alone loads nothing
     driver.get(link);
-    await("the node has answered", PATIENCE).until(() -> count("#view[data-shown]") == 1);
+    await("the node has answered", PATIENCE).until(() -> isShown("#view[data-shown]"));
+  }
+
+  /**
+   * Chromium drops its queued requests when an address of this machine changes, as it does when
+   * another test starts a container. Only if that has hit a script is the page loaded again.
+   */
+  private boolean isShown(String selector) {
+    if (count(selector) == 1) {
+      return true;
+    } else if (driver.manage().logs().get(LogType.BROWSER).getAll().stream()
+        .anyMatch(line -> line.getMessage().matches(".*\\.js .*ERR_NETWORK_CHANGED"))) {
+      driver.navigate().refresh();
+    }
+    return false;
   }
 
   /** The width in pixels, and the colours: {@code light} or {@code dark}. */
@@ -119,7 +134,7 @@ final class PageBrowser implements AutoCloseable {
     run("location.hash = arguments[0]", view);
     await(view + " is shown", PATIENCE)
         .pollInterval(Duration.ofMillis(20))
-        .until(() -> count("#view[data-shown=\"" + view + "\"]") == 1);
+        .until(() -> isShown("#view[data-shown=\"" + view + "\"]"));
   }
 
   Object run(String script, Object... arguments) {
