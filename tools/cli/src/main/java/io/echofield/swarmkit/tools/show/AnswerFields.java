@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.JsonRecords;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -15,6 +16,11 @@ import java.util.stream.Stream;
  */
 public record AnswerFields(Map<String, Object> fields) {
   private static final Pattern FIELD = Pattern.compile("\\{(\\w+)}");
+
+  /** Returns these fields as the record from which the agent wrote them. */
+  public <T extends Record> T as(Class<T> type) {
+    return JsonRecords.read(type, fields);
+  }
 
   public String text(String name) {
     Object value = fields.get(name);

@@ -1,0 +1,207 @@
+package io.echofield.swarmkit.api;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Converts between Java records and the JSON objects of answers. Any thread.
+ *
+ * <p>Each component is one field, in the same order: {@code leaseUntil} is {@code lease_until}. So
+ * renaming or moving a component changes the released JSON. A component is a {@code String}, {@code
+ * boolean}, {@code int}, {@code long}, {@code double}, {@code BigDecimal}, a record, {@code Object}
+ * (any JSON value), or an {@code Optional}, {@code List} or {@code Map} of those. An empty {@code
+ * Optional} is left out.
+ *
+ * <p>It uses no annotations, which would slow down the start of every command.
+ */
+public final class JsonRecords {
+  /**
+   * Marks a record whose fields are written into the object that contains it. An {@code Optional}
+   * of it is read as present if any of its fields is.
+   */
+  public interface Inlined {}
+
+  /** {@code held}: the class of the value, without an {@code Optional} around it. */
+  private record Component(String name, Field field, Type type, Class<?> held) {
+    boolean isInlined() {
+      return Inlined.class.isAssignableFrom(held);
+    }
+  }
+
+  private record Shape(List<Component> components, Constructor<?> constructor) {}
+
+  private static final ClassValue<Shape> SHAPES =
+      new ClassValue<>() {
+        @Override
+        protected Shape computeValue(Class<?> type) {
+          try {
+            return shape(type);
+          } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot inspect " + type, e);
+          }
+        }
+      };
+
+  private JsonRecords() {}
+
+  /** Returns a record as a new JSON object, with objects and lists that the caller may change. */
+  public static Row write(Record record) {
+    Row row = new Row();
+    for (Component component : SHAPES.get(record.getClass()).components()) {
+      Object value;
+      try {
+        // For an accessor method, the JVM would generate and keep a class.
+        value = component.field().get(record);
+      } catch (IllegalAccessException e) {
+        throw new IllegalStateException("cannot read " + component.field(), e);
+      }
+      Object present = value instanceof Optional<?> optional ? optional.orElse(null) : value;
+      if (present != null && component.isInlined()) {
+        row.putAll(write((Record) present));
+      } else if (present != null) {
+        row.put(component.name(), json(present));
+      }
+    }
+    return row;
+  }
+
+  private static Object json(Object value) {
+    if (value instanceof Record record) {
+      return write(record);
+    } else if (value instanceof List<?> list) {
+      List<Object> elements = new ArrayList<>(list.size());
+      list.forEach(element -> elements.add(json(element)));
+      return elements;
+    } else if (value instanceof Map<?, ?> map) {
+      Row fields = new Row();
+      map.forEach((name, field) -> fields.put(name.toString(), json(field)));
+      return fields;
+    }
+    return value;
+  }
+
+  /**
+   * Reads a JSON object. The agent that wrote it may be older or newer, so unknown fields are
+   * ignored, and a field that is missing or has another type is empty, zero or false.
+   */
+  public static <T extends Record> T read(Class<T> type, Map<String, Object> fields) {
+    return type.cast(record(type, fields));
+  }
+
+  private static Object record(Class<?> type, Map<?, ?> fields) {
+    Shape shape = SHAPES.get(type);
+    List<Object> values = new ArrayList<>();
+    for (Component component : shape.components()) {
+      Object json = component.isInlined() ? fields : fields.get(component.name());
+      values.add(value(component.type(), json));
+    }
+    try {
+      return shape.constructor().newInstance(values.toArray());
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot create " + type, e);
+    }
+  }
+
+  /** {@code json}: null if the field is missing. */
+  private static Object value(Type type, Object json) {
+    Class<?> raw = raw(type);
+    Map<?, ?> fields = json instanceof Map<?, ?> map ? map : Map.of();
+    Number number = json instanceof Number given ? given : (Number) 0;
+    if (raw == String.class) {
+      return json instanceof String ? json : "";
+    } else if (raw == boolean.class || raw == Boolean.class) {
+      return Boolean.TRUE.equals(json);
+    } else if (raw == int.class || raw == Integer.class) {
+      return number.intValue();
+    } else if (raw == long.class || raw == Long.class) {
+      return number.longValue();
+    } else if (raw == double.class || raw == Double.class) {
+      return number.doubleValue();
+    } else if (raw == Optional.class) {
+      Type content = content(type);
+      return fits(raw(content), json) ? Optional.of(value(content, json)) : Optional.empty();
+    } else if (raw == List.class) {
+      List<Object> elements = new ArrayList<>();
+      if (json instanceof List<?> list) {
+        for (Object element : list) {
+          elements.add(value(content(type), element));
+        }
+      }
+      return elements;
+    } else if (raw == Map.class) {
+      Map<String, Object> values = new LinkedHashMap<>();
+      for (Map.Entry<?, ?> field : fields.entrySet()) {
+        values.put(field.getKey().toString(), value(content(type), field.getValue()));
+      }
+      return values;
+    } else if (raw == BigDecimal.class) {
+      return new BigDecimal(number.toString());
+    } else if (raw == Object.class) {
+      return json;
+    } else if (raw.isRecord()) {
+      return record(raw, fields);
+    }
+    throw new IllegalStateException("no JSON form for " + type);
+  }
+
+  /** Returns whether a JSON value is one of that type. */
+  private static boolean fits(Class<?> type, Object json) {
+    if (Inlined.class.isAssignableFrom(type)) {
+      for (Component component : SHAPES.get(type).components()) {
+        if (component.isInlined()
+            ? fits(component.held(), json)
+            : ((Map<?, ?>) json).get(component.name()) != null) {
+          return true;
+        }
+      }
+      return false;
+    } else if (Number.class.isAssignableFrom(type)) {
+      return json instanceof Number;
+    }
+    return type.isRecord() ? json instanceof Map : type.isInstance(json);
+  }
+
+  private static Shape shape(Class<?> type) throws ReflectiveOperationException {
+    List<Component> components = new ArrayList<>();
+    List<Class<?>> parameters = new ArrayList<>();
+    for (RecordComponent component : type.getRecordComponents()) {
+      Field field = type.getDeclaredField(component.getName());
+      field.setAccessible(true);
+      Type declared = field.getGenericType();
+      Class<?> held = raw(field.getType() == Optional.class ? content(declared) : declared);
+      components.add(new Component(snakeCase(field.getName()), field, declared, held));
+      parameters.add(field.getType());
+    }
+    Constructor<?> constructor = type.getDeclaredConstructor(parameters.toArray(new Class<?>[0]));
+    constructor.setAccessible(true);
+    return new Shape(components, constructor);
+  }
+
+  private static Class<?> raw(Type type) {
+    return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
+  }
+
+  /** Returns the type of what an {@code Optional}, {@code List} or {@code Map} holds. */
+  private static Type content(Type type) {
+    Type[] arguments = ((ParameterizedType) type).getActualTypeArguments();
+    return arguments[arguments.length - 1];
+  }
+
+  private static String snakeCase(String camelCase) {
+    StringBuilder name = new StringBuilder();
+    for (int i = 0; i < camelCase.length(); i++) {
+      char letter = camelCase.charAt(i);
+      name.append(Character.isUpperCase(letter) ? "_" : "").append(Character.toLowerCase(letter));
+    }
+    return name.toString();
+  }
+}
