@@ -51,4 +51,4 @@ systemctl start --no-block loop turns never late gone
 systemctl start well old idle.socket broken.socket backup.timer
 systemctl start 'app\x2dlog' wall spare.timer
 systemctl start broken || true
-exec "$1" -XX:TieredStopAtLevel=1 -cp "$(IFS=: && echo "${*:2}")" io.echofield.swarmkit.tools.it.UnitStates
+exec "$1" -XX:TieredStopAtLevel=1 -cp "$(IFS=: && echo "${*:2}")" io.echofield.swarmkit.tools.it.healing.UnitStates

@@ -1,0 +1,324 @@
+package io.echofield.swarmkit.tools.it.harness;
+
+import static io.echofield.swarmkit.testing.Waits.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.app.RunningAgents;
+import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.testing.Waits;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/**
+ * A user at a terminal: a home of its own in a scratch folder, and the built distribution.
+ *
+ * <p>Everything started here is killed by its own process id when the lab closes, and whatever it
+ * left running too: all of it carries the scratch folder in its arguments. All limits count idle
+ * time, as {@link Waits} does.
+ */
+public final class Lab implements AutoCloseable {
+  public static final Duration START_MAX = Duration.ofSeconds(60);
+
+  /** Programs of tests end soon: with fewer methods compiled they need an eighth less time. */
+  public static final String SHORT_LIFE = "-XX:CompileThresholdScaling=10";
+
+  /** The JVM flags of every program of a test. Its agents ignore the load of the host. */
+  public static final String JAVA_FLAGS = SHORT_LIFE + " -Dechofield.fixed-load=0";
+
+  private static final long COMMAND_IDLE_SECONDS_MAX = 90;
+
+  private final Path folder;
+  private final Path home;
+  private final RunningAgents agents;
+  private final List<Process> started = new CopyOnWriteArrayList<>();
+  private String javaFlags = JAVA_FLAGS;
+
+  /** What a command left: its exit code and both streams. */
+  public record Result(int exit, String out, String err) {
+    public AnswerFields json() {
+      try {
+        return new AnswerFields(JSON.std.mapFrom(out));
+      } catch (IOException e) {
+        throw new AssertionError("no JSON on stdout: " + this, e);
+      }
+    }
+  }
+
+  public Lab(Path folder) {
+    this.folder = folder;
+    this.home = Path.of(System.getProperty("echofield.home"));
+    this.agents =
+        RunningAgents.of(
+            new Surroundings(
+                Map.of("XDG_RUNTIME_DIR", folder.toString(), "ECHOFIELD_RUN", service().toString()),
+                folder,
+                folder,
+                "lab",
+                folder.resolve("none.yaml")));
+  }
+
+  public Path folder() {
+    return folder;
+  }
+
+  /** Where an agent of the lab that runs as a service makes itself known; not there by itself. */
+  public Path service() {
+    return folder.resolve("service");
+  }
+
+  /** Sets a system property for the programs that start from now on. */
+  public void property(String name, Object value) {
+    javaFlags += " -D" + name + "=" + value;
+  }
+
+  /** A data folder of a node. */
+  public Path data(String node) {
+    return folder.resolve("data").resolve(node);
+  }
+
+  /** The distribution under test. */
+  public Path home() {
+    return home;
+  }
+
+  /** Copies scripts of these tests: a machine that a test makes may not see the project. */
+  public static void copyScripts(Path folder, String... scripts) throws IOException {
+    for (String script : scripts) {
+      Path file = folder.resolve(script);
+      Files.createDirectories(file.getParent());
+      try (InputStream text = Lab.class.getResourceAsStream("/" + script)) {
+        Files.copy(text, file);
+      }
+    }
+  }
+
+  /** The command as root: by sudo where the tests run as somebody else. */
+  public static List<String> asRoot(List<String> command) {
+    List<String> words = new ArrayList<>();
+    if (!System.getProperty("user.name").equals("root")) {
+      words.addAll(List.of("sudo", "-n", "env", "ECHOFIELD_JAVA_OPTS=" + JAVA_FLAGS));
+    }
+    words.addAll(command);
+    return words;
+  }
+
+  /** Runs the command to its end. */
+  public Result run(String... arguments) throws IOException, InterruptedException {
+    return runLong(COMMAND_IDLE_SECONDS_MAX, arguments);
+  }
+
+  /** Runs a command that may be idle for longer than others. */
+  public Result runLong(long idleSecondsMax, String... arguments)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
+    command.add(home.resolve("bin/echofield").toString());
+    command.addAll(List.of(arguments));
+    return runProgram(command, idleSecondsMax);
+  }
+
+  public Result runProgram(List<String> command) throws IOException, InterruptedException {
+    return runProgram(command, COMMAND_IDLE_SECONDS_MAX);
+  }
+
+  public Result runProgram(List<String> command, long idleSecondsMax)
+      throws IOException, InterruptedException {
+    Path out = Files.createTempFile(folder, "out", "");
+    Path err = Files.createTempFile(folder, "err", "");
+    Process process = start(command, out, err);
+    try {
+      if (!Waits.ends(process, Duration.ofSeconds(idleSecondsMax))) {
+        throw new AssertionError(
+            command + " did not end: " + Files.readString(out) + Files.readString(err));
+      }
+      return new Result(process.exitValue(), Files.readString(out), Files.readString(err));
+    } finally {
+      process.destroyForcibly();
+    }
+  }
+
+  /** Starts the command and lets it run. */
+  public Process startCommand(Path out, Path err, String... arguments) throws IOException {
+    List<String> command = new ArrayList<>();
+    command.add(home.resolve("bin/echofield").toString());
+    command.addAll(List.of(arguments));
+    return start(command, out, err);
+  }
+
+  public Process start(List<String> command, Path out, Path err) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.directory(folder.toFile());
+    builder.redirectOutput(out.toFile()).redirectError(err.toFile());
+    builder.redirectInput(ProcessBuilder.Redirect.PIPE);
+    equip(builder.environment());
+    Process process = builder.start();
+    started.add(process);
+    return process;
+  }
+
+  /** An environment in which the user's own files are those of the scratch folder. */
+  public void equip(Map<String, String> environment) throws IOException {
+    Path temporary = Files.createDirectories(folder.resolve("tmp"));
+    environment
+        .keySet()
+        .removeIf(name -> name.startsWith("ECHOFIELD_") && !name.equals("ECHOFIELD_WORDS"));
+    environment.put("XDG_RUNTIME_DIR", folder.toString());
+    environment.put("HOME", folder.toString());
+    environment.put("ECHOFIELD_RUN", service().toString());
+    environment.put(
+        "ECHOFIELD_JAVA_OPTS",
+        "-Duser.home=" + folder + " -Djava.io.tmpdir=" + temporary + " " + javaFlags);
+    environment.putIfAbsent("JAVA_HOME", System.getProperty("java.home"));
+  }
+
+  /** Starts {@code agent run} for a node with its own data folder, and waits until it answers. */
+  public Node agent(String name, String... flags) throws IOException {
+    return agentIn(data(name), name, flags);
+  }
+
+  /** As {@link #agent}, with this data folder. */
+  public Node agentIn(Path data, String name, String... flags) throws IOException {
+    List<String> arguments =
+        new ArrayList<>(List.of("agent", "run", "--node-id", name, "--data-dir", data.toString()));
+    arguments.addAll(List.of(flags));
+    Path log = folder.resolve(name + "-" + started.size() + ".log");
+    return answering(name, data, startCommand(log, log, arguments.toArray(String[]::new)), log);
+  }
+
+  /** Waits until a started agent answers. */
+  public Node answering(String name, Path data, Process process, Path log) {
+    await(name + " answers", START_MAX)
+        .pollInterval(Duration.ofMillis(50))
+        .until(
+            () -> {
+              if (!process.isAlive()) {
+                throw new AssertionError(name + " ended: " + Files.readString(log, UTF_8));
+              }
+              return calls(data).isPresent();
+            });
+    return new Node(name, process, calls(data).orElseThrow(), log);
+  }
+
+  /** All agents that run for the lab's user, whoever started them. */
+  public List<Node> registered() {
+    List<Node> nodes = new ArrayList<>();
+    for (RunningAgent agent : agents.list()) {
+      calls(agent)
+          .ifPresent(calls -> nodes.add(new Node(agent.node().text(), null, calls, folder)));
+    }
+    return nodes;
+  }
+
+  private Optional<AgentCalls> calls(Path data) {
+    return agents.find(Optional.empty(), Optional.of(data)).stream()
+        .findFirst()
+        .flatMap(Lab::calls);
+  }
+
+  /** Empty if it is gone again. */
+  private static Optional<AgentCalls> calls(RunningAgent agent) {
+    try {
+      return Optional.of(agent.calls((int) Waits.ample().toMillis()));
+    } catch (IOException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Processes of this machine that carry the scratch folder in their arguments. */
+  public List<ProcessHandle> leftovers() {
+    return ProcessHandle.allProcesses()
+        .filter(process -> process.pid() != ProcessHandle.current().pid())
+        .filter(process -> commandLine(process).contains(folder.toString()))
+        .toList();
+  }
+
+  /**
+   * Returns the whole command line of a process; empty if it has ended. {@link ProcessHandle#info}
+   * cuts it after 4,096 bytes, which the class path alone can fill.
+   */
+  public static String commandLine(ProcessHandle process) {
+    try {
+      byte[] words = Files.readAllBytes(Path.of("/proc", Long.toString(process.pid()), "cmdline"));
+      return new String(words, UTF_8).replace('\0', ' ');
+    } catch (IOException ended) {
+      return "";
+    }
+  }
+
+  @Override
+  public void close() {
+    started.forEach(Process::destroyForcibly);
+    leftovers().forEach(ProcessHandle::destroyForcibly);
+    await("nothing of the lab runs", START_MAX).until(() -> leftovers().isEmpty());
+  }
+
+  /** A running agent of the lab. */
+  public record Node(String name, Process process, AgentCalls calls, Path log) {
+    public AnswerFields ask(String verb, Map<String, Object> arguments) {
+      ApiAnswer answer = calls.call(verb, arguments);
+      if (answer.isError()) {
+        throw new AssertionError(name + " " + verb + ": " + answer.document());
+      }
+      return new AnswerFields(answer.document());
+    }
+
+    public String addNotify(String text) {
+      return ask("task.add", Map.of("action", "notify", "params", Map.of("text", text))).text("id");
+    }
+
+    public String ledger() {
+      return ask("ledger.hash", Map.of()).text("ledger");
+    }
+
+    public List<String> taskIds() {
+      return ask("task.list", Map.of()).docs("tasks").stream().map(t -> t.text("id")).toList();
+    }
+
+    /** A word for how it sees a peer, empty if it never heard of it. */
+    public String sees(String peer) {
+      return ask("node.list", Map.of()).docs("nodes").stream()
+          .filter(node -> node.text("node").equals(peer))
+          .map(node -> node.text("state"))
+          .findFirst()
+          .orElse("");
+    }
+
+    /** The port of its own broker, once it listens. */
+    public int brokerPort() {
+      return await(name + "'s broker listens", START_MAX)
+          .until(
+              () -> {
+                String broker = ask("status", Map.of()).text("broker");
+                return broker.endsWith(" running")
+                    ? Integer.parseInt(broker.replaceAll(".*:(\\d+) .*", "$1"))
+                    : 0;
+              },
+              port -> port > 0);
+    }
+
+    /** As by a power cut, and returns when it is dead. */
+    public void kill9() throws InterruptedException {
+      process.destroyForcibly().waitFor();
+    }
+
+    /** Ends it as a user would. */
+    public void stop() throws InterruptedException {
+      process.destroy();
+      if (!Waits.ends(process, START_MAX)) {
+        throw new AssertionError(name + " does not stop");
+      }
+    }
+  }
+}

@@ -1,0 +1,182 @@
+package io.echofield.swarmkit.tools.it.releases;
+
+import static io.echofield.swarmkit.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.machine.network.FreePort;
+import io.echofield.swarmkit.testing.Checkout;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.tools.it.harness.InLab;
+import io.echofield.swarmkit.tools.it.harness.Lab;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The whole program of release 3775dedd, with its broker and libraries, beside that of today. */
+@Needs.Releases
+class PreviousReleaseIT extends InLab {
+  private Path then;
+  private Path now;
+
+  @BeforeEach
+  void build() throws Exception {
+    Path script = Checkout.ROOT.resolve("tools/lib/check/release.sh");
+    Lab.Result built = lab.runProgram(List.of(script.toString(), "3775dedd"), 600);
+    assertThat(built.exit()).as("%s", built).isZero();
+    then = Path.of(built.out().strip());
+    now = lab.home();
+  }
+
+  @Test
+  void anEncryptedSwarmThatForgetsIsUpgradedOneMachineAtATime() throws Exception {
+    Lab.Node base = start(then, "base");
+    Lab.Node van = start(then, "van");
+    int port = FreePort.find();
+    type(then, "swarm create Sea --encrypt --keep 100 --yes -n base --port " + port);
+    String code = type(then, "swarm invite van -n base").out().strip().split(" ")[2];
+    type(then, "join " + code + " -n van --link mqtts://localhost:" + port);
+    String forgotten = forgetATask(base, van);
+
+    van.stop();
+    van = start(now, "van");
+    String order = order(then);
+    String build = type(now, "version -o json").json().text("version");
+    assertThat(build).matches("\\d+\\.\\d+\\.\\d+(-dev)?\\+[0-9a-f]{8}(\\.[0-9a-f]{4})?");
+    awaitVersions(base, "0.1.0", build);
+    awaitVersions(van, "0.1.0", build);
+    assertThat(type(now, "task output " + order + " --wait -n base").out()).contains("van");
+
+    base.stop();
+    base = start(now, "base");
+    order(now);
+    awaitVersions(base, build, build);
+    assertThat(base.taskIds()).contains(order);
+    assertThat(type(now, "task show " + forgotten + " -n base").out()).contains("the very first");
+    type(now, "ledger verify -n base");
+
+    van.stop();
+    Path maps = Files.createDirectory(folder.resolve("maps"));
+    Files.writeString(
+        lab.data("van").resolve("accept.yaml"), "accept: {files: ['" + maps + "']}\n");
+    van = start(then, "van");
+    order(now);
+    awaitVersions(base, build, "0.1.0");
+    filesTravelBothWays(maps);
+    van.stop();
+    Path version = folder.resolve("version");
+    for (String text : List.of("older ".repeat(500_000), "newer")) {
+      type(
+          now,
+          "file put " + Files.writeString(version, text) + " --on van --to " + maps + " -n base");
+    }
+    van = start(then, "van");
+    Lab.Node sender = base;
+    await("the last put wins there too", Lab.START_MAX)
+        .until(
+            () ->
+                sender.ask("file.list", Map.of()).docs("transfers").stream()
+                    .filter(one -> one.text("subject").endsWith("/version"))
+                    .map(one -> one.text("status"))
+                    .toList()
+                    .equals(List.of("done", "cancelled")));
+    assertThat(maps.resolve("version")).hasContent("newer");
+    theBaseSaysWhatTheEarlierReleaseCannotDo(base);
+    awaitEqual(base, van);
+    van.stop();
+  }
+
+  /** The put has the parameter for the mode, and the small file is requested with its hashes. */
+  private void filesTravelBothWays(Path maps) throws Exception {
+    Path large = Files.writeString(folder.resolve("large"), "0123456789".repeat(30_000));
+    Files.setPosixFilePermissions(large, PosixFilePermissions.fromString("rw-------"));
+    type(now, "file put " + large + " --on van --to " + maps + " --wait -n base");
+    assertThat(maps.resolve("large")).hasSameBinaryContentAs(large);
+    Files.writeString(maps.resolve("small"), "from the van");
+    Path back = Files.createDirectory(folder.resolve("back"));
+    for (String name : List.of("large", "small")) {
+      type(now, "file get van " + maps.resolve(name) + " --to " + back + " -n base");
+      assertThat(back.resolve(name)).hasSameBinaryContentAs(maps.resolve(name));
+    }
+  }
+
+  private void theBaseSaysWhatTheEarlierReleaseCannotDo(Lab.Node base) throws Exception {
+    type(then, "config accept scripts -n van");
+    base.ask(
+        "config.share",
+        Map.of(
+            "text",
+            "scripts: [hang]\nschedules: [{do: hang, every: 366d, parallel: true}]\n",
+            "scripts",
+            Map.of("hang", "#!/bin/sh\nexec sleep 500\n")));
+    await(Lab.START_MAX)
+        .until(() -> base.ask("config.shared", Map.of()).toString().contains("ignores parallel"));
+    assertThat(type(now, "config shared -n base").out()).contains("ignores parallel");
+
+    String id =
+        base.ask("task.add", Map.of("action", "hang", "on", "van", "unchecked", true)).text("id");
+    await(Lab.START_MAX)
+        .until(
+            () ->
+                base.ask("task.show", Map.of("id", id))
+                    .doc("task")
+                    .text("status")
+                    .equals("running"));
+    Lab.Result cancelled = lab.runProgram(command(now, "task cancel " + id + " --wait -n base"));
+    assertThat(cancelled.exit()).isOne();
+    assertThat(cancelled.err()).contains("runs on");
+  }
+
+  private static String forgetATask(Lab.Node base, Lab.Node van) {
+    String first = base.addNotify("the very first");
+    awaitEqual(base, van);
+    IntStream.range(0, 150).forEach(number -> base.addNotify("number " + number));
+    await("both forget the first task", Lab.START_MAX)
+        .until(() -> !base.taskIds().contains(first) && !van.taskIds().contains(first));
+    return first;
+  }
+
+  private static void awaitEqual(Lab.Node base, Lab.Node van) {
+    await("equal ledgers", Lab.START_MAX).until(() -> base.ledger().equals(van.ledger()));
+  }
+
+  private static void awaitVersions(Lab.Node asked, String base, String van) {
+    await(Lab.START_MAX)
+        .untilAsserted(
+            () ->
+                assertThat(asked.ask("node.list", Map.of()).docs("nodes"))
+                    .extracting(node -> node.text("node") + " " + node.text("version"))
+                    .containsExactlyInAnyOrder("base " + base, "van " + van));
+  }
+
+  private String order(Path home) throws Exception {
+    return type(home, "task add collect-diagnostics --on van --wait -n base -o json")
+        .json()
+        .doc("task")
+        .text("id");
+  }
+
+  private Lab.Node start(Path home, String name) throws IOException {
+    Path log = Files.createTempFile(folder, name, ".log");
+    String line = "agent run --sync-interval 1s -n " + name + " --data-dir " + lab.data(name);
+    return lab.answering(name, lab.data(name), lab.start(command(home, line), log, log), log);
+  }
+
+  private Lab.Result type(Path home, String line) throws Exception {
+    Lab.Result result = lab.runProgram(command(home, line));
+    assertThat(result.exit()).as("%s: %s", line, result).isZero();
+    return result;
+  }
+
+  private static List<String> command(Path home, String line) {
+    Stream<String> program =
+        Stream.of("env", "ECHOFIELD_CLASS_ARCHIVE=use", home + "/bin/echofield");
+    return Stream.concat(program, Stream.of(line.split(" "))).toList();
+  }
+}
