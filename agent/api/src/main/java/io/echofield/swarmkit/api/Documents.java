@@ -3,6 +3,7 @@ package io.echofield.swarmkit.api;
 import io.echofield.swarmkit.core.time.WallTime;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Optional;
 
 /** Builds the parts that all JSON documents of the API have in common. */
 public final class Documents {
@@ -16,6 +17,23 @@ public final class Documents {
     return new Row().with("schema", "echofield." + call + "/1");
   }
 
+  /** Returns the document of a call with the fields of a record. */
+  public static Row of(String call, Record content) {
+    Row document = of(call);
+    document.putAll(JsonRecords.write(content));
+    return document;
+  }
+
+  /** Returns a text for a field that is left out if it is empty. */
+  public static Optional<String> unlessEmpty(String text) {
+    return text.isEmpty() ? Optional.empty() : Optional.of(text);
+  }
+
+  /** Returns {@code true} for a field that is left out if it is false. */
+  public static Optional<Boolean> unlessFalse(boolean flag) {
+    return flag ? Optional.of(true) : Optional.empty();
+  }
+
   /** Adds the state, reason and next step of a link of a node that is not running. */
   public static void putStopped(Map<String, Object> link) {
     link.put("state", "down");
@@ -25,6 +43,18 @@ public final class Documents {
 
   public static String time(long wallMillis) {
     return Instant.ofEpochMilli(wallMillis).toString();
+  }
+
+  /** Returns a time, unless the clock was not set then. */
+  public static Optional<String> knownTime(long wallMillis) {
+    return WallTime.isPossible(wallMillis) ? Optional.of(time(wallMillis)) : Optional.empty();
+  }
+
+  /** Returns an age in seconds, unless the clock was not set at that time. */
+  public static Optional<Long> age(long wallMillis, long nowMillis) {
+    return WallTime.isPossible(wallMillis)
+        ? Optional.of(Math.max(0, (nowMillis - wallMillis) / 1_000))
+        : Optional.empty();
   }
 
   /** Adds {@code since}, unless the clock was not set then. */

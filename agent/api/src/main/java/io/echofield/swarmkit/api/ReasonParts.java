@@ -1,13 +1,30 @@
 package io.echofield.swarmkit.api;
 
+import io.echofield.swarmkit.api.JsonRecords.Inlined;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Chooses the parts of the words for reasons of tasks, rules and problems. Pure. */
-public final class ReasonParts {
-  private ReasonParts() {}
+/**
+ * The reason of a task or rule as programs read it. The static methods choose the words for people.
+ *
+ * @param command what to type, if anything helps
+ */
+public record ReasonParts(String code, Map<String, Object> fields, Optional<String> command)
+    implements Inlined {
+  public static ReasonParts of(Reason reason) {
+    return new ReasonParts(
+        reason.code().word(),
+        MessageCatalog.fields(reason),
+        part(reason.cause("waits").orElse(reason), MessageCatalog.COMMAND));
+  }
+
+  /** Returns a part of the words, such as {@code next}, if the reason has it. */
+  public static Optional<String> part(Reason reason, String part) {
+    return Documents.unlessEmpty(MessageCatalog.of(reason, part));
+  }
 
   /** Returns the words for lists. */
   public static String brief(Reason reason) {
@@ -27,16 +44,11 @@ public final class ReasonParts {
 
   /** Adds a reason as programs read it. */
   public static void put(Map<String, Object> document, Reason reason) {
-    document.put("code", reason.code().word());
-    document.put("fields", MessageCatalog.fields(reason));
-    put(document, MessageCatalog.COMMAND, reason.cause("waits").orElse(reason));
+    document.putAll(JsonRecords.write(of(reason)));
   }
 
   /** Adds a part of the words under its name, if the reason has it. */
   public static void put(Map<String, Object> document, String part, Reason reason) {
-    String text = MessageCatalog.of(reason, part);
-    if (!text.isEmpty()) {
-      document.put(part, text);
-    }
+    part(reason, part).ifPresent(text -> document.put(part, text));
   }
 }
