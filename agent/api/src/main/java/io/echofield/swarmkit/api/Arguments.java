@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.api;
 
+import io.echofield.swarmkit.core.ledger.Body;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
@@ -88,5 +89,10 @@ public final class Arguments {
       map.forEach((key, value) -> texts.put(String.valueOf(key), String.valueOf(value)));
     }
     return texts;
+  }
+
+  /** Returns whether a text can be the ID of a request, which becomes the salt of its task. */
+  public static boolean isRequestId(String text) {
+    return text.matches("[0-9a-f]{" + 2 * Body.Create.SALT_BYTES + "}");
   }
 }

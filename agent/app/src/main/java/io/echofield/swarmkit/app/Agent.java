@@ -73,7 +73,7 @@ public final class Agent implements NodeHost, AutoCloseable {
   private final boolean live;
   private final List<FeatureModule> features = Features.modules();
   private final ChangeGate gate = new ChangeGate();
-  private final AgentCalls api = new CallRouter(this, gate);
+  private final CallRouter api = new CallRouter(this, gate);
   private final EventListeners listeners = new EventListeners();
   private final CompletableFuture<Optional<Throwable>> ended = new CompletableFuture<>();
   private final AtomicBoolean closed = new AtomicBoolean();

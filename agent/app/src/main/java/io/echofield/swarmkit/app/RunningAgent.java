@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.call.HttpAgentCalls;
 import io.echofield.swarmkit.app.agents.ApiToken;
+import io.echofield.swarmkit.app.agents.RepeatableCalls;
 import io.echofield.swarmkit.app.agents.TimedFileReads;
 import io.echofield.swarmkit.core.id.NodeId;
 import java.io.IOException;
@@ -57,6 +58,11 @@ public record RunningAgent(
                 stranger.isPresent()
                     ? ApiToken.read(tokenFile, stranger.get())
                     : ApiToken.read(tokenFile));
-    return new HttpAgentCalls(http.host(), http.port(), token.hex(), timeoutMillis);
+    return new HttpAgentCalls(
+        http.host(),
+        http.port(),
+        token.hex(),
+        timeoutMillis,
+        call -> RepeatableCalls.include(tokenFile, call));
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.call.CallSignature;
-import io.echofield.swarmkit.api.call.SupportedCalls;
+import io.echofield.swarmkit.api.call.DeclaredCalls;
 import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,7 +27,8 @@ class RefusedArgumentsIT {
         assertThat(answer.text("next")).startsWith("it means: 0 to 9");
       }
       List<ApiAnswer> answers = new ArrayList<>();
-      for (CallSignature call : SupportedCalls.ALL) {
+      for (CallSignature call :
+          ((DeclaredCalls) agent.api()).signatures().filter(CallSignature::isSupported).toList()) {
         answers.add(agent.api().call(call.name(), Map.of("colour", "red")));
         for (CallSignature.Argument argument : call.arguments()) {
           answers.add(agent.api().call(call.name(), Map.of(argument.name(), List.of("x"))));

@@ -10,10 +10,10 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.api.call.DeclaredCalls;
 import io.echofield.swarmkit.api.call.HttpAgentCalls;
-import io.echofield.swarmkit.api.call.IdempotentCalls;
-import io.echofield.swarmkit.api.call.SupportedCalls;
 import io.echofield.swarmkit.app.agents.ApiToken;
+import io.echofield.swarmkit.app.agents.RepeatableCalls;
 import io.echofield.swarmkit.feature.pause.Pauses;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
@@ -29,6 +29,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -61,7 +62,7 @@ class SupportedCallsIT {
 
   @Test
   void answersHaveTheFieldsThatThePageNames() {
-    for (CallSignature call : SupportedCalls.ALL) {
+    for (CallSignature call : signatures(agent).filter(CallSignature::isSupported).toList()) {
       ApiAnswer answer = ok(agent, call.name(), arguments(call));
 
       assertThat(answer.document().keySet())
@@ -231,7 +232,7 @@ class SupportedCallsIT {
       values.putAll(Map.of("text", "health: {checks: {service: {web: running}}}", "dry_run", true));
       List<Object> before = traces(own, id, folder.resolve("hub"));
 
-      for (CallSignature form : signatures(own).filter(one -> !one.deed().isEmpty()).toList()) {
+      for (CallSignature form : signatures(own).filter(one -> !one.change().isEmpty()).toList()) {
         Map<String, Object> arguments = new HashMap<>(values);
         arguments.keySet().removeIf(key -> !key.equals("dry_run") && !takes(form, key));
         if (!form.name().equals("task.add")) {
@@ -250,33 +251,84 @@ class SupportedCallsIT {
   }
 
   @Test
-  void everyCallOfAFeatureBoundsItsArgumentsAndNamesUnknownOnes() {
-    List<CallSignature> forms = agent.node().features().signatures().toList();
+  void everyCallBoundsItsArgumentsAndNamesUnknownOnes() {
+    List<CallSignature> forms = signatures(agent).toList();
 
-    assertThat(forms).extracting(CallSignature::name).contains("agent.pause", "sync.take");
+    assertThat(forms).extracting(CallSignature::name).contains("agent.pause", "task.add", "join");
     for (CallSignature form : forms) {
       for (Argument argument : form.arguments()) {
-        ApiAnswer answer =
-            agent
-                .api()
-                .call(
-                    form.name(), Map.of(argument.name(), "x".repeat(argument.charactersMax() + 1)));
-        assertThat(answer.exit()).isEqualTo(Exit.USAGE);
-        assertThat(answer.text("error")).contains(argument.name()).hasSizeLessThan(100);
+        String text = "x".repeat(argument.charactersMax() + 1);
+        for (Object value : List.of(text, List.of(text), Map.of(text, "x"))) {
+          ApiAnswer answer = agent.api().call(form.name(), Map.of(argument.name(), value));
+          assertThat(answer.exit()).isEqualTo(Exit.USAGE);
+          assertThat(answer.text("error")).contains(argument.name()).hasSizeLessThan(100);
+        }
       }
       Map<String, Object> unknown = Map.of("colour", "red", "dry_run", true);
       assertThat(
               agent.api().call(form.name(), unknown).document().get("ignored_arguments").toString())
           .as(form.name())
           .contains("colour");
-      boolean reads =
-          IdempotentCalls.contains(form.name(), Map.of()) || form.name().equals("config.shared");
-      assertThat(reads || !form.deed().isEmpty()).as(form.name()).isTrue();
     }
   }
 
+  @Test
+  void noTwoCallsHaveOneName() {
+    assertThat(signatures(agent).map(CallSignature::name)).doesNotHaveDuplicates();
+  }
+
+  /** A call that joins these lists gives browsers a new right: read docs/SECURITY.md first. */
+  @Test
+  void theDashboardMayMakeOnlyTheseCalls() {
+    assertThat(names(one -> one.caller() == CallSignature.Caller.READER))
+        .containsExactlyInAnyOrder(
+            "overview",
+            "log.list",
+            "health.show",
+            "health.history",
+            "why.health",
+            "task.list",
+            "task.show",
+            "task.history",
+            "task.output",
+            "file.list",
+            "why.task",
+            "schedule.list",
+            "node.list",
+            "link.list",
+            "outbox.list");
+    assertThat(names(one -> one.caller() == CallSignature.Caller.LOGIN))
+        .containsExactlyInAnyOrder(
+            "task.add",
+            "task.approve",
+            "task.retry",
+            "task.cancel",
+            "ack",
+            "node.away",
+            "node.back",
+            "agent.pause",
+            "agent.resume",
+            "swarm.resume",
+            "task.actions",
+            "task.check");
+  }
+
+  @Test
+  void commandsLearnFromTheAgentWhichCallsTheyMayRepeat() {
+    Path token = ApiToken.file(agent.configured().dataDir());
+
+    assertThat(Stream.of("status", "task.list", "schedule.list", "stop", "sync.take"))
+        .allMatch(call -> RepeatableCalls.include(token, call));
+    assertThat(Stream.of("task.add", "swarm.invite", "agent.pause", "task", ""))
+        .noneMatch(call -> RepeatableCalls.include(token, call));
+  }
+
+  private static Stream<String> names(Predicate<CallSignature> wanted) {
+    return signatures(agent).filter(wanted).map(CallSignature::name);
+  }
+
   private static Stream<CallSignature> signatures(Agent of) {
-    return Stream.concat(CallSignature.all(), of.node().features().signatures());
+    return ((DeclaredCalls) of.api()).signatures();
   }
 
   private static boolean takes(CallSignature form, String key) {
@@ -336,7 +388,7 @@ class SupportedCallsIT {
 
   private static AgentCalls overHttp() throws IOException {
     return new HttpAgentCalls(
-        "127.0.0.1", agent.httpPort(), token(), (int) Waits.ample().toMillis());
+        "127.0.0.1", agent.httpPort(), token(), (int) Waits.ample().toMillis(), any -> false);
   }
 
   private static String token() throws IOException {

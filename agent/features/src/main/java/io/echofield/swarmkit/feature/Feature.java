@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature;
 
 import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.List;

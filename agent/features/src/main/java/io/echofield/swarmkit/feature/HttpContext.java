@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.feature;
 
-import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.call.ApiServer;
+import io.echofield.swarmkit.api.call.DeclaredCalls;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.setting.SettingValues;
 import java.net.InetSocketAddress;
@@ -23,7 +23,7 @@ import javax.net.ssl.SSLContext;
 public record HttpContext(
     ApiServer server,
     String url,
-    AgentCalls calls,
+    DeclaredCalls calls,
     Supplier<NodeDriver> driver,
     Path dataDir,
     SettingValues settings,

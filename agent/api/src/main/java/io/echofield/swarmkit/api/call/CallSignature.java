@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.api.call;
 
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Row;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -7,17 +9,41 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a call takes, changes and answers.
+ * What a call takes, changes and answers, and who may make it.
  *
- * @param answer what the answer has, with the names of its fields in backquotes
- * @param deed what the call changes, such as {@code cancel the task}; empty if it only reads
+ * @param answer for docs/reference/http.md, with the names of the fields in backquotes; empty if
+ *     other programs cannot rely on the call
+ * @param change such as {@code cancel the task}; empty if the call only reads
+ * @param isRepeatable whether making it twice does no more than making it once
  */
-public record CallSignature(String name, List<Argument> arguments, String answer, String deed) {
+public record CallSignature(
+    String name,
+    List<Argument> arguments,
+    String answer,
+    String change,
+    boolean isRepeatable,
+    Caller caller) {
+  /** Who may make a call, beside commands and programs that have the agent's token. */
+  public enum Caller {
+    /** Nobody else. Right for all that changes members, keys, settings or logins. */
+    TOKEN_ONLY,
+    /** A browser that an operator has logged in. */
+    LOGIN,
+    /** Anybody with the link to the dashboard. */
+    READER
+  }
+
+  public CallSignature {
+    if (caller == Caller.READER && !change.isEmpty()) {
+      throw new IllegalArgumentException(name + " changes something, so it is not for readers");
+    }
+  }
+
   /** The bound of an argument that has no other one. */
   static final int USUAL_CHARACTERS_MAX = 4_096;
 
   /** The bound of lists, objects and short files. */
-  static final int LONG_CHARACTERS_MAX = 65_536;
+  public static final int LONG_CHARACTERS_MAX = 65_536;
 
   /** The JSON type of an argument. */
   public enum JsonType {
@@ -59,27 +85,27 @@ public record CallSignature(String name, List<Argument> arguments, String answer
    */
   public record Argument(String name, JsonType type, String help, int charactersMax, String needs) {
     public static Argument text(String name) {
-      return of(name, JsonType.TEXT, "");
+      return of(name, JsonType.TEXT);
     }
 
     public static Argument number(String name) {
-      return of(name, JsonType.NUMBER, "");
+      return of(name, JsonType.NUMBER);
     }
 
     public static Argument flag(String name) {
-      return of(name, JsonType.FLAG, "");
+      return of(name, JsonType.FLAG);
     }
 
     public static Argument list(String name) {
-      return of(name, JsonType.LIST, "");
+      return of(name, JsonType.LIST);
     }
 
     public static Argument texts(String name) {
-      return of(name, JsonType.TEXTS, "");
+      return of(name, JsonType.TEXTS);
     }
 
     public static Argument time(String name) {
-      return of(name, JsonType.TIME, "");
+      return of(name, JsonType.TIME);
     }
 
     /** Returns a string that holds a whole file or record. */
@@ -87,47 +113,75 @@ public record CallSignature(String name, List<Argument> arguments, String answer
       return text(name).upTo(ApiServer.BODY_BYTES_MAX);
     }
 
-    static Argument of(String name, JsonType type, String help) {
+    private static Argument of(String name, JsonType type) {
       boolean several = type == JsonType.LIST || type == JsonType.TEXTS;
-      return new Argument(
-          name, type, help, several ? LONG_CHARACTERS_MAX : USUAL_CHARACTERS_MAX, "");
+      return new Argument(name, type, "", several ? LONG_CHARACTERS_MAX : USUAL_CHARACTERS_MAX, "");
     }
 
-    Argument upTo(int characters) {
+    /** Adds the meaning, for the reference and for errors. */
+    public Argument meaning(String text) {
+      return new Argument(name, type, text, charactersMax, needs);
+    }
+
+    public Argument upTo(int characters) {
       return new Argument(name, type, help, characters, needs);
     }
 
-    Argument onlyWith(String other) {
+    public Argument onlyWith(String other) {
       return new Argument(name, type, help, charactersMax, other);
     }
   }
 
-  /** Returns the signature of a call that changes nothing; see {@link #changing}. */
+  /** Returns the signature of a call that changes nothing and needs the agent's token. */
   public static CallSignature of(String name, Argument... arguments) {
-    return new CallSignature(name, List.of(arguments), "", "");
-  }
-
-  /** Returns the signatures of the supported calls, and of all others that no feature brings. */
-  public static Stream<CallSignature> all() {
-    return Stream.concat(SupportedCalls.ALL.stream(), CommandCalls.ALL.stream());
-  }
-
-  public static Optional<CallSignature> named(String name) {
-    return all().filter(form -> form.name.equals(name)).findFirst();
+    return new CallSignature(name, List.of(arguments), "", "", true, Caller.TOKEN_ONLY);
   }
 
   /** Marks a call that changes something, such as {@code cancel the task}, for dry runs. */
   public CallSignature changing(String what) {
-    return new CallSignature(name, arguments, answer, what);
+    return new CallSignature(name, arguments, answer, what, false, caller);
+  }
+
+  /** As {@link #changing}, for a call that a client may repeat if it got no answer. */
+  public CallSignature changingRepeatably(String what) {
+    return new CallSignature(name, arguments, answer, what, true, caller);
+  }
+
+  /** Promises the call to other programs in all later releases, with such an answer. */
+  public CallSignature supported(String described) {
+    return new CallSignature(name, arguments, described, change, isRepeatable, caller);
+  }
+
+  public boolean isSupported() {
+    return !answer.isEmpty();
+  }
+
+  /** Lets the dashboard make the call, for anybody who has its link. */
+  public CallSignature forReaders() {
+    return new CallSignature(name, arguments, answer, change, isRepeatable, Caller.READER);
+  }
+
+  /** Lets the dashboard make the call in a browser that an operator has logged in. */
+  public CallSignature forLogins() {
+    return new CallSignature(name, arguments, answer, change, isRepeatable, Caller.LOGIN);
   }
 
   /** Adds the arguments of a {@code MachineChoice}. */
   public CallSignature forMachines() {
     Stream<Argument> choice =
-        Stream.of(
-            Argument.flag("all"), Argument.text("on"), Argument.of("labels", JsonType.TEXTS, ""));
+        Stream.of(Argument.flag("all"), Argument.text("on"), Argument.texts("labels"));
     return new CallSignature(
-        name, Stream.concat(arguments.stream(), choice).toList(), answer, deed);
+        name,
+        Stream.concat(arguments.stream(), choice).toList(),
+        answer,
+        change,
+        isRepeatable,
+        caller);
+  }
+
+  /** Returns the answer of a dry run that only names the change. */
+  public Row would() {
+    return Documents.of("dry-run").with("would", change);
   }
 
   /** Whether it has the arguments of {@link #forMachines}. */
@@ -135,7 +189,7 @@ public record CallSignature(String name, List<Argument> arguments, String answer
     return argument("all").isPresent() && argument("on").isPresent();
   }
 
-  Optional<Argument> argument(String key) {
+  public Optional<Argument> argument(String key) {
     return arguments.stream().filter(one -> one.name().equals(key)).findFirst();
   }
 

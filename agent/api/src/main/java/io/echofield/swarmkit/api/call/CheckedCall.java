@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * Compares the arguments of one call with its {@link CallSignature}, before anything is done.
@@ -46,7 +47,7 @@ public final class CheckedCall {
   /** Answers a call whose arguments were checked. */
   public interface Answerer {
     /** With {@code dryRun} it must change nothing. */
-    ApiAnswer answer(CallSignature form, Map<String, Object> arguments, boolean dryRun);
+    ApiAnswer answer(Map<String, Object> arguments, boolean dryRun);
   }
 
   private final CallSignature form;
@@ -69,25 +70,17 @@ public final class CheckedCall {
   /**
    * Refuses a call, or lets {@code answerer} answer it.
    *
-   * @param form empty if there is no call of this name
    * @param self the name of the node that is called
    */
   public static ApiAnswer answer(
-      String name,
-      Optional<CallSignature> form,
-      Map<String, Object> arguments,
-      NodeId self,
-      Answerer answerer) {
-    if (form.isEmpty()) {
-      return unknown(name);
-    }
-    CheckedCall call = new CheckedCall(form.get(), arguments);
+      CallSignature form, Map<String, Object> arguments, NodeId self, Answerer answerer) {
+    CheckedCall call = new CheckedCall(form, arguments);
     try {
       call.read(self);
     } catch (CallRefusal e) {
       return e.answer();
     }
-    ApiAnswer answer = answerer.answer(call.form, call.used, call.dryRun);
+    ApiAnswer answer = answerer.answer(call.used, call.dryRun);
     Row notes = call.notes();
     if (answer.isError() && !answer.document().containsKey("next")) {
       notes.withSaid("next", call.advice(answer));
@@ -105,14 +98,15 @@ public final class CheckedCall {
 
   /** Returns the fields that name the arguments of a call that takes none. */
   public static Map<String, Object> allIgnored(String verb, Map<String, Object> arguments) {
-    CheckedCall call = new CheckedCall(new CallSignature(verb, List.of(), "", ""), arguments);
+    CheckedCall call = new CheckedCall(CallSignature.of(verb), arguments);
     call.given.keySet().stream().limit(ARGUMENTS_MAX).forEach(call::ignoreUnknown);
     return call.notes();
   }
 
-  public static ApiAnswer unknown(String verb) {
+  /** Refuses a call that is none of the {@code known} ones. */
+  public static ApiAnswer unknown(String verb, Stream<CallSignature> known) {
     String shown = shown(verb);
-    List<String> names = SupportedCalls.ALL.stream().map(CallSignature::name).toList();
+    List<String> names = known.filter(CallSignature::isSupported).map(CallSignature::name).toList();
     String next =
         DidYouMean.of(shown, names).map(name -> "did you mean " + name + "? If not, ").orElse("");
     return ApiAnswer.error(
@@ -160,8 +154,8 @@ public final class CheckedCall {
           "leave out those that " + form.name() + " does not take");
     }
     given.forEach(this::read);
-    if (form.arguments().equals(SupportedCalls.TASK_ADD.arguments())) {
-      new MisspeltArguments(given, used, self).judge(this::ignore);
+    if (form.argument("unchecked").isPresent()) {
+      new MisspeltArguments(form, given, used, self).judge(this::ignore);
     }
     for (Argument argument : form.arguments()) {
       String other = argument.needs();
@@ -176,7 +170,7 @@ public final class CheckedCall {
     if (known.isPresent()) {
       requireBound(known.get(), value);
       take(known.get(), value);
-    } else if (!form.deed().isEmpty() && isDryRun(key)) {
+    } else if (!form.change().isEmpty() && isDryRun(key)) {
       takeDryRun(key, value);
     } else {
       ignoreUnknown(key);

@@ -14,6 +14,7 @@ import java.net.HttpURLConnection;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Calls a running agent over loopback HTTP. Any thread. */
 public final class HttpAgentCalls implements AgentCalls {
@@ -22,8 +23,12 @@ public final class HttpAgentCalls implements AgentCalls {
 
   private final String token;
   private final int timeoutMillis;
+  private final Predicate<String> isRepeatable;
 
-  public HttpAgentCalls(String host, int port, String token, int timeoutMillis) {
+  /** {@code isRepeatable} is asked about the name of a call that got no answer. */
+  public HttpAgentCalls(
+      String host, int port, String token, int timeoutMillis, Predicate<String> isRepeatable) {
+    this.isRepeatable = isRepeatable;
     this.place = (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     this.token = token;
     this.timeoutMillis = timeoutMillis;
@@ -43,7 +48,7 @@ public final class HttpAgentCalls implements AgentCalls {
     try {
       return receive(connection);
     } catch (IOException e) {
-      return IdempotentCalls.contains(call, arguments)
+      return Boolean.TRUE.equals(arguments.get("dry_run")) || isRepeatable.test(call)
           ? ApiAnswer.error(Exit.UNAVAILABLE, reason(e), next(e))
           : unanswered(call, reason(e));
     }

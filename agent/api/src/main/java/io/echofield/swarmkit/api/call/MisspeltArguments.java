@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.api.call;
 
+import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.api.call.CallSignature.JsonType;
-import io.echofield.swarmkit.api.task.TaskRequests;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.DidYouMean;
 import java.util.List;
@@ -18,8 +18,6 @@ import java.util.function.BiConsumer;
  * on another node, at another time or with other parameters than its author meant.
  */
 final class MisspeltArguments {
-  private static final CallSignature FORM = SupportedCalls.TASK_ADD;
-
   /** The arguments that decide where, when and how a task runs. */
   private static final List<String> DECISIVE =
       List.of("action", "params", "on", "labels", "expires_s", "after", "exclusive", "batch");
@@ -51,12 +49,15 @@ final class MisspeltArguments {
   /** A shorter word is one letter away from too many others. */
   private static final int MISSPELT_CHARACTERS_MIN = 5;
 
+  private final CallSignature form;
   private final Map<String, Object> given;
   private final Map<String, Object> used;
   private final NodeId self;
 
   /** {@code used}: those of the given arguments that the call would get. */
-  MisspeltArguments(Map<String, Object> given, Map<String, Object> used, NodeId self) {
+  MisspeltArguments(
+      CallSignature form, Map<String, Object> given, Map<String, Object> used, NodeId self) {
+    this.form = form;
     this.given = given;
     this.used = used;
     this.self = self;
@@ -73,7 +74,7 @@ final class MisspeltArguments {
     if (local && isSet("any") && !(given.get("any") instanceof Boolean)) {
       ignore.accept("any", "it must be true or false.");
     }
-    if (used.containsKey("request") && !TaskRequests.isId(used.get("request").toString())) {
+    if (used.containsKey("request") && !Arguments.isRequestId(used.get("request").toString())) {
       ignore.accept("request", "it must be 32 hex digits, so a repeated call adds another task.");
     }
     if (!isSet("unchecked")) {
@@ -82,7 +83,7 @@ final class MisspeltArguments {
   }
 
   private void requireHarmless(String key, Object value) {
-    Optional<Argument> known = FORM.argument(key);
+    Optional<Argument> known = form.argument(key);
     if (CheckedCall.isEmpty(value)) {
       return;
     } else if (known.isEmpty()) {
@@ -91,7 +92,7 @@ final class MisspeltArguments {
         throw new CallRefusal(
             Exit.USAGE,
             "task.add has no argument `%s`; did you mean `%s`?".formatted(key, meant.get()),
-            "it takes " + String.join(", ", FORM.argumentNames()));
+            "it takes " + String.join(", ", form.argumentNames()));
       }
     } else if (DECISIVE.contains(key) && !known.get().type().fits(used.get(key))) {
       throw new CallRefusal(
@@ -129,7 +130,7 @@ final class MisspeltArguments {
 
   /** Returns whether the task would be another one if the argument had this value. */
   private boolean wouldChange(String name, Object value) {
-    JsonType type = FORM.argument(name).orElseThrow().type();
+    JsonType type = form.argument(name).orElseThrow().type();
     if (name.equals("on")) {
       return !value.toString().equalsIgnoreCase(isAnyNode() ? "any" : self.text());
     } else if (type == JsonType.TEXTS) {

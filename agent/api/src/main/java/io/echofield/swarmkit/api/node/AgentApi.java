@@ -1,16 +1,23 @@
 package io.echofield.swarmkit.api.node;
 
-import io.echofield.swarmkit.api.AgentCalls;
+import static io.echofield.swarmkit.api.call.Call.answering;
+import static io.echofield.swarmkit.api.call.CallSignature.Argument.flag;
+import static io.echofield.swarmkit.api.call.CallSignature.Argument.text;
+import static io.echofield.swarmkit.api.call.CallSignature.Argument.time;
+
 import io.echofield.swarmkit.api.AgentInfo;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
-import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Lookup;
 import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.call.Call;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.api.call.CheckedCall;
+import io.echofield.swarmkit.api.call.DeclaredCalls;
 import io.echofield.swarmkit.api.problem.FleetHistory;
 import io.echofield.swarmkit.api.problem.NodeSnapshot;
 import io.echofield.swarmkit.api.problem.Problem;
@@ -44,16 +51,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Answers calls with the data of the node in this process. Any thread; each call waits for the
  * node's thread.
  */
-public final class AgentApi implements AgentCalls {
+public final class AgentApi implements DeclaredCalls {
   private static final long STREAM_ENTRIES = 32;
 
   /** {@code status} waits for the ledger hash if that costs at most so many tasks: some 50 ms. */
   private static final long HASH_COST_MAX = 1_024;
+
+  private static final Argument NODE = text("node");
+  private static final Argument UNTIL = time("until");
 
   private final NodeDriver driver;
 
@@ -63,7 +74,7 @@ public final class AgentApi implements AgentCalls {
   private final AgentInfo info;
   private final Runnable stop;
   private final FleetHistory memory = new FleetHistory();
-  private final SortedMap<String, Function<Arguments, ApiAnswer>> handlers = new TreeMap<>();
+  private final SortedMap<String, Call> calls = new TreeMap<>();
   private volatile Map<Author, LinkName> recalledLinks = Map.of();
 
   /**
@@ -78,43 +89,120 @@ public final class AgentApi implements AgentCalls {
     this.known = new AckCalls(client, memory, this::problems);
     this.info = info;
     this.stop = stop;
-    handlers.put("status", a -> status(a.flag("removed_links")));
-    handlers.put("node.list", a -> folded(this::nodeList));
-    handlers.put("node.forget", this::nodeForget);
-    handlers.put("node.match", a -> ask(node -> nodeMatch(node, MachineChoice.of(a))));
-    handlers.put("overview", this::overview);
-    handlers.put("link.list", a -> nodes(docs -> docs.links().list()));
-    handlers.put("link.show", a -> links(docs -> docs.show(a.optionalText("link"))));
-    handlers.put("outbox.list", a -> nodes(docs -> docs.links().outboxes()));
-    handlers.put("outbox.show", a -> links(docs -> docs.outbox(a.optionalText("link"))));
-    handlers.put("metrics", a -> metrics());
-    handlers.put("health.show", this::healthShow);
-    handlers.put("health.run", a -> client.command(new Command.CheckNow(), "health.run"));
-    handlers.put("ledger.hash", a -> folded(() -> ask(AgentApi::ledgerHash)));
-    handlers.put("ledger.heads", a -> ask(AgentApi::ledgerHeads));
-    handlers.put("ledger.compact", a -> ledgerCompact());
     this.tasks = new TaskCalls(client, info, actions, memory.alarmIndex());
-    handlers.putAll(tasks.handlers());
+    Stream.of(aboutNodes(), aboutLinks(), aboutHealth(), aboutLedger(), tasks.calls())
+        .flatMap(List::stream)
+        .forEach(call -> calls.put(call.name(), call.brief()));
+  }
+
+  private List<Call> aboutNodes() {
     AbsenceCalls absences = new AbsenceCalls(client, info, memory.alarmIndex());
-    handlers.put("node.away", absences::away);
-    handlers.put("node.back", absences::back);
-    handlers.put("ack", known::ack);
-    handlers.put("why.health", a -> whyHealth());
-    handlers.put("stop", a -> stopping());
+    return List.of(
+        answering(
+            CallSignature.of(
+                    "status",
+                    flag("removed_links").meaning("also list removed links with pending entries"))
+                .supported("`state`, `peers`, `links` and `problems` of this node"),
+            a -> status(a.flag("removed_links"))),
+        answering(
+            CallSignature.of(
+                    "overview",
+                    flag("quick").meaning("answer sooner; the counts of tasks may be missing"))
+                .supported(
+                    "`headline`, `problems`, `nodes` and `links` of the swarm, as this node sees it")
+                .forReaders(),
+            this::overview),
+        answering(
+            CallSignature.of("node.list")
+                .supported("`nodes`, each with node, state and reason")
+                .forReaders(),
+            a -> folded(this::nodeList)),
+        answering(
+            CallSignature.of("node.match").forMachines(),
+            a -> ask(node -> nodeMatch(node, MachineChoice.of(a)))),
+        answering(
+            CallSignature.of("node.forget", NODE).changing("forget the node"), this::nodeForget),
+        answering(
+            CallSignature.of("node.away", NODE, UNTIL)
+                .forMachines()
+                .changing("declare the node away")
+                .forLogins(),
+            absences::away),
+        answering(
+            CallSignature.of("node.back", NODE)
+                .forMachines()
+                .changing("declare the node back")
+                .forLogins(),
+            absences::back),
+        answering(CallSignature.of("stop").changingRepeatably("stop the agent"), a -> stopping()));
+  }
+
+  private List<Call> aboutLinks() {
+    return List.of(
+        answering(
+            CallSignature.of("link.list")
+                .supported(
+                    "`links`, each with name, state, reason and the number of pending entries")
+                .forReaders(),
+            a -> nodes(docs -> docs.links().list())),
+        answering(
+            CallSignature.of("link.show", text("link")),
+            a -> links(docs -> docs.show(a.optionalText("link")))),
+        answering(
+            CallSignature.of("outbox.list").forReaders(),
+            a -> nodes(docs -> docs.links().outboxes())),
+        answering(
+            CallSignature.of("outbox.show", text("link")),
+            a -> links(docs -> docs.outbox(a.optionalText("link")))));
+  }
+
+  private List<Call> aboutHealth() {
+    return List.of(
+        answering(
+            CallSignature.of("health.show", NODE.meaning("default: this one"))
+                .supported("`state`, `score` and `readings`, each with name, value and state")
+                .forReaders(),
+            this::healthShow),
+        answering(
+            CallSignature.of("health.run").changingRepeatably("run the health checks"),
+            a -> client.command(new Command.CheckNow(), "health.run")),
+        answering(CallSignature.of("why.health").forReaders(), a -> whyHealth()),
+        answering(CallSignature.of("metrics"), a -> metrics()),
+        answering(
+            CallSignature.of("ack", NODE, text("about"), UNTIL, text("reason"), flag("undo"))
+                .forMachines()
+                .changing("change which problems are known")
+                .forLogins(),
+            known::ack));
+  }
+
+  private List<Call> aboutLedger() {
+    return List.of(
+        answering(
+            CallSignature.of("ledger.hash")
+                .supported("`ledger`, equal on all nodes with the same `tasks`"),
+            a -> folded(() -> ask(AgentApi::ledgerHash))),
+        answering(CallSignature.of("ledger.heads"), a -> ask(AgentApi::ledgerHeads)),
+        answering(
+            CallSignature.of("ledger.compact").changingRepeatably("compact the ledger"),
+            a -> ledgerCompact()));
   }
 
   @Override
-  public ApiAnswer call(String call, Map<String, Object> arguments) {
-    Function<Arguments, ApiAnswer> answer = handlers.get(call);
-    if (answer == null) {
-      return CheckedCall.unknown(call);
-    }
+  public Stream<CallSignature> signatures() {
+    return calls.values().stream().map(Call::signature);
+  }
+
+  public Optional<Call> find(String name) {
+    return Optional.ofNullable(calls.get(name));
+  }
+
+  @Override
+  public ApiAnswer call(String name, Map<String, Object> arguments) {
     try {
-      return answer.apply(new Arguments(arguments));
-    } catch (CallRefusal e) {
-      return e.answer();
-    } catch (IllegalArgumentException e) {
-      return ApiAnswer.error(Exit.USAGE, e.getMessage(), "");
+      return find(name)
+          .map(call -> call.answer(arguments))
+          .orElseGet(() -> CheckedCall.unknown(name, signatures()));
     } catch (StoreRefusedException e) {
       return NodeClient.refused(e);
     }

@@ -8,6 +8,8 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Lookup;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.call.Call;
+import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
@@ -29,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
@@ -60,25 +61,42 @@ public final class TaskCalls {
     this.requests = new TaskRequests(client);
   }
 
-  /** Returns the calls by name. */
-  public SortedMap<String, Function<Arguments, ApiAnswer>> handlers() {
-    SortedMap<String, Function<Arguments, ApiAnswer>> handlers = new TreeMap<>();
-    handlers.put(
-        "task.add",
-        a -> requests.answer(a, () -> addOrCheck(a, add -> client.command(add, "task.add"))));
-    handlers.put(
-        "task.check",
-        a -> addOrCheck(a, add -> client.command(new Command.CheckTask(add), "task.check")));
-    handlers.put("task.actions", this::taskActions);
-    handlers.put("task.list", this::taskList);
-    handlers.put("task.show", a -> task(a, TaskDocuments::show));
-    handlers.put("task.history", this::taskHistory);
-    handlers.put("task.cancel", this::taskCancel);
-    handlers.put("task.retry", a -> ofTask(a, "task.retry", Command.RetryTask::new));
-    handlers.put("task.reopen", a -> ofTask(a, "task.reopen", Command.ReopenTask::new));
-    handlers.put("task.approve", a -> ofTask(a, "task.approve", Command.ApproveTask::new));
-    handlers.put("why.task", a -> task(a, TaskDocuments::why));
-    return handlers;
+  /** Returns the calls about tasks. */
+  public List<Call> calls() {
+    return List.of(
+        Call.answering(
+                TaskSignatures.ADD,
+                a ->
+                    requests.answer(a, () -> addOrCheck(a, add -> client.command(add, "task.add"))))
+            .withDryRun((calls, a) -> calls.apply("task.check", a)),
+        Call.answering(
+            TaskSignatures.CHECK,
+            a -> addOrCheck(a, add -> client.command(new Command.CheckTask(add), "task.check"))),
+        Call.answering(TaskSignatures.ACTIONS, this::taskActions),
+        Call.answering(TaskSignatures.LIST, this::taskList),
+        Call.answering(TaskSignatures.SHOW, a -> task(a, TaskDocuments::show)),
+        Call.answering(TaskSignatures.HISTORY, this::taskHistory),
+        Call.answering(TaskSignatures.WHY, a -> task(a, TaskDocuments::why)),
+        change(TaskSignatures.CANCEL, this::taskCancel),
+        change(TaskSignatures.RETRY, a -> ofTask(a, "task.retry", Command.RetryTask::new)),
+        change(TaskSignatures.REOPEN, a -> ofTask(a, "task.reopen", Command.ReopenTask::new)),
+        change(TaskSignatures.APPROVE, a -> ofTask(a, "task.approve", Command.ApproveTask::new)));
+  }
+
+  /** Returns a call that changes one task. Its dry run finds that task. */
+  private static Call change(CallSignature signature, Function<Arguments, ApiAnswer> handler) {
+    return Call.answering(signature, handler)
+        .withDryRun(
+            (calls, arguments) -> {
+              ApiAnswer shown = calls.apply("task.show", arguments);
+              return shown.isError()
+                  ? shown
+                  : signature
+                      .would()
+                      .with("id", shown.text("task", "id"))
+                      .with("status", shown.text("task", "status"))
+                      .ok();
+            });
   }
 
   /**

@@ -20,7 +20,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Adds one task for each request, however often the request arrives.
@@ -31,7 +30,6 @@ import java.util.regex.Pattern;
 public final class TaskRequests {
   private static final String REQUEST = "request";
   private static final String ADDED_BEFORE = "added_before";
-  private static final Pattern ID = Pattern.compile("[0-9a-f]{" + 2 * Body.Create.SALT_BYTES + "}");
 
   /** Requests of this process that are remembered: the first one may arrive after its repeat. */
   private static final int KNOWN_MAX = 256;
@@ -59,10 +57,6 @@ public final class TaskRequests {
     this.client = client;
   }
 
-  public static boolean isId(String text) {
-    return ID.matcher(text).matches();
-  }
-
   /**
    * Returns the salt of the task that a call adds; empty if the client made no request ID.
    *
@@ -70,7 +64,7 @@ public final class TaskRequests {
    */
   static Optional<Bytes> salt(Arguments arguments) {
     Optional<String> id = arguments.optionalText(REQUEST);
-    if (id.isPresent() && !isId(id.get())) {
+    if (id.isPresent() && !Arguments.isRequestId(id.get())) {
       throw new IllegalArgumentException("`request` must be 32 hex digits but was " + id.get());
     }
     return id.map(Bytes::ofHex);

@@ -69,7 +69,8 @@ class ApiServerIT {
           }
         };
     try (ApiServer server = ApiServer.start(host, 0, agent, TOKEN);
-        AgentCalls calls = new HttpAgentCalls(host, server.port(), TOKEN, TIMEOUT_MILLIS)) {
+        AgentCalls calls =
+            new HttpAgentCalls(host, server.port(), TOKEN, TIMEOUT_MILLIS, any -> false)) {
       assertThat(calls.call("status", Map.of()).document()).containsEntry("verb", "status");
     }
   }
@@ -97,7 +98,7 @@ class ApiServerIT {
     ApiServer server = ApiServer.start(HOST, 0, stopping, TOKEN);
     int port = server.port();
     stopping.server.complete(server);
-    try (AgentCalls calls = new HttpAgentCalls(HOST, port, TOKEN, TIMEOUT_MILLIS)) {
+    try (AgentCalls calls = new HttpAgentCalls(HOST, port, TOKEN, TIMEOUT_MILLIS, any -> false)) {
       ApiAnswer answer = calls.call("stop", Map.of());
       assertThat(answer.document()).containsEntry("stopping", true);
       assertThat(answer.exit()).isEqualTo(Exit.OK);

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.api.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
@@ -14,54 +15,45 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CheckedCallTest {
   /** The arguments of the calls that were let through. */
   private final List<Map<String, Object>> passed = new ArrayList<>();
 
-  static Stream<String> calls() {
-    return CallSignature.all().map(CallSignature::name);
-  }
+  private static final CallSignature SAMPLE =
+      CallSignature.of(
+          "sample",
+          Argument.text("id").meaning("of the task"),
+          Argument.text("reading"),
+          Argument.number("points").onlyWith("reading"),
+          Argument.list("read"),
+          Argument.time("until"));
 
-  @ParameterizedTest
-  @MethodSource("calls")
-  void everyArgumentHasABoundWhateverItsType(String call) {
-    for (Argument argument : CallSignature.named(call).orElseThrow().arguments()) {
-      String text = "x".repeat(argument.charactersMax() + 1);
-      for (Object value : List.of(text, List.of(text), Map.of(text, "x"))) {
-        ApiAnswer answer = call(call, Map.of(argument.name(), value));
-
-        assertThat(answer.exit()).isEqualTo(Exit.USAGE);
-        assertThat(answer.text("error")).contains(argument.name()).hasSizeLessThan(100);
-      }
-    }
-    assertThat(passed).isEmpty();
-  }
-
-  @ParameterizedTest
-  @MethodSource("calls")
-  void everyCallNamesAnUnknownArgumentAndDoesNotGetIt(String call) {
-    assertThat(call(call, Map.of("colour", "red")).document())
+  @Test
+  void aCallDoesNotGetAnUnknownArgument() {
+    assertThat(call(Map.of("colour", "red")).document())
         .containsEntry("ignored_arguments", List.of("colour"));
     assertThat(passed).containsExactly(Map.of());
   }
 
-  @ParameterizedTest
-  @MethodSource("calls")
-  void aCallThatIsNotRepeatableKnowsThatItChangesSomething(String call) {
-    boolean reads = IdempotentCalls.contains(call, Map.of()) || call.equals("join.progress");
+  @Test
+  void aCallWithTooLongAnArgumentIsNotMade() {
+    assertThat(call(Map.of("id", "x".repeat(4_097))).exit()).isEqualTo(Exit.USAGE);
+    assertThat(passed).isEmpty();
+  }
 
-    assertThat(reads || call(call, Map.of("dry_run", true)).document().containsKey("dry_run"))
-        .isTrue();
+  @Test
+  void readersOfTheDashboardCannotBeGivenACallThatChangesSomething() {
+    assertThatIllegalArgumentException().isThrownBy(() -> SAMPLE.changing("it").forReaders());
+    assertThatIllegalArgumentException().isThrownBy(() -> SAMPLE.forReaders().changing("it"));
   }
 
   @Test
   void anArgumentWithoutEffectIsNamed() {
-    assertThat(call("health.history", Map.of("points", 5)).text("warning"))
+    assertThat(call(Map.of("points", 5)).text("warning"))
         .isEqualTo("`points` was ignored: it has no effect without `reading`.");
-    assertThat(call("broker.account.add", Map.of("read", "a/#")).text("warning"))
+    assertThat(call(Map.of("read", "a/#")).text("warning"))
         .isEqualTo("`read` was ignored: it must be a list of strings.");
   }
 
@@ -69,11 +61,10 @@ class CheckedCallTest {
   void anErrorNamesIgnoredArgumentsToo() {
     ApiAnswer answer =
         CheckedCall.answer(
-            "task.show",
-            CallSignature.named("task.show"),
+            SAMPLE,
             Map.of("task", "3f2a"),
             new NodeId("base"),
-            (form, arguments, dryRun) -> ApiAnswer.error(Exit.USAGE, "`id` is missing", ""));
+            (arguments, dryRun) -> ApiAnswer.error(Exit.USAGE, "`id` is missing", ""));
     assertThat(answer.text("next")).startsWith("it means: of the task");
 
     assertThat(answer.isError()).isTrue();
@@ -82,37 +73,37 @@ class CheckedCallTest {
 
   @Test
   void theNumberAndTheNamesOfArgumentsAreBounded() {
-    assertThat(call("status", Map.of("x".repeat(100_000), 1)).text("warning")).hasSizeLessThan(200);
-    assertThat(call("x".repeat(100_000), Map.of()).text("error")).hasSizeLessThan(200);
+    assertThat(call(Map.of("x".repeat(100_000), 1)).text("warning")).hasSizeLessThan(200);
+    assertThat(CheckedCall.unknown("x".repeat(100_000), Stream.of(SAMPLE)).text("error"))
+        .hasSizeLessThan(200);
 
     Map<String, Object> many = new HashMap<>();
     while (many.size() <= CheckedCall.ARGUMENTS_MAX) {
       many.put("x" + many.size(), 1);
     }
-    assertThat(call("status", many).exit()).isEqualTo(Exit.USAGE);
+    assertThat(call(many).exit()).isEqualTo(Exit.USAGE);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"+1000000000-01-01T00:00:00Z", "-1000000000-01-01T00:00:00Z", "999999999w"})
   void aTimeBeyondTheCalendarIsRefused(String until) {
-    assertThat(call("node.away", Map.of("until", until)).exit()).isEqualTo(Exit.USAGE);
+    assertThat(call(Map.of("until", until)).exit()).isEqualTo(Exit.USAGE);
   }
 
   @Test
   void notANumberIsRefused() {
-    assertThat(call("task.list", Map.of("limit", Double.NaN)).exit()).isEqualTo(Exit.USAGE);
+    assertThat(call(Map.of("points", Double.NaN)).exit()).isEqualTo(Exit.USAGE);
   }
 
-  private ApiAnswer call(String call, Map<String, Object> given) {
+  private ApiAnswer call(Map<String, Object> given) {
     return CheckedCall.answer(
-        call,
-        CallSignature.named(call),
+        SAMPLE,
         given,
         new NodeId("base"),
-        (form, arguments, dryRun) -> {
+        (arguments, dryRun) -> {
           passed.add(arguments);
-          return Documents.of(call).ok();
+          return Documents.of("sample").ok();
         });
   }
 }

@@ -91,7 +91,8 @@ class HttpAgentCallsTest {
 
   private ApiAnswer call(String call, Map<String, Object> arguments, int timeoutMillis) {
     String host = silent.getInetAddress().getHostAddress();
-    try (AgentCalls agent = new HttpAgentCalls(host, silent.getLocalPort(), "00", timeoutMillis)) {
+    try (AgentCalls agent =
+        new HttpAgentCalls(host, silent.getLocalPort(), "00", timeoutMillis, "task.list"::equals)) {
       return agent.call(call, arguments);
     }
   }

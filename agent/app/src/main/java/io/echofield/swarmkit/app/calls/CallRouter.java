@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.app.calls;
 
-import io.echofield.swarmkit.api.AgentCalls;
+import static io.echofield.swarmkit.api.call.CallSignature.Argument.flag;
+import static io.echofield.swarmkit.api.call.CallSignature.Argument.text;
+
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
@@ -9,28 +11,20 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CheckedCall;
+import io.echofield.swarmkit.api.call.DeclaredCalls;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.folder.NodeFolders;
-import io.echofield.swarmkit.app.membership.calls.MembershipFile;
 import io.echofield.swarmkit.app.membership.calls.OwnerAdvice;
 import io.echofield.swarmkit.app.membership.calls.SoleDuties;
-import io.echofield.swarmkit.app.membership.calls.SwarmCreation;
-import io.echofield.swarmkit.app.membership.calls.SwarmInvite;
-import io.echofield.swarmkit.app.membership.calls.SwarmJoin;
-import io.echofield.swarmkit.app.membership.calls.SwarmLeave;
-import io.echofield.swarmkit.app.membership.calls.SwarmMembership;
-import io.echofield.swarmkit.app.membership.calls.SwarmRecovery;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.driver.StoreRefusedException;
-import io.echofield.swarmkit.feature.Call;
-import io.echofield.swarmkit.security.KeyException;
-import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,18 +32,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Answers the calls of an agent: itself those about its swarm, and all others through the running
  * node and its features. Any thread.
  */
-public final class CallRouter implements AgentCalls {
-  /** A call that may change files, the node or both. */
-  interface OwnCall {
-    Map<String, Object> answer(Arguments arguments)
-        throws AgentException, KeyException, IOException;
-  }
-
+public final class CallRouter implements DeclaredCalls {
   /** The calls whose answers have commands to type. */
   private static final Set<String> NAME_THE_NODE = Set.of("status", "overview", "ack");
 
@@ -59,81 +49,66 @@ public final class CallRouter implements AgentCalls {
   private final NodeHost agent;
   private final ChangeGate gate;
   private final TaskRouting routing;
-  private final SortedMap<String, OwnCall> own = new TreeMap<>();
+  private final SortedMap<String, Call> own = new TreeMap<>();
 
   public CallRouter(NodeHost agent, ChangeGate gate) {
     this.agent = agent;
     this.gate = gate;
     this.routing = new TaskRouting(agent);
-    own.put("swarm.create", new SwarmCreation(agent)::create);
-    SwarmJoin join = new SwarmJoin(agent);
-    own.put("join", join::join);
-    own.put("join.progress", join::progress);
-    MembershipFile file = new MembershipFile(agent);
-    own.put("roster.read", file::readPage);
-    own.put("roster.take", file::takePage);
-    SwarmInvite invite = new SwarmInvite(agent);
-    own.put("swarm.invite", invite::invite);
-    own.put("swarm.withdraw", invite::withdraw);
-    own.put("swarm.leave", new SwarmLeave(agent)::leave);
-    SwarmMembership membership = new SwarmMembership(agent);
-    own.put("swarm.members", membership::members);
-    own.put("swarm.remove", membership::remove);
-    own.put("swarm.replace", membership::replace);
-    own.put("swarm.operator", membership::operator);
-    own.put("swarm.rotate", membership::rotate);
-    SwarmRecovery recovery = new SwarmRecovery(agent);
-    own.put("swarm.backup", recovery::backup);
-    own.put("swarm.recover", recovery::recover);
-    own.put("agent.reload", new AgentReload(agent)::reload);
-    own.put("link.remove", this::removeLink);
-    own.put("config.show", this::config);
-    BrokerCalls broker = new BrokerCalls(agent);
-    own.put("broker.account.add", broker::addAccount);
-    own.put("broker.account.list", broker::accounts);
-    own.put("broker.account.remove", broker::removeAccount);
-    own.put("broker.certificate", broker::certificate);
-    own.put("broker.test", broker::test);
+    List<Call> settings =
+        List.of(
+            OwnCalls.of(
+                    CallSignature.of("agent.reload", flag("check"))
+                        .changing("reload the configuration"),
+                    new AgentReload(agent)::reload)
+                .withDryRun("check"),
+            OwnCalls.of(
+                CallSignature.of("link.remove", text("name")).changing("remove the link"),
+                this::removeLink),
+            OwnCalls.of(CallSignature.of("config.show", flag("effective")), this::config).brief());
+    Stream.of(
+            settings,
+            OwnCalls.aboutJoining(agent),
+            OwnCalls.aboutMembers(agent),
+            OwnCalls.aboutBroker(agent))
+        .flatMap(List::stream)
+        .forEach(call -> own.put(call.name(), call));
   }
 
   @Override
-  public ApiAnswer call(String call, Map<String, Object> arguments) {
+  public Stream<CallSignature> signatures() {
+    AgentNode node = agent.node();
+    return Stream.of(
+            own.values().stream().map(Call::signature),
+            node.features().signatures(),
+            node.api().signatures())
+        .flatMap(Function.identity());
+  }
+
+  @Override
+  public ApiAnswer call(String name, Map<String, Object> arguments) {
+    Optional<Call> found = find(name);
+    if (found.isEmpty()) {
+      return CheckedCall.unknown(name, signatures());
+    }
+    Call call = found.get();
     return CheckedCall.answer(
-        call,
-        feature(call).map(Call::signature).or(() -> CallSignature.named(call)),
+        call.signature(),
         arguments,
         agent.name(),
-        (form, checked, dryRun) -> dryRun ? dryRun(form, checked) : route(call, checked));
+        (checked, dryRun) -> dryRun ? dryRun(call, checked) : route(name, checked));
   }
 
   /** Says what a call would do, and checks as much of it as can be checked without a change. */
-  private ApiAnswer dryRun(CallSignature form, Map<String, Object> arguments) {
-    String call = form.name();
-    Row would = Documents.of("dry-run").with("would", form.deed());
-    return switch (call) {
-      case "task.add" -> route("task.check", arguments);
-      case "swarm.create", "swarm.leave" -> route(call, with(arguments, "dry_run"));
-      case "agent.reload" -> route(call, with(arguments, "check"));
-      case "task.approve", "task.cancel", "task.reopen", "task.retry" -> {
-        ApiAnswer shown = route("task.show", arguments);
-        yield shown.isError()
-            ? shown
-            : would
-                .with("id", shown.text("task", "id"))
-                .with("status", shown.text("task", "status"))
-                .ok();
-      }
-      default ->
-          feature(call)
-              .map(Call::dryRunFlag)
-              .filter(flag -> !flag.isEmpty())
-              .map(flag -> route(call, with(arguments, flag)))
-              .orElseGet(() -> withMachines(would, form, arguments));
-    };
+  private ApiAnswer dryRun(Call call, Map<String, Object> arguments) {
+    return call.dryRun()
+        .map(how -> how.answer(this::route, arguments))
+        .orElseGet(() -> withMachines(call.signature(), arguments));
   }
 
   /** Lists the machines of a dry run, if the call names several. */
-  private ApiAnswer withMachines(Row would, CallSignature form, Map<String, Object> arguments) {
+  private ApiAnswer withMachines(CallSignature form, Map<String, Object> arguments) {
+    Row would = form.would();
     MachineChoice choice = MachineChoice.of(new Arguments(arguments));
     if (!form.takesMachines() || choice.isEmpty() || choice.isOne()) {
       return would.ok();
@@ -142,22 +117,16 @@ public final class CallRouter implements AgentCalls {
     return matched.isError() ? matched : would.with("nodes", matched.document().get("nodes")).ok();
   }
 
-  private static Map<String, Object> with(Map<String, Object> arguments, String flag) {
-    Map<String, Object> more = new TreeMap<>(arguments);
-    more.put(flag, true);
-    return more;
+  private Optional<Call> find(String name) {
+    return besideCore(name).or(() -> agent.node().api().find(name));
   }
 
-  private Optional<Call> feature(String call) {
-    return agent.node().features().call(call);
+  private Optional<Call> besideCore(String name) {
+    return agent.node().features().call(name).or(() -> Optional.ofNullable(own.get(name)));
   }
 
   private ApiAnswer route(String call, Map<String, Object> arguments) {
-    boolean isBrief =
-        feature(call)
-            .map(Call::isBrief)
-            .orElse(call.equals("config.show") || !own.containsKey(call));
-    if (isBrief) {
+    if (find(call).orElseThrow().isBrief()) {
       return gate.pass(() -> answer(call, arguments));
     }
     // The others may restart the node or take long, so they only wait for a restart to end.
@@ -165,27 +134,17 @@ public final class CallRouter implements AgentCalls {
     return waited.isError() ? waited : answer(call, arguments);
   }
 
+  /** Looks the call up again, since the node may be another one after the gate. */
   private ApiAnswer answer(String call, Map<String, Object> arguments) {
-    OwnCall handler =
-        feature(call).<OwnCall>map(found -> found.handler()::answer).orElse(own.get(call));
-    if (handler == null) {
-      ApiAnswer first = askCore(call, arguments);
-      // The task may have moved to the archive between the look there and that into the ledger.
-      return (first.exit() == Exit.FAILED && OF_ONE_TASK.contains(call))
-          ? askCore(call, arguments)
-          : first;
+    Optional<Call> found = besideCore(call);
+    if (found.isPresent()) {
+      return found.get().answer(arguments);
     }
-    try {
-      return new ApiAnswer(Exit.OK, handler.answer(new Arguments(arguments)));
-    } catch (CallRefusal e) {
-      return e.answer();
-    } catch (AgentException e) {
-      return ApiAnswer.error(e.exit(), e.getMessage(), e.next());
-    } catch (KeyException | IOException e) {
-      return ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), "");
-    } catch (IllegalArgumentException e) {
-      return ApiAnswer.error(Exit.USAGE, e.getMessage(), "");
-    }
+    ApiAnswer first = askCore(call, arguments);
+    // The task may have moved to the archive between the look there and that into the ledger.
+    return (first.exit() == Exit.FAILED && OF_ONE_TASK.contains(call))
+        ? askCore(call, arguments)
+        : first;
   }
 
   /** Returns the core's answer, with what the composition and the features add to it. */

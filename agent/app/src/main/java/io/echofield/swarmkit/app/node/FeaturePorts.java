@@ -5,6 +5,7 @@ import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.DataUseSource;
+import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.LinkSetting;
@@ -240,11 +241,13 @@ final class FeaturePorts extends AbstractModule {
       }
 
       @Override
-      public void pauseSwarm(boolean paused) throws IOException, KeyException {
+      public void pauseSwarm(boolean paused) throws IOException {
         try {
           long unused = node.authority().pause(paused);
         } catch (AgentException e) {
           throw new CallRefusal(e.exit(), e.getMessage(), e.next(), e);
+        } catch (KeyException e) {
+          throw new CallRefusal(Exit.CANNOT_CREATE, e.getMessage(), "", e);
         }
       }
     };

@@ -4,10 +4,12 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.call.ApiServer;
+import io.echofield.swarmkit.api.call.DeclaredCalls;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.agents.ApiToken;
+import io.echofield.swarmkit.app.agents.RepeatableCalls;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.OwnAddresses;
@@ -46,11 +48,15 @@ public final class HttpServers implements AutoCloseable {
    *     listens then
    */
   public static HttpServers open(
-      Settings settings, List<FeatureModule> features, AgentCalls api, Supplier<NodeDriver> driver)
+      Settings settings,
+      List<FeatureModule> features,
+      DeclaredCalls api,
+      Supplier<NodeDriver> driver)
       throws AgentException {
     Path dataDir = settings.dataDir();
     HostPort http = settings.http();
     ApiToken token = token(dataDir);
+    RepeatableCalls.write(ApiToken.file(dataDir), api.signatures());
     HttpServers servers;
     try {
       servers = new HttpServers(listen(http, SavedDashboardLink.read(dataDir).port(), api, token));

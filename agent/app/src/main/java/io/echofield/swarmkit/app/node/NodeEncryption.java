@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.node;
 
 import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.Settings;
@@ -31,21 +32,25 @@ record NodeEncryption(AgentNode node) implements EncryptionSwitch {
   }
 
   @Override
-  public void requireAuthority() throws KeyException {
+  public void requireAuthority() {
     try {
       Ed25519Signer unused = node.authority().signer();
     } catch (AgentException e) {
       throw new CallRefusal(
           e.exit(), "only the node with the authority key can switch encryption on", e.next(), e);
+    } catch (KeyException e) {
+      throw new CallRefusal(Exit.CANNOT_CREATE, e.getMessage(), "", e);
     }
   }
 
   @Override
-  public void switchOn(Consumer<SwarmNode> check) throws KeyException {
+  public void switchOn(Consumer<SwarmNode> check) {
     try {
       long unused = node.authority().encrypt(check);
     } catch (AgentException e) {
       throw new CallRefusal(e.exit(), e.getMessage(), e.next(), e);
+    } catch (KeyException e) {
+      throw new CallRefusal(Exit.CANNOT_CREATE, e.getMessage(), "", e);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.alerts;
 
 import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.alarm.RuleAlert;
@@ -8,7 +9,6 @@ import io.echofield.swarmkit.core.alarm.RuleWatch;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.text.Reason;
-import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.ArrayList;

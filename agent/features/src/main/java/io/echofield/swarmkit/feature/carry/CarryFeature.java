@@ -1,10 +1,8 @@
 package io.echofield.swarmkit.feature.carry;
 
-import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
-import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.List;
@@ -43,7 +41,7 @@ final class CarryFeature implements Feature {
     SyncCalls sync = new SyncCalls(node, store, inboxes);
     Argument maker = Argument.text("maker");
     return List.of(
-        Call.of(CallSignature.of("sync.now").changing("sync on every link"), sync::now),
+        Call.of(CallSignature.of("sync.now").changingRepeatably("sync on every link"), sync::now),
         Call.of(
             CallSignature.of("sync.inbox", Argument.text("folder")).changing("watch the folder"),
             sync::inbox),
@@ -67,22 +65,11 @@ final class CarryFeature implements Feature {
                     Argument.text("key_id"),
                     Argument.flag("roster_only"),
                     Argument.flag("count_only"))
-                .changing("import the entries")));
+                .changingRepeatably("import the entries")));
   }
 
   private Call aboutFile(CallSignature signature) {
-    return Call.of(
-        signature,
-        arguments -> {
-          ApiAnswer answer = files.call(signature.name(), arguments.values());
-          if (answer.isError()) {
-            throw new CallRefusal(
-                answer.exit(),
-                answer.text("error"),
-                answer.document().getOrDefault("next", "").toString());
-          }
-          return answer.document();
-        });
+    return Call.answering(signature, given -> files.call(signature.name(), given.values()));
   }
 
   /** Needs the running node, which computes the entries that a USB drive lacks. */

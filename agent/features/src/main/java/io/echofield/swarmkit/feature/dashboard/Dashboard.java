@@ -30,7 +30,7 @@ final class Dashboard {
             http.calls(),
             SavedDashboardLink.read(http.dataDir()).key(),
             http.settings().get(DashboardModule.METRICS),
-            new OperatorHandler(logins, new OperatorCalls(http.calls(), audit)));
+            new OperatorHandler(logins, new OperatorRequests(http.calls(), audit)));
   }
 
   /** Starts to serve; throws {@link CallRefusal} if the address for other machines is taken. */

@@ -4,10 +4,11 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.call.DeclaredCalls;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.web.CallThreads;
 import io.echofield.swarmkit.web.HttpPort;
@@ -44,12 +45,12 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
       "default-src 'self'; img-src 'self' data:; style-src 'self' 'unsafe-inline';"
           + " frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
 
-  private final AgentCalls calls;
+  private final DeclaredCalls calls;
   private final Supplier<ReaderKey> key;
   private final OperatorHandler operators;
   private final SseBroadcaster news;
 
-  DashboardHandler(AgentCalls calls, Supplier<ReaderKey> key, OperatorHandler operators) {
+  DashboardHandler(DeclaredCalls calls, Supplier<ReaderKey> key, OperatorHandler operators) {
     this.operators = operators;
     this.calls = calls;
     this.key = key;
@@ -98,12 +99,14 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
   }
 
   private void document(HttpExchange exchange, String call) throws IOException {
-    if (!ReadOnlyCalls.isReadable(call)) {
+    Optional<CallSignature> readable =
+        calls.signature(call).filter(one -> one.caller() == CallSignature.Caller.READER);
+    if (readable.isEmpty()) {
       refuse(exchange, 404, "the page has no document " + call, "");
       return;
     }
     String query = exchange.getRequestURI().getRawQuery();
-    respond(exchange, call, () -> calls.call(call, ReadOnlyCalls.arguments(call, query)));
+    respond(exchange, call, () -> calls.call(call, UrlArguments.read(readable.get(), query)));
   }
 
   /** Sends the answer of a call, or why it failed. */

@@ -5,11 +5,11 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.core.node.ContinuityView;
 import io.echofield.swarmkit.driver.AfterCommitHook;
-import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.DashboardAddress;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -71,7 +71,7 @@ public final class DashboardModule extends FeatureModule {
   Feature feature(FeatureContext node) {
     CallSignature link =
         CallSignature.of("page.link", Argument.flag("renew"))
-            .changing("show or renew the link to the dashboard");
+            .changingRepeatably("show or renew the link to the dashboard");
     CallSignature login =
         CallSignature.of("page.login", Argument.text("name")).changing("make a login link");
     CallSignature logout =

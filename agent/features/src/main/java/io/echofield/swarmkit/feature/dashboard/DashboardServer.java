@@ -2,8 +2,8 @@ package io.echofield.swarmkit.feature.dashboard;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
-import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.call.ApiServer;
+import io.echofield.swarmkit.api.call.DeclaredCalls;
 import io.echofield.swarmkit.web.CallThreads;
 import io.echofield.swarmkit.web.HttpPort;
 import java.io.IOException;
@@ -23,7 +23,7 @@ public final class DashboardServer implements AutoCloseable {
   private Optional<HttpPort> remote = Optional.empty();
 
   /** {@code metrics}: whether they are served at all. */
-  DashboardServer(AgentCalls calls, ReaderKey key, boolean metrics, OperatorHandler operators) {
+  DashboardServer(DeclaredCalls calls, ReaderKey key, boolean metrics, OperatorHandler operators) {
     this.key = key;
     this.metrics = metrics;
     this.room = new DashboardHandler(calls, () -> this.key, operators);

@@ -24,9 +24,9 @@ final class OperatorHandler {
   private static final String LOG_IN = "echofield open --operator";
 
   private final BrowserLogins logins;
-  private final OperatorCalls calls;
+  private final OperatorRequests calls;
 
-  OperatorHandler(BrowserLogins logins, OperatorCalls calls) {
+  OperatorHandler(BrowserLogins logins, OperatorRequests calls) {
     this.logins = logins;
     this.calls = calls;
   }

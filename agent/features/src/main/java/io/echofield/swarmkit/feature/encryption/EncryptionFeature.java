@@ -6,18 +6,17 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.MemberPoll;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.MemberRows;
 import io.echofield.swarmkit.feature.OnDemandTimer;
-import io.echofield.swarmkit.security.KeyException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +72,7 @@ final class EncryptionFeature implements Feature {
   }
 
   /** Asks the members, and switches it on if all have answered. {@code check}: changes nothing. */
-  private Map<String, Object> encrypt(boolean check) throws KeyException {
+  private Map<String, Object> encrypt(boolean check) {
     if (node.swarmTitle().isEmpty()) {
       throw new CallRefusal(
           Exit.DENIED,

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.feature.encryption;
 
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.security.KeyException;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -21,12 +20,12 @@ public interface EncryptionSwitch {
    *
    * @throws CallRefusal with the next step
    */
-  void requireAuthority() throws KeyException;
+  void requireAuthority();
 
   /**
    * Switches it on for good. {@code check}: runs on the node's thread just before, and may throw.
    */
-  void switchOn(Consumer<SwarmNode> check) throws KeyException;
+  void switchOn(Consumer<SwarmNode> check);
 
   /** Returns the readable documents that this node puts on a link, a phrase for each kind. */
   List<String> documents(LinkName link);

@@ -2,9 +2,9 @@ package io.echofield.swarmkit.feature.events;
 
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
-import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.time.Duration;
@@ -49,7 +49,8 @@ final class EventsFeature implements Feature {
   public List<Call> calls() {
     return List.of(
         Call.of(
-                CallSignature.of("log.list", Argument.number("after"), Argument.number("limit")),
+                CallSignature.of("log.list", Argument.number("after"), Argument.number("limit"))
+                    .forReaders(),
                 this::list)
             .brief());
   }

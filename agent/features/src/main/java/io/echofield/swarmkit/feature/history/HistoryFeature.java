@@ -1,6 +1,11 @@
 package io.echofield.swarmkit.feature.history;
 
-import io.echofield.swarmkit.feature.Call;
+import static io.echofield.swarmkit.api.call.CallSignature.Argument.number;
+import static io.echofield.swarmkit.api.call.CallSignature.Argument.text;
+
+import io.echofield.swarmkit.api.call.Call;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.List;
@@ -8,6 +13,14 @@ import java.util.Map;
 
 /** Answers calls about past health, and exchanges it with peers while the node runs. */
 final class HistoryFeature implements Feature {
+  private static final Argument[] ARGUMENTS = {
+    text("node").meaning("default: this one"),
+    text("reading").meaning("name of one reading"),
+    number("since_s").meaning("seconds to look back (default: a day)"),
+    number("points").meaning("most points of the reading, 1 to 1000").onlyWith("reading"),
+    number("wait_s").meaning("longest wait for the other node's answer")
+  };
+
   private final HealthHistory history;
   private final HistoryExchange exchange;
   private final HistoryCalls calls;
@@ -25,8 +38,19 @@ final class HistoryFeature implements Feature {
   @Override
   public List<Call> calls() {
     return List.of(
-        Call.supported("health.history", given -> calls.answer(given, false)),
-        Call.supported("health.fetch", given -> calls.answer(given, true)));
+        Call.of(
+            CallSignature.of("health.history", ARGUMENTS)
+                .supported(
+                    "`periods` with a fault, newest first; for a reading its points over time; for another node"
+                        + " also which times are missing")
+                .forReaders(),
+            given -> calls.answer(given, false)),
+        Call.of(
+            CallSignature.of("health.fetch", ARGUMENTS)
+                .changing("fetch the history, also over metered links")
+                .supported(
+                    "`periods` and the rest as for health.history, of a node that you name; also asks over metered links"),
+            given -> calls.answer(given, true)));
   }
 
   @Override

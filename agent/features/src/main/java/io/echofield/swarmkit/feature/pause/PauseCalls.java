@@ -15,7 +15,6 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.setting.Wording;
 import java.io.IOException;
 import java.time.Instant;
@@ -42,8 +41,7 @@ final class PauseCalls {
   /**
    * Pauses or resumes the swarm by a signed roster entry, which reaches all members over any link.
    */
-  Map<String, Object> ofSwarm(String call, boolean paused, Arguments arguments)
-      throws KeyException, IOException {
+  Map<String, Object> ofSwarm(String call, boolean paused, Arguments arguments) throws IOException {
     if (node.swarmTitle().isEmpty()) {
       throw new CallRefusal(
           Exit.FAILED,

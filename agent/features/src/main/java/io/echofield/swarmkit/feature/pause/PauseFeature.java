@@ -1,14 +1,13 @@
 package io.echofield.swarmkit.feature.pause;
 
 import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.text.Reason;
-import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.security.KeyException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -55,18 +54,20 @@ final class PauseFeature implements Feature {
         Call.of(
             CallSignature.of("agent.pause", service, until, reason)
                 .forMachines()
-                .changing("pause the node or check"),
+                .changing("pause the node or check")
+                .forLogins(),
             given -> calls.ofNode("agent.pause", true, given)),
         Call.of(
             CallSignature.of("agent.resume", service)
                 .forMachines()
-                .changing("resume the node or check"),
+                .changing("resume the node or check")
+                .forLogins(),
             given -> calls.ofNode("agent.resume", false, given)),
         Call.of(
             CallSignature.of("swarm.pause", until, reason).changing("pause the swarm"),
             given -> calls.ofSwarm("swarm.pause", true, given)),
         Call.of(
-            CallSignature.of("swarm.resume").changing("resume the swarm"),
+            CallSignature.of("swarm.resume").changing("resume the swarm").forLogins(),
             given -> calls.ofSwarm("swarm.resume", false, given)));
   }
 
@@ -96,7 +97,7 @@ final class PauseFeature implements Feature {
       }
       pauses.endOfSwarm();
       LOG.info("swarm=resumed reason=\"the time of its pause is over\"");
-    } catch (CallRefusal | KeyException | IOException | CompletionException e) {
+    } catch (CallRefusal | IOException | CompletionException e) {
       LOG.warn("swarm=paused reason=\"cannot end the pause: {}\"", e.getMessage());
     }
   }

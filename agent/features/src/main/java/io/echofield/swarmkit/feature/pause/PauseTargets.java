@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.feature.pause;
 
 import io.echofield.swarmkit.check.host.NamedCheck;
-import io.echofield.swarmkit.security.KeyException;
 import java.io.IOException;
 import java.util.List;
 
@@ -15,5 +14,5 @@ public interface PauseTargets {
    *
    * @throws CallRefusal if this node does not hold the authority key
    */
-  void pauseSwarm(boolean paused) throws IOException, KeyException;
+  void pauseSwarm(boolean paused) throws IOException;
 }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.schedules;
 
 import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.Reading;
@@ -12,7 +13,6 @@ import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.driver.Jobs;
-import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -160,7 +160,8 @@ final class SchedulesFeature implements Feature, ExecutionHook {
 
   @Override
   public List<Call> calls() {
-    CallSignature list = CallSignature.of(ScheduleList.CALL, CallSignature.Argument.text("node"));
+    CallSignature list =
+        CallSignature.of(ScheduleList.CALL, CallSignature.Argument.text("node")).forReaders();
     return List.of(
         Call.of(
                 list,

@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.feature.shared;
 
+import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.text.Reason;
-import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.api.DataUseSource;
+import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
-import io.echofield.swarmkit.feature.Call;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.link.Incoming;
@@ -95,8 +95,13 @@ final class TransferFeature implements Feature {
         Call.of(
             CallSignature.of("file.forget", id).changing("delete the fetched copy"),
             given -> fileCalls().forget(given)),
-        Call.of(CallSignature.of("task.output", id), given -> fileCalls().output(given)).brief(),
-        Call.of(CallSignature.of("file.list"), given -> new TransferList(node, parts()).all())
+        Call.of(
+                CallSignature.of("task.output", id).forReaders(),
+                given -> fileCalls().output(given))
+            .brief(),
+        Call.of(
+                CallSignature.of("file.list").forReaders(),
+                given -> new TransferList(node, parts()).all())
             .brief());
   }
 

@@ -163,7 +163,7 @@ class TasksAddedOnceTest {
   }
 
   private ApiAnswer add(String text, Path dataDir, int timeoutMillis) {
-    AgentCalls http = new HttpAgentCalls(HOST, server.port(), TOKEN, timeoutMillis);
+    AgentCalls http = new HttpAgentCalls(HOST, server.port(), TOKEN, timeoutMillis, any -> false);
     UnansweredTasks unanswered = new UnansweredTasks(folder.resolve("unanswered"));
     try (AgentCalls calls = new TasksAddedOnce(http, dataDir, unanswered)) {
       return calls.call("task.add", Map.of("action", "notify", "params", Map.of("text", text)));

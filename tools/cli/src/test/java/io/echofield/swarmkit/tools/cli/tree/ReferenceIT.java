@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli.tree;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.call.DeclaredCalls;
 import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.api.problem.ProblemKind;
 import io.echofield.swarmkit.app.Agent;
@@ -116,8 +117,10 @@ class ReferenceIT {
   }
 
   @Test
-  void calls() throws IOException {
-    assertPage("http.md", ReferencePages.calls());
+  void calls() throws Exception {
+    try (Agent agent = start("node_id: caller\ndata_dir: caller\n")) {
+      assertPage("http.md", ReferencePages.calls((DeclaredCalls) agent.api()));
+    }
   }
 
   /** The node has a link, and a peer that is a problem, so that all labels appear. */

@@ -2,13 +2,14 @@ package io.echofield.swarmkit.tools.cli.tree;
 
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.call.CallSignature;
-import io.echofield.swarmkit.api.call.SupportedCalls;
+import io.echofield.swarmkit.api.call.DeclaredCalls;
 import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.api.problem.ProblemKind;
 import io.echofield.swarmkit.tools.manual.SettingsManual;
 import io.echofield.swarmkit.tools.show.ResourceText;
 import java.io.IOException;
 import java.io.StringReader;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -84,11 +85,16 @@ final class ReferencePages {
     return page.toString();
   }
 
-  static String calls() {
+  static String calls(DeclaredCalls agent) {
     StringBuilder page =
         page(
             "HTTP calls", "The calls that [scripts](../scripts.md) can rely on in later releases.");
-    for (CallSignature call : SupportedCalls.ALL) {
+    for (CallSignature call :
+        agent
+            .signatures()
+            .filter(CallSignature::isSupported)
+            .sorted(Comparator.comparing(CallSignature::name))
+            .toList()) {
       page.append("\n## ").append(call.name()).append("\n\nAnswer: ").append(call.answer());
       page.append(".\n");
       page.append(call.arguments().isEmpty() ? "" : table("argument", "type", "meaning"));

@@ -1,47 +1,32 @@
 package io.echofield.swarmkit.feature.dashboard;
 
-import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.task.TaskRequests;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.call.DeclaredCalls;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** Makes the calls of the command line for a login, each request once. Any thread. */
-final class OperatorCalls {
+final class OperatorRequests {
   private static final String ADD = "task.add";
-
-  /** No login changes members, keys, settings or other logins. */
-  private static final Set<String> CHANGING =
-      Set.of(
-          ADD,
-          "task.approve",
-          "task.retry",
-          "task.cancel",
-          "ack",
-          "node.away",
-          "node.back",
-          "agent.pause",
-          "agent.resume",
-          "swarm.resume");
-
-  private static final Set<String> READING = Set.of("task.actions", "task.check");
 
   /** The arguments that say what a request is about. */
   private static final List<String> SUBJECT =
       List.of("action", "id", "on", "about", "service", "until", "params");
 
-  private final AgentCalls calls;
+  private final DeclaredCalls calls;
   private final AuditLog audit;
 
   /** The answers to the latest requests, the oldest first. Guarded by itself. */
   private final Map<String, CompletableFuture<ApiAnswer>> answers = new LinkedHashMap<>();
 
-  OperatorCalls(AgentCalls calls, AuditLog audit) {
+  OperatorRequests(DeclaredCalls calls, AuditLog audit) {
     this.calls = calls;
     this.audit = audit;
   }
@@ -49,12 +34,14 @@ final class OperatorCalls {
   /** {@code request}: 32 hex digits that the browser repeats if it got no answer. */
   ApiAnswer call(
       BrowserLogins.Login login, String call, Map<String, Object> arguments, String request) {
-    if (READING.contains(call)) {
+    Optional<CallSignature> allowed =
+        calls.signature(call).filter(one -> one.caller() == CallSignature.Caller.LOGIN);
+    if (allowed.isPresent() && allowed.get().change().isEmpty()) {
       return calls.call(call, arguments);
-    } else if (!CHANGING.contains(call) || !ButtonRequests.include(call, arguments)) {
+    } else if (allowed.isEmpty() || !ButtonRequests.include(call, arguments)) {
       return ApiAnswer.error(
           Exit.DENIED, "the dashboard cannot do that", "use the echofield command");
-    } else if (!TaskRequests.isId(request)) {
+    } else if (!Arguments.isRequestId(request)) {
       return ApiAnswer.error(Exit.USAGE, "the header Idempotency-Key needs 32 hex digits", "");
     }
     CompletableFuture<ApiAnswer> own = new CompletableFuture<>();

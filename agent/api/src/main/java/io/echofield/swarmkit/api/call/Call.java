@@ -1,0 +1,93 @@
+package io.echofield.swarmkit.api.call;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Exit;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * A call of the agent's API, and what answers it. Its arguments are checked against the signature
+ * first. Nothing else lists calls.
+ *
+ * @param isBrief whether it ends soon and never restarts the node, so that a restart waits for it
+ * @param dryRun if empty, a dry run only names what the call would change
+ */
+public record Call(
+    CallSignature signature,
+    Function<Arguments, ApiAnswer> handler,
+    boolean isBrief,
+    Optional<DryRun> dryRun) {
+  /** Answers a call, on any thread but the node's. */
+  public interface Handler {
+    /**
+     * Returns the document of the answer, which begins as {@code Documents.of(NAME)}.
+     *
+     * @throws CallRefusal with an exit code and the next step
+     * @throws IllegalArgumentException if an argument is wrong
+     */
+    Map<String, Object> answer(Arguments arguments) throws IOException;
+  }
+
+  /** Checks as much of a call as can be checked without a change, by making other calls. */
+  public interface DryRun {
+    ApiAnswer answer(
+        BiFunction<String, Map<String, Object>, ApiAnswer> calls, Map<String, Object> arguments);
+  }
+
+  /** Returns a call that succeeds unless its handler throws. */
+  public static Call of(CallSignature signature, Handler handler) {
+    return answering(
+        signature,
+        arguments -> {
+          try {
+            return new ApiAnswer(Exit.OK, handler.answer(arguments));
+          } catch (IOException e) {
+            return ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), "");
+          }
+        });
+  }
+
+  /** Returns a call whose handler chooses the exit code. */
+  public static Call answering(CallSignature signature, Function<Arguments, ApiAnswer> handler) {
+    return new Call(signature, handler, false, Optional.empty());
+  }
+
+  public String name() {
+    return signature.name();
+  }
+
+  public Call brief() {
+    return new Call(signature, handler, true, dryRun);
+  }
+
+  public Call withDryRun(DryRun how) {
+    return new Call(signature, handler, isBrief, Optional.of(how));
+  }
+
+  /** Lets the handler make the dry run, for which it gets this flag. */
+  public Call withDryRun(String flag) {
+    return withDryRun(
+        (calls, arguments) -> {
+          Map<String, Object> more = new TreeMap<>(arguments);
+          more.put(flag, true);
+          return calls.apply(name(), more);
+        });
+  }
+
+  /** Returns the handler's answer, or its refusal as an error. */
+  public ApiAnswer answer(Map<String, Object> arguments) {
+    try {
+      return handler.apply(new Arguments(arguments));
+    } catch (CallRefusal e) {
+      return e.answer();
+    } catch (IllegalArgumentException e) {
+      return ApiAnswer.error(Exit.USAGE, e.getMessage(), "");
+    }
+  }
+}

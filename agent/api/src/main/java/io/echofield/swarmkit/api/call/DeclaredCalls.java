@@ -1,0 +1,14 @@
+package io.echofield.swarmkit.api.call;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The calls of an agent in this process, with what each one declares. */
+public interface DeclaredCalls extends AgentCalls {
+  Stream<CallSignature> signatures();
+
+  default Optional<CallSignature> signature(String name) {
+    return signatures().filter(one -> one.name().equals(name)).findFirst();
+  }
+}

@@ -1,0 +1,47 @@
+package io.echofield.swarmkit.app.agents;
+
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.security.OwnedText;
+import io.echofield.swarmkit.security.PrivateText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The file beside the token in which an agent names its repeatable calls. A command needs that when
+ * the agent does not answer, and so cannot be asked.
+ */
+public final class RepeatableCalls {
+  private static final String FILE = "http.repeatable";
+  private static final int FILE_BYTES_MAX = 65_536;
+
+  private RepeatableCalls() {}
+
+  /** Writes the file. Without it, commands only warn more often, so a failure is ignored. */
+  public static void write(Path tokenFile, Stream<CallSignature> calls) {
+    String names =
+        calls
+            .filter(CallSignature::isRepeatable)
+            .map(call -> call.name() + "\n")
+            .collect(Collectors.joining());
+    try {
+      PrivateText.writeCache(tokenFile.resolveSibling(FILE), names);
+    } catch (IOException e) {
+      // see above
+    }
+  }
+
+  /** Returns false also if the file cannot be read: earlier releases write none. */
+  public static boolean include(Path tokenFile, String call) {
+    try {
+      return TimedFileReads.await(
+              () -> OwnedText.read(tokenFile.resolveSibling(FILE), FILE_BYTES_MAX))
+          .text()
+          .lines()
+          .anyMatch(call::equals);
+    } catch (IOException e) {
+      return false;
+    }
+  }
+}

@@ -1,0 +1,151 @@
+package io.echofield.swarmkit.app.calls;
+
+import static io.echofield.swarmkit.api.call.CallSignature.Argument.file;
+import static io.echofield.swarmkit.api.call.CallSignature.Argument.flag;
+import static io.echofield.swarmkit.api.call.CallSignature.Argument.list;
+import static io.echofield.swarmkit.api.call.CallSignature.Argument.number;
+import static io.echofield.swarmkit.api.call.CallSignature.Argument.text;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.call.Call;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.membership.calls.MembershipFile;
+import io.echofield.swarmkit.app.membership.calls.SwarmCreation;
+import io.echofield.swarmkit.app.membership.calls.SwarmInvite;
+import io.echofield.swarmkit.app.membership.calls.SwarmJoin;
+import io.echofield.swarmkit.app.membership.calls.SwarmLeave;
+import io.echofield.swarmkit.app.membership.calls.SwarmMembership;
+import io.echofield.swarmkit.app.membership.calls.SwarmRecovery;
+import io.echofield.swarmkit.app.node.NodeHost;
+import io.echofield.swarmkit.security.KeyException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The calls that the agent answers itself, because they may change its files or restart its node.
+ */
+final class OwnCalls {
+  private static final Argument NODE = text("node");
+  private static final Argument NAME = text("name");
+
+  /** As {@link Call.Handler}, for code that reports errors as the agent does. */
+  interface Handler {
+    Map<String, Object> answer(Arguments arguments)
+        throws AgentException, KeyException, IOException;
+  }
+
+  private OwnCalls() {}
+
+  static Call of(CallSignature signature, Handler handler) {
+    return Call.of(
+        signature,
+        arguments -> {
+          try {
+            return handler.answer(arguments);
+          } catch (AgentException e) {
+            throw new CallRefusal(e.exit(), e.getMessage(), e.next(), e);
+          } catch (KeyException e) {
+            throw new CallRefusal(Exit.CANNOT_CREATE, e.getMessage(), "", e);
+          }
+        });
+  }
+
+  /** Returns the calls with which a machine creates, joins or leaves a swarm. */
+  static List<Call> aboutJoining(NodeHost agent) {
+    SwarmJoin join = new SwarmJoin(agent);
+    MembershipFile roster = new MembershipFile(agent);
+    return List.of(
+        of(
+                CallSignature.of(
+                        "swarm.create",
+                        text("title"),
+                        text("topic_root"),
+                        number("port"),
+                        flag("no_broker"),
+                        flag("no_authority"),
+                        flag("encrypt"),
+                        number("keep"))
+                    .changing("close the swarm"),
+                new SwarmCreation(agent)::create)
+            .withDryRun("dry_run"),
+        of(
+            CallSignature.of(
+                    "join",
+                    text("code").upTo(CallSignature.LONG_CHARACTERS_MAX),
+                    file("membership"),
+                    list("links"),
+                    flag("leave"),
+                    flag("reload_follows"),
+                    flag("rename").onlyWith("membership"))
+                .changing("join the swarm of the invitation"),
+            join::join),
+        of(CallSignature.of("join.progress"), join::progress),
+        of(CallSignature.of("roster.read", number("after")), roster::readPage),
+        of(
+            CallSignature.of("roster.take", file("page")).changingRepeatably("store the roster"),
+            roster::takePage),
+        of(
+                CallSignature.of("swarm.leave").changing("leave the swarm"),
+                new SwarmLeave(agent)::leave)
+            .withDryRun("dry_run"));
+  }
+
+  static List<Call> aboutMembers(NodeHost agent) {
+    SwarmInvite invite = new SwarmInvite(agent);
+    SwarmMembership members = new SwarmMembership(agent);
+    SwarmRecovery recovery = new SwarmRecovery(agent);
+    return List.of(
+        of(CallSignature.of("swarm.members"), members::members),
+        of(
+            CallSignature.of("swarm.invite", NODE, number("uses"), flag("offline"))
+                .changing("invite a machine"),
+            invite::invite),
+        of(
+            CallSignature.of("swarm.withdraw", text("which")).changing("withdraw invitations"),
+            invite::withdraw),
+        of(
+            CallSignature.of("swarm.remove", NODE, flag("stolen")).changing("remove the member"),
+            members::remove),
+        of(
+            CallSignature.of("swarm.replace", text("old"), text("new"))
+                .changing("replace the member"),
+            members::replace),
+        of(
+            CallSignature.of("swarm.operator", NODE).changing("make the member an operator"),
+            members::operator),
+        of(CallSignature.of("swarm.rotate").changing("change the swarm's key"), members::rotate),
+        of(
+            CallSignature.of("swarm.backup", flag("written")).changing("make a recovery file"),
+            recovery::backup),
+        of(
+            CallSignature.of(
+                    "swarm.recover",
+                    text("text").upTo(CallSignature.LONG_CHARACTERS_MAX),
+                    list("links"))
+                .changing("take over the authority"),
+            recovery::recover));
+  }
+
+  static List<Call> aboutBroker(NodeHost agent) {
+    BrokerCalls broker = new BrokerCalls(agent);
+    return List.of(
+        of(
+            CallSignature.of("broker.account.add", NAME, list("read"), list("write"))
+                .changing("add the account"),
+            broker::addAccount),
+        of(CallSignature.of("broker.account.list"), broker::accounts),
+        of(
+            CallSignature.of("broker.account.remove", NAME).changing("remove the account"),
+            broker::removeAccount),
+        of(CallSignature.of("broker.certificate"), broker::certificate),
+        of(
+            CallSignature.of("broker.test", text("broker"))
+                .changing("send test messages to the broker"),
+            broker::test));
+  }
+}
