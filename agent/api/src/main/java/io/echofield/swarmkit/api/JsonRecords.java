@@ -21,6 +21,8 @@ import java.util.Optional;
  * (any JSON value), or an {@code Optional}, {@code List} or {@code Map} of those. An empty {@code
  * Optional} is left out.
  *
+ * <p>A component whose name would be a keyword ends with an underscore: {@code default_}.
+ *
  * <p>It uses no annotations, which would slow down the start of every command.
  */
 public final class JsonRecords {
@@ -93,7 +95,7 @@ public final class JsonRecords {
    * Reads a JSON object. The agent that wrote it may be older or newer, so unknown fields are
    * ignored, and a field that is missing or has another type is empty, zero or false.
    */
-  public static <T extends Record> T read(Class<T> type, Map<String, Object> fields) {
+  public static <T extends Record> T read(Class<T> type, Map<?, ?> fields) {
     return type.cast(record(type, fields));
   }
 
@@ -202,6 +204,6 @@ public final class JsonRecords {
       char letter = camelCase.charAt(i);
       name.append(Character.isUpperCase(letter) ? "_" : "").append(Character.toLowerCase(letter));
     }
-    return name.toString();
+    return name.substring(0, name.length() - (camelCase.endsWith("_") ? 1 : 0));
   }
 }

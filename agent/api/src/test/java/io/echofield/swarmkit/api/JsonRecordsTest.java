@@ -84,6 +84,13 @@ class JsonRecordsTest {
     assertThat(JsonRecords.read(Job.class, odd)).isEqualTo(EMPTY);
   }
 
+  record Option(String default_) {}
+
+  @Test
+  void anUnderscoreLetsAFieldHaveTheNameOfAKeyword() {
+    assertThat(JsonRecords.write(new Option("on"))).hasToString("{default=on}");
+  }
+
   record Reading(BigDecimal value) {}
 
   @Test

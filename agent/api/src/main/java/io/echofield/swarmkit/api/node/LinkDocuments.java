@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api.node;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.task.EntryDocuments;
@@ -103,7 +104,9 @@ final class LinkDocuments {
     EntryDocuments documents = new EntryDocuments(node, new NodeNames(node));
     List<Row> entries = new ArrayList<>();
     for (StoredEntry stored : pending.oldest()) {
-      Row entry = documents.entry(stored).with("bytes", stored.entry().canonical().size());
+      Row entry =
+          JsonRecords.write(documents.entry(stored))
+              .with("bytes", stored.entry().canonical().size());
       entries.add(entry.with("task", stored.entry().key().map(Object::toString)));
     }
     return Documents.of("outbox.show")

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api.node;
 
 import io.echofield.swarmkit.api.AgentInfo;
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
 import io.echofield.swarmkit.api.Row;
@@ -66,7 +67,7 @@ final class OverviewDocument {
     document.put("nodes", nodes);
     document.put("links", documents.links().rows());
     if (node.ledger().listNext()) { // up to date, so counting costs nothing
-      document.put("tasks", TaskCounts.of(node, nowMillis));
+      document.put("tasks", JsonRecords.write(TaskCounts.of(node, true, nowMillis)));
     }
     document.put("owed", documents.links().pending());
     document.put("pending", documents.links().pending());

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.NodeNames;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -25,33 +24,34 @@ public final class EntryDocuments {
   }
 
   /** Answers {@code task.history} with a page of at most {@code limit} entries. */
-  Row history(TaskKey key, List<StoredEntry> page, int limit) {
+  TaskHistory history(TaskKey key, List<StoredEntry> page, int limit, boolean isArchived) {
     TaskSentences sentences = new TaskSentences(names);
-    List<Row> entries = new ArrayList<>();
-    page.forEach(
-        stored -> entries.add(entry(stored).with("sentence", sentences.next(stored.entry()))));
-    Row document = Documents.of("task.history").with("id", key.toString()).with("entries", entries);
-    return page.size() < limit ? document : document.with("next", page.get(limit - 1).arrival());
+    List<EntryRow> entries = new ArrayList<>();
+    page.forEach(stored -> entries.add(entry(stored, Optional.of(sentences.next(stored.entry())))));
+    Optional<Long> next =
+        page.size() < limit ? Optional.empty() : Optional.of(page.get(limit - 1).arrival());
+    return new TaskHistory(key.toString(), entries, next, Documents.unlessFalse(isArchived));
   }
 
-  /** Returns the row of an entry in a history or an outbox. */
-  public Row entry(StoredEntry stored) {
+  /** Returns the row of an entry in an outbox. */
+  public EntryRow entry(StoredEntry stored) {
+    return entry(stored, Optional.empty());
+  }
+
+  private EntryRow entry(StoredEntry stored, Optional<String> sentence) {
     Entry entry = stored.entry();
-    return remark(entry)
-        .with("seq", entry.seq())
-        .with("entry", entry.id().toString().substring(0, 16))
-        .with("proven", proven(stored));
+    String id = entry.id().toString().substring(0, 16);
+    return new EntryRow(remark(entry), entry.seq(), id, proven(stored), sentence);
   }
 
-  /** Returns when who wrote an entry, its kind, and what it says in a few words. */
-  Row remark(Entry entry) {
+  Remark remark(Entry entry) {
     Said said = entry.body().accept(new Wording());
-    return new Row()
-        .with("time", Documents.time(entry.hlc().wallMillis()))
-        .with("author", names.field(entry.author()))
-        .with("kind", said.kind())
-        .with("text", said.text())
-        .with("plain", Optional.of(said.plain()).filter(plain -> !plain.equals(said.text())));
+    return new Remark(
+        Documents.time(entry.hlc().wallMillis()),
+        names.field(entry.author()),
+        said.kind(),
+        said.text(),
+        Optional.of(said.plain()).filter(plain -> !plain.equals(said.text())));
   }
 
   private boolean proven(StoredEntry stored) {

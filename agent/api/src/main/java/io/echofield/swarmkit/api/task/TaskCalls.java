@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.Lookup;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
@@ -230,7 +231,10 @@ public final class TaskCalls {
     return Documents.of("task.list")
         .with(
             "counts",
-            client.ask(node -> TaskCounts.of(node, filter.internal(), System.currentTimeMillis())))
+            client.ask(
+                node ->
+                    JsonRecords.write(
+                        TaskCounts.of(node, filter.internal(), System.currentTimeMillis()))))
         .with("tasks", tasks)
         .with("next", found.next().map(TaskSortKey::toString))
         .ok();

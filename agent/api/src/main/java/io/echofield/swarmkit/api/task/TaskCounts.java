@@ -7,14 +7,29 @@ import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.EnumSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Counts the tasks of each kind. Called on the node's thread. */
-public final class TaskCounts {
+/**
+ * The number of tasks by status.
+ *
+ * @param givenUp among the failed ones
+ * @param expired among the open and claimed ones, as is {@code blocked}
+ * @param underWay those that a node runs or will run; agents of earlier versions do not say
+ */
+public record TaskCounts(
+    long open,
+    long claimed,
+    long running,
+    long failed,
+    long done,
+    long cancelled,
+    long givenUp,
+    long expired,
+    long blocked,
+    Optional<Long> underWay) {
   /**
    * Expired and blocked tasks are searched among this many unsettled ones, the newest first.
    * Further ones count as under way: reading one takes some 50 µs of the node's thread.
@@ -24,26 +39,9 @@ public final class TaskCounts {
   private static final Set<TaskStatus> UNDER_WAY =
       EnumSet.of(TaskStatus.OPEN, TaskStatus.CLAIMED, TaskStatus.RUNNING);
 
-  private TaskCounts() {}
-
-  /**
-   * Returns the number of tasks by status, and of {@code given_up} ones among the failed, {@code
-   * expired} and {@code blocked} ones among the open and claimed, and {@code under_way}: those that
-   * a node runs or will run.
-   */
-  public static Map<String, Object> of(SwarmNode node, long nowMillis) {
-    return of(node, true, nowMillis);
-  }
-
-  /** Like {@link #of(SwarmNode, long)}; counts internal tasks only if {@code internal}. */
-  public static Map<String, Object> of(SwarmNode node, boolean internal, long nowMillis) {
-    Map<String, Object> counts = new LinkedHashMap<>();
-    long underWay = 0;
-    for (Map.Entry<TaskStatus, Long> each : node.ledger().statuses(internal).entrySet()) {
-      counts.put(each.getKey().word(), each.getValue());
-      underWay += UNDER_WAY.contains(each.getKey()) ? each.getValue() : 0;
-    }
-    counts.put("given_up", node.ledger().givenUpTasks());
+  /** Counts them, internal tasks only if {@code internal}. On the node's thread. */
+  public static TaskCounts of(SwarmNode node, boolean internal, long nowMillis) {
+    Map<TaskStatus, Long> by = node.ledger().statuses(internal);
     List<TaskView> newest =
         node.ledger().page(TaskFilter.ALL, Optional.empty(), TASKS_MAX).stream()
             .filter(TaskSortKey::unsettled)
@@ -57,9 +55,16 @@ public final class TaskCounts {
         newest.stream()
             .filter(task -> !order.expired(task) && order.blocker(task).isPresent())
             .count();
-    counts.put("expired", expired);
-    counts.put("blocked", blocked);
-    counts.put("under_way", underWay - expired - blocked);
-    return counts;
+    return new TaskCounts(
+        by.get(TaskStatus.OPEN),
+        by.get(TaskStatus.CLAIMED),
+        by.get(TaskStatus.RUNNING),
+        by.get(TaskStatus.FAILED),
+        by.get(TaskStatus.DONE),
+        by.get(TaskStatus.CANCELLED),
+        node.ledger().givenUpTasks(),
+        expired,
+        blocked,
+        Optional.of(UNDER_WAY.stream().mapToLong(by::get).sum() - expired - blocked));
   }
 }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.ReasonParts;
@@ -118,6 +119,7 @@ public final class TaskDocuments {
         task.remarks().stream()
             .filter(remark -> !task.isOutdated(remark))
             .map(entries::remark)
+            .map(JsonRecords::write)
             .toList());
     return Documents.of("task.show").with("task", detailed);
   }
@@ -128,7 +130,7 @@ public final class TaskDocuments {
 
   /** Answers {@code task.history} with a page of at most {@code limit} entries. */
   public Row history(TaskKey key, List<StoredEntry> page, int limit) {
-    return entries.history(key, page, limit);
+    return Documents.of("task.history", entries.history(key, page, limit, false));
   }
 
   /** Answers {@code why.task}. */

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.group;
 
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.task.TaskCalls;
@@ -137,7 +138,10 @@ final class GroupList {
 
   private Row document(Optional<TaskSortKey> next) {
     return Documents.of("task.list")
-        .with("counts", client.ask(node -> TaskCounts.of(node, false, System.currentTimeMillis())))
+        .with(
+            "counts",
+            client.ask(
+                node -> JsonRecords.write(TaskCounts.of(node, false, System.currentTimeMillis()))))
         .with("tasks", rows)
         .with("next", next.map(TaskSortKey::toString));
   }

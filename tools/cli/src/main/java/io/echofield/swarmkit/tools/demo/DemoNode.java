@@ -3,8 +3,11 @@ package io.echofield.swarmkit.tools.demo;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.task.TaskAdded;
+import io.echofield.swarmkit.api.task.TaskHistory;
+import io.echofield.swarmkit.api.task.TaskList;
 import io.echofield.swarmkit.tools.show.AnswerFields;
-import io.echofield.swarmkit.tools.show.TaskFormatter;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -98,8 +101,8 @@ final class DemoNode {
     }
     hasAnswered = true;
     AnswerFields hash = ask("ledger.hash", Map.of());
-    AnswerFields tasks = ask("task.list", Map.of());
-    return new DemoSnapshot(name, status, hash.text("ledger"), tasks.docs("tasks"));
+    TaskList list = ask("task.list", Map.of()).as(TaskList.class);
+    return new DemoSnapshot(name, status, hash.text("ledger"), list.tasks());
   }
 
   /**
@@ -155,7 +158,7 @@ final class DemoNode {
       throw new DemoException(
           name + " refused a task: " + new AnswerFields(answer.document()).text("error"), false);
     }
-    return Optional.of(new AnswerFields(answer.document()).text("id"));
+    return JsonRecords.read(TaskAdded.class, answer.document()).id();
   }
 
   /** Signals the process to stop, and does not wait. */
@@ -196,8 +199,8 @@ final class DemoNode {
 
   /** Returns the texts of a task's history on this node, oldest first. */
   List<String> history(String id) {
-    return ask("task.history", Map.of("id", id)).docs("entries").stream()
-        .map(TaskFormatter::text)
+    return ask("task.history", Map.of("id", id)).as(TaskHistory.class).entries().stream()
+        .map(entry -> entry.remark().plainText())
         .toList();
   }
 

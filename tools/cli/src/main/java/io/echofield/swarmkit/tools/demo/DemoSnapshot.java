@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.demo;
 
+import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,15 +13,15 @@ import java.util.Set;
  *
  * @param ledger the complete hash; empty if the node did not answer
  */
-record DemoSnapshot(String node, AnswerFields status, String ledger, List<AnswerFields> tasks) {
+record DemoSnapshot(String node, AnswerFields status, String ledger, List<TaskRow> tasks) {
 
   /** Returns the tasks that any node has, oldest first. */
-  static List<AnswerFields> tasksOf(List<DemoSnapshot> photos) {
+  static List<TaskRow> tasksOf(List<DemoSnapshot> photos) {
     Set<String> seen = new HashSet<>();
     return photos.stream()
         .flatMap(photo -> photo.tasks().stream())
-        .sorted(Comparator.comparing((AnswerFields task) -> task.text("created")))
-        .filter(task -> seen.add(task.text("id")))
+        .sorted(Comparator.comparing(TaskRow::created))
+        .filter(task -> seen.add(task.id()))
         .toList();
   }
 
@@ -47,17 +48,16 @@ record DemoSnapshot(String node, AnswerFields status, String ledger, List<Answer
   }
 
   long done() {
-    return tasks.stream().filter(task -> task.text("status").equals("done")).count();
+    return tasks.stream().filter(task -> task.status().equals("done")).count();
   }
 
   /** Returns whether the node has a task. */
   boolean has(String id) {
-    return tasks.stream().anyMatch(task -> task.text("id").equals(id));
+    return tasks.stream().anyMatch(task -> task.id().equals(id));
   }
 
   boolean isDone(String id) {
-    return tasks.stream()
-        .anyMatch(task -> task.text("id").equals(id) && task.text("status").equals("done"));
+    return tasks.stream().anyMatch(task -> task.id().equals(id) && task.status().equals("done"));
   }
 
   /** Returns the state in which this node sees a peer; empty if it does not know the peer. */

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.demo;
 
+import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.TimeText;
@@ -133,7 +133,7 @@ final class DemoStory {
               witness.name(), keeper, swarm.shop().waiting()));
     }
     List<DemoSnapshot> cured = await("the shop is open again", repaired);
-    String id = rescue(cured.get(0)).orElseThrow().text("id");
+    String id = rescue(cured.get(0)).orElseThrow().id();
     report.repairMillis = millis() - killed;
     report.tasks.add(new DemoTask(id, START_SHOP, keeper, keeper, "repair"));
     say(
@@ -146,10 +146,10 @@ final class DemoStory {
   }
 
   /** Returns the task that restarted the service, once it is done. */
-  private static Optional<AnswerFields> rescue(DemoSnapshot photo) {
+  private static Optional<TaskRow> rescue(DemoSnapshot photo) {
     return photo.tasks().stream()
-        .filter(task -> task.text("action").equals(START_SHOP))
-        .filter(task -> task.text("status").equals("done"))
+        .filter(task -> task.action().equals(START_SHOP))
+        .filter(task -> task.status().equals("done"))
         .findFirst();
   }
 

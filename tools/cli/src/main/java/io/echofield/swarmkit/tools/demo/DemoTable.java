@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.demo;
 
+import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.FittedText;
@@ -26,14 +27,14 @@ final class DemoTable {
             .column("LINK", false, 4)
             .column("PEERS", false, 2)
             .column("LEDGER", false, 1);
-    List<String> all = DemoSnapshot.tasksOf(photos).stream().map(task -> task.text("id")).toList();
+    List<String> all = DemoSnapshot.tasksOf(photos).stream().map(TaskRow::id).toList();
     for (DemoSnapshot photo : photos) {
       AnswerFields status = photo.status();
       long reached = photos.stream().filter(other -> reaches(photo, other)).count();
       table.row(
           photo.node(),
           photo.answered() ? status.text("state") : "starting",
-          drawn(all, photo.tasks().stream().map(task -> task.text("id")).toList()),
+          drawn(all, photo.tasks().stream().map(TaskRow::id).toList()),
           photo.done(),
           status.number("outbox"),
           photo.linkUp() ? "up" : "down",

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.demo;
 
+import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.ResourceText;
 import io.echofield.swarmkit.tools.show.TimeText;
 import java.util.List;
@@ -74,7 +74,7 @@ final class StoryPage {
     page.append("</small></p></header>\n<main><section><div><h1>").append(text(headline));
     page.append("</h1>\n<p>Real nodes on this machine, each a process of its own.</p></div>\n");
     page.append("<div><ul class=\"swarm\">\n");
-    List<AnswerFields> tasks = DemoSnapshot.tasksOf(photos);
+    List<TaskRow> tasks = DemoSnapshot.tasksOf(photos);
     photos.forEach(photo -> node(page, photo, photos, tasks));
     page.append("</ul>\n<p class=\"small\">A box is a task. Filled: all nodes have it. ");
     page.append("Open: only some have it yet.</p></div>\n<div><h2>What happened</h2>\n");
@@ -101,7 +101,7 @@ final class StoryPage {
   }
 
   private void node(
-      StringBuilder page, DemoSnapshot photo, List<DemoSnapshot> all, List<AnswerFields> tasks) {
+      StringBuilder page, DemoSnapshot photo, List<DemoSnapshot> all, List<TaskRow> tasks) {
     String name = text(photo.node());
     String state = photo.answered() ? photo.status().text("state") : "starting";
     String shown = photo.answered() && !photo.linkUp() ? "offline" : state;
@@ -111,10 +111,10 @@ final class StoryPage {
     page.append("</b><br><span class=\"s ").append(text(shown)).append("\">");
     page.append(shown.equals("offline") ? "cut off" : text(state)).append("</span></div><p>");
     for (int i = 0; i < tasks.size(); i++) {
-      String id = tasks.get(i).text("id");
+      String id = tasks.get(i).id();
       String kind =
           !photo.has(id) ? "none" : all.stream().allMatch(other -> other.has(id)) ? "all" : "some";
-      String title = tasks.get(i).text("action") + " on " + tasks.get(i).text("target");
+      String title = tasks.get(i).action() + " on " + tasks.get(i).target();
       page.append(Texts.format("<i class=\"%s\" title=\"%s\">%d</i>", kind, text(title), i + 1));
     }
     page.append("</p></li>\n");

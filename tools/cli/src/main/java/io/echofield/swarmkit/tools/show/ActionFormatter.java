@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.task.ActionList;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,28 +9,28 @@ public final class ActionFormatter {
   private ActionFormatter() {}
 
   /** Returns a paragraph for each action, with a command to copy. */
-  public static List<String> lines(AnswerFields answer, Colours colours) {
-    String node = Table.printable(answer.text("node"));
+  public static List<String> lines(ActionList answer, Colours colours) {
+    String node = Table.printable(answer.node());
     List<String> lines = new ArrayList<>();
     lines.addAll(Paragraph.fit(List.of(node + " can do this" + mode(answer) + ":"), colours));
-    for (AnswerFields action : answer.docs("actions")) {
-      String help = action.text("help");
-      String name = colours.bold(action.text("action"));
+    for (ActionList.ActionRow action : answer.actions()) {
+      String help = action.help();
+      String name = colours.bold(action.action());
       List<String> about = new ArrayList<>();
       about.add("");
       about.add(
           name
               + Table.printable(help.isEmpty() ? "" : ": " + help)
-              + (action.flag("order") ? "; an order" : "")
-              + (action.flag("operators") ? "; for operators only" : ""));
-      for (AnswerFields parameter : action.docs("parameters")) {
+              + (action.order() ? "; an order" : "")
+              + (action.operators() ? "; for operators only" : ""));
+      for (ActionList.ParameterRow parameter : action.parameters()) {
         about.add("  " + Table.printable(parameter(parameter)));
       }
       lines.addAll(Paragraph.fit(about, colours));
       // Never wrapped, because users copy it.
-      lines.add("  " + Table.printable(action.text("example")));
+      lines.add("  " + Table.printable(action.example()));
     }
-    if (!answer.flag("complete")) {
+    if (!answer.complete()) {
       lines.add("");
       lines.add("There are more: type echofield task actions on " + node + ".");
     }
@@ -37,8 +38,8 @@ public final class ActionFormatter {
   }
 
   /** Returns a note if the node's mode keeps it from running actions immediately. */
-  private static String mode(AnswerFields answer) {
-    return switch (answer.text("remediation")) {
+  private static String mode(ActionList answer) {
+    return switch (answer.remediation().orElse("")) {
       case "off" -> "; its remediation.mode is off, so nothing runs";
       case "dry-run" ->
           "; its remediation.mode is dry-run, so repairs only report what they would do"
@@ -48,12 +49,16 @@ public final class ActionFormatter {
     };
   }
 
-  private static String parameter(AnswerFields parameter) {
+  private static String parameter(ActionList.ParameterRow parameter) {
     String usual =
-        parameter.flag("needed")
+        parameter.needed()
             ? ", needed"
-            : parameter.text("default").isEmpty() ? "" : ", default " + parameter.text("default");
-    String help = parameter.text("help").isEmpty() ? "" : ": " + parameter.text("help");
-    return parameter.text("name") + "  " + parameter.text("allowed") + usual + help;
+            : parameter
+                .default_()
+                .filter(text -> !text.isEmpty())
+                .map(", default "::concat)
+                .orElse("");
+    String help = parameter.help().isEmpty() ? "" : ": " + parameter.help();
+    return parameter.name() + "  " + parameter.allowed() + usual + help;
   }
 }

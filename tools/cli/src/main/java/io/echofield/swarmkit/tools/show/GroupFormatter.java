@@ -1,5 +1,8 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.task.TaskRow;
+import io.echofield.swarmkit.api.task.TaskShow;
+import io.echofield.swarmkit.api.task.TaskShow.Machine;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,33 +17,22 @@ public final class GroupFormatter {
 
   private GroupFormatter() {}
 
-  /** Whether an answer of {@code task.show} is about a group. */
-  public static boolean isGroup(AnswerFields answer) {
-    return answer.has("machines");
-  }
-
   /** Shows a group: what was ordered, each machine, and the summary. */
-  public static List<String> show(AnswerFields answer, Colours colours, Instant now) {
-    AnswerFields task = answer.doc("task");
-    String order =
-        (task.text("action") + " " + TaskFormatter.parameter(task, TEXT_COLUMNS_MIN)).strip();
-    String batch = task.has("batch") ? ", " + task.number("batch") + " at a time" : "";
-    List<String> lines =
-        new ArrayList<>(
-            Paragraph.fit(
-                List.of(
-                    colours.bold(Table.printable(order))
-                        + " for "
-                        + task.text("target")
-                        + batch
-                        + ", added by "
-                        + task.shown("creator", "")
-                        + " "
-                        + TimeText.age(task.text("created"), now)
-                        + " ago"),
-                colours));
-    lines.addAll(machines(answer, answer.docs("machines"), true, colours));
-    lines.addAll(summary(answer, false, colours));
+  public static List<String> show(TaskShow group, Colours colours, Instant now) {
+    TaskRow task = group.row();
+    String order = (task.action() + " " + TaskFormatter.parameter(task, TEXT_COLUMNS_MIN)).strip();
+    String batch =
+        task.roll().flatMap(TaskRow.Roll::batch).map(size -> ", " + size + " at a time").orElse("");
+    String added =
+        ", added by "
+            + Table.printable(task.creator())
+            + " "
+            + TimeText.age(task.created(), now)
+            + " ago";
+    String title = colours.bold(Table.printable(order)) + " for " + task.target() + batch + added;
+    List<String> lines = new ArrayList<>(Paragraph.fit(List.of(title), colours));
+    lines.addAll(machines(group, group.allMachines(), true, colours));
+    lines.addAll(summary(group, false, colours));
     return lines;
   }
 
@@ -50,29 +42,27 @@ public final class GroupFormatter {
    * @param withIds whether to show the ID of each task
    */
   public static List<String> machines(
-      AnswerFields answer, List<AnswerFields> some, boolean withIds, Colours colours) {
+      TaskShow group, List<Machine> some, boolean withIds, Colours colours) {
     int width =
-        answer.docs("machines").stream()
-            .mapToInt(one -> Columns.of(one.shown("node", "")))
+        group.allMachines().stream()
+            .mapToInt(one -> Columns.of(Table.printable(one.node())))
             .max()
             .orElse(0);
     List<String> lines = new ArrayList<>();
-    for (AnswerFields one : some) {
-      String status = one.flag("cancelling") ? "cancelling" : one.shown("status", "");
-      String time = one.has("seconds") ? TimeText.seconds(one.number("seconds")) : "";
-      String name = one.shown("node", "");
+    for (Machine one : some) {
+      String status = one.isCancelling() ? "cancelling" : Table.printable(one.status());
+      String time = one.seconds().map(TimeText::seconds).orElse("");
+      String name = Table.printable(one.node());
+      String id = one.id().map(Lists::shortId).orElse(blanks(Lists.ID_DIGITS));
       String start =
           name
               + blanks(width - Columns.of(name) + 3)
-              + (withIds
-                  ? (one.has("id") ? Lists.shortId(one.text("id")) : blanks(Lists.ID_DIGITS))
-                      + "   "
-                  : "")
+              + (withIds ? id + "   " : "")
               + colours.state(status)
               + blanks(STATUS_COLUMNS - status.length() + TIME_COLUMNS - time.length())
               + time
               + "   ";
-      String text = one.shown("text", "");
+      String text = Table.printable(one.text());
       String indent =
           blanks(Math.max(2, Math.min(Colours.width(start), colours.columns() - TEXT_COLUMNS_MIN)));
       boolean fits = Colours.width(start) + Columns.of(text) <= colours.columns();
@@ -93,15 +83,14 @@ public final class GroupFormatter {
    *
    * @param later whether to say how to look at the group again, unless all is done
    */
-  public static List<String> summary(AnswerFields answer, boolean later, Colours colours) {
-    AnswerFields task = answer.doc("task");
-    boolean again = later && !task.text("status").equals("done");
+  public static List<String> summary(TaskShow group, boolean later, Colours colours) {
+    TaskRow task = group.row();
+    boolean again = later && !task.status().equals("done");
     return new Lines()
-        .add(
-            task.text("why")
-                + (again ? " Later: echofield task show " + Lists.shortId(task.text("id")) : ""))
-        .addIf(answer.flag("archived"), "This is from the archive: the swarm has forgotten it.")
-        .labelled("Next: ", task.text("next"))
+        .add(task.why() + (again ? " Later: echofield task show " + Lists.shortId(task.id()) : ""))
+        .addIf(
+            group.archived().orElse(false), "This is from the archive: the swarm has forgotten it.")
+        .labelled("Next: ", group.task().next().orElse(""))
         .fit(colours);
   }
 }

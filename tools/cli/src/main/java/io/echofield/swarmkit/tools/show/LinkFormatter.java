@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.task.Remark;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.time.Spans;
 import java.time.Instant;
@@ -128,7 +129,7 @@ public final class LinkFormatter {
           entry.has("task") ? entry.text("task").substring(0, 8) : "-",
           entry.text("kind"),
           entry.text("author"),
-          TaskFormatter.text(entry));
+          entry.as(Remark.class).plainText());
     }
     return table.lines();
   }

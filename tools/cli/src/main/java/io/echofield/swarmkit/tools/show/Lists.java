@@ -141,14 +141,6 @@ public final class Lists {
     return table.lines();
   }
 
-  /** Returns a hint on how to see the rest, if the list is incomplete. */
-  static List<String> more(AnswerFields answer) {
-    return answer.has("next")
-        ? List.of(
-            "more: repeat the command with --after " + answer.text("next") + "; all: -o jsonl")
-        : List.of();
-  }
-
   static String shortId(String id) {
     return id.substring(0, Math.min(ID_DIGITS, id.length()));
   }

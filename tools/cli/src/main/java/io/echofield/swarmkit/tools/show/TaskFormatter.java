@@ -1,5 +1,17 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.task.EntryRow;
+import io.echofield.swarmkit.api.task.Remark;
+import io.echofield.swarmkit.api.task.TaskAdded;
+import io.echofield.swarmkit.api.task.TaskChanged;
+import io.echofield.swarmkit.api.task.TaskCode;
+import io.echofield.swarmkit.api.task.TaskHistory;
+import io.echofield.swarmkit.api.task.TaskList;
+import io.echofield.swarmkit.api.task.TaskRow;
+import io.echofield.swarmkit.api.task.TaskShow;
+import io.echofield.swarmkit.api.task.TaskShow.Execution;
+import io.echofield.swarmkit.api.task.TaskWhy;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -9,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Formats tasks. */
@@ -28,50 +41,54 @@ public final class TaskFormatter {
   private TaskFormatter() {}
 
   /** Reports a new task. The line ends with the ID, so that users can copy it. */
-  public static List<String> added(AnswerFields answer) {
-    return List.of((answer.flag("added_before") ? "already added " : "added ") + answer.text("id"));
+  public static List<String> added(TaskAdded task) {
+    return List.of(
+        (task.addedBefore().orElse(false) ? "already added " : "added ") + task.id().orElse(""));
   }
 
-  /** Explains a task that may be there because of an earlier command that got no answer. */
-  public static List<String> addedBefore(AnswerFields answer, Instant now) {
-    if (!answer.has("unanswered_at")) {
+  /**
+   * Explains a task that may be there because of an earlier command that got no answer.
+   *
+   * @param unansweredAt when that command ended; empty if there was none
+   */
+  public static List<String> addedBefore(TaskAdded task, String unansweredAt, Instant now) {
+    if (unansweredAt.isEmpty()) {
       return List.of();
-    } else if (!answer.has("added_before")) {
+    } else if (task.addedBefore().isEmpty()) {
       return List.of(
           "The agent is older than this command, so the task may be there twice.",
           "Look: echofield task list");
     }
-    return answer.flag("added_before")
+    return task.addedBefore().get()
         ? List.of(
-            "The command that got no answer at "
-                + TimeText.clock(answer.text("unanswered_at"), now)
-                + " added it.",
+            "The command that got no answer at " + TimeText.clock(unansweredAt, now) + " added it.",
             "To add another one, type the command once more.")
         : List.of();
   }
 
   /** Reports a changed task. The line ends with the ID. */
-  public static List<String> changed(String what, AnswerFields answer, String typed) {
-    String id = answer.has("id") ? answer.text("id") : typed;
-    if (answer.flag("continued") && answer.number("tasks") == 0) {
+  public static List<String> changed(String what, TaskChanged task, String typed) {
+    String id = task.id().isEmpty() ? typed : task.id();
+    if (task.group()
+        .filter(group -> group.tasks() == 0 && group.continued().orElse(false))
+        .isPresent()) {
       return List.of("continued " + id);
     }
-    return List.of(
-        what + " " + (answer.has("tasks") ? answer.counted("tasks", "task") + " of " : "") + id);
+    String tasks = task.group().map(group -> Plural.of(group.tasks(), "task") + " of ").orElse("");
+    return List.of(what + " " + tasks + id);
   }
 
   /** Returns whether a row of {@code task.list} is one of the {@link InternalTasks}. */
-  public static boolean isInternal(Map<?, ?> task) {
-    String action = String.valueOf(task.get("action"));
-    return ActionName.isLegal(action)
+  public static boolean isInternal(TaskRow task) {
+    return ActionName.isLegal(task.action())
         && Stream.of(TaskStatus.values())
-            .filter(status -> status.word().equals(task.get("status")))
-            .anyMatch(status -> InternalTasks.has(new ActionName(action), status));
+            .filter(status -> status.word().equals(task.status()))
+            .anyMatch(status -> InternalTasks.has(new ActionName(task.action()), status));
   }
 
   /** Lists tasks, and how to see more. */
-  public static List<String> list(AnswerFields answer, Colours colours, Instant now) {
-    List<AnswerFields> tasks = answer.docs("tasks");
+  public static List<String> list(TaskList list, Colours colours, Instant now) {
+    List<TaskRow> tasks = list.tasks();
     if (tasks.isEmpty()) {
       return List.of("no tasks; add one: echofield task add notify --param text=hello");
     }
@@ -79,21 +96,27 @@ public final class TaskFormatter {
     if (lines.size() > tasks.size() + 1) {
       lines = rows(tasks, PARAMETER_COLUMNS_NARROW, colours, now);
     }
-    lines.addAll(Lists.more(answer));
+    lines.addAll(more(list.next()));
     return lines;
   }
 
-  private static List<String> rows(
-      List<AnswerFields> tasks, int columns, Colours colours, Instant now) {
+  /** Returns a hint on how to see the rest, if a list has a next page. */
+  private static List<String> more(Optional<?> next) {
+    return next.stream()
+        .map(place -> "more: repeat the command with --after " + place + "; all: -o jsonl")
+        .toList();
+  }
+
+  private static List<String> rows(List<TaskRow> tasks, int columns, Colours colours, Instant now) {
     Table table = new Table(colours, "ID", "~ACTION", "STATUS", "~NODE", "~FROM", ">AGE", "REMARK");
-    for (AnswerFields task : tasks) {
+    for (TaskRow task : tasks) {
       table.row(
-          Lists.shortId(task.text("id")),
-          (task.text("action") + "  " + parameter(task, columns)).strip(),
+          Lists.shortId(task.id()),
+          (task.action() + "  " + parameter(task, columns)).strip(),
           status(task),
           where(task),
-          task.text("creator"),
-          TimeText.age(task.text("created"), now),
+          task.creator(),
+          TimeText.age(task.created(), now),
           remark(task));
     }
     return table.lines();
@@ -103,154 +126,161 @@ public final class TaskFormatter {
    * Returns the parameter that distinguishes tasks with the same action. Agents of earlier versions
    * do not send it.
    */
-  static String parameter(AnswerFields task, int columns) {
-    Map<String, Object> all = parameters(task);
+  static String parameter(TaskRow task, int columns) {
+    Map<String, String> all = parameters(task);
     return Stream.concat(
             SUBJECTS.stream().filter(all::containsKey).map(all::get), all.values().stream())
         .findFirst()
-        .map(value -> Columns.cutAtEnd(Table.printable(value.toString()), columns))
+        .map(value -> Columns.cutAtEnd(Table.printable(value), columns))
         .orElse("");
   }
 
   /** Returns no parameters of an internal task: its summary says what they mean. */
-  private static Map<String, Object> parameters(AnswerFields task) {
-    return task.has("summary") ? Map.of() : task.doc("parameters").fields();
-  }
-
-  /** Returns the text of an entry for people. */
-  public static String text(AnswerFields entry) {
-    return entry.text(entry.has("plain") ? "plain" : "text");
+  private static Map<String, String> parameters(TaskRow task) {
+    return task.summary().isPresent() ? Map.of() : task.parameters();
   }
 
   /** Returns the node that holds or ran the task; before that, the node that it is for. */
-  static String where(AnswerFields task) {
-    return task.has("holder") ? task.text("holder") : on(task);
+  static String where(TaskRow task) {
+    return task.holder().orElse(on(task));
   }
 
-  private static String remark(AnswerFields task) {
+  private static String remark(TaskRow task) {
     List<String> remarks = new ArrayList<>();
-    if (task.has("counts")) {
-      return task.text("why");
+    if (task.isGroup()) {
+      return task.why();
     }
-    if (task.number("attempts") > 1) {
-      remarks.add(task.number("attempts") + " attempts");
+    if (attempts(task) > 1) {
+      remarks.add(attempts(task) + " attempts");
     }
     // Agents of earlier versions send no code, and their sentence does not say what a task awaits.
-    if (task.text("code").equals("task-retries")
-        || (task.has("code") && task.text("status").equals("open"))) {
-      remarks.add(TimeText.inSentence(task.text("why")));
+    if (task.code().equals(TaskCode.TASK_RETRIES.word())
+        || (!task.code().isEmpty() && task.status().equals("open"))) {
+      remarks.add(TimeText.inSentence(task.why()));
       return String.join("; ", remarks);
     }
-    Stream.of("summary", "reason", "remark", "blocked")
-        .map(task::text)
-        .map(RepairNote::plain)
+    Stream.of(task.summary(), Optional.of(task.reason()), task.remark(), task.blocked())
+        .map(text -> RepairNote.plain(text.orElse("")))
         .filter(text -> !text.isEmpty())
         .forEach(remarks::add);
-    if (task.has("proven") && !task.flag("proven")) {
+    if (isUnverified(task)) {
       remarks.add("not verified, so no node acts on it");
     }
-    if (task.flag("double_run")) {
+    if (ranTwice(task)) {
       remarks.add("ran on two nodes");
     }
     return String.join("; ", remarks);
   }
 
+  private static int attempts(TaskRow task) {
+    return task.attempts().map(TaskRow.Attempts::attempts).orElse(0);
+  }
+
+  private static boolean isUnverified(TaskRow task) {
+    return task.findings().filter(found -> !found.proven()).isPresent();
+  }
+
+  private static boolean ranTwice(TaskRow task) {
+    return task.findings().filter(TaskRow.Findings::doubleRun).isPresent();
+  }
+
   /** Shows one task: a sentence first, then the details. */
-  public static List<String> show(AnswerFields answer, Colours colours, Instant now) {
-    if (GroupFormatter.isGroup(answer)) {
-      return GroupFormatter.show(answer, colours, now);
+  public static List<String> show(TaskShow shown, Colours colours, Instant now) {
+    if (shown.machines().isPresent()) {
+      return GroupFormatter.show(shown, colours, now);
     }
-    AnswerFields task = answer.doc("task");
-    String state = colours.bold(task.text("action")) + " is " + colours.state(status(task));
-    String age = TimeText.age(task.text("updated"), now);
-    String blocked = task.has("blocked") ? ": " + task.text("blocked") : "";
-    String attempts = task.number("attempts") + " of " + task.number("attempts_max");
+    TaskRow task = shown.row();
+    Execution run =
+        shown.task().execution().orElseGet(() -> JsonRecords.read(Execution.class, Map.of()));
+    String state = colours.bold(task.action()) + " is " + colours.state(status(task));
+    String age = TimeText.age(task.updated(), now);
+    String blocked = task.blocked().map(": "::concat).orElse("");
+    String unverified = ", not verified as a member, so no node acts on it";
     Lines lines =
         new Lines()
             .painted(state + reason(task))
-            .labelled("  says      ", task.text("summary"))
-            .add("  id        " + task.text("id"))
-            .addIf(answer.flag("archived"), "  archived  the swarm has forgotten it")
+            .labelled("  says      ", task.summary().orElse(""))
+            .add("  id        " + task.id())
+            .addIf(shown.archived().orElse(false), "  archived  the swarm has forgotten it")
             .add("  for       " + target(task))
-            .add("  added by  " + task.text("creator") + proven(task))
-            .addIf(task.has("group"), "  group     " + task.text("group"))
-            .addIf(task.has("holder"), holder(task))
-            .add("  created   " + TimeText.exact(task.text("created")))
-            .add("  updated   " + TimeText.exact(task.text("updated")) + ", " + age + " ago")
-            .addIf(task.has("expires"), "  expires   " + TimeText.exact(task.text("expires")))
-            .addIf(task.has("after"), "  after     " + task.text("after") + blocked)
-            .addIf(task.flag("exclusive"), "  exclusive: never repeated automatically once started")
-            .add("  priority  " + task.number("priority"))
-            .add("  attempts  " + attempts + doubles(task));
+            .add("  added by  " + task.creator() + (isUnverified(task) ? unverified : ""))
+            .labelled("  group     ", shown.task().group().orElse(""))
+            .labelled("  ", task.holder().map(name -> holder(task, name, run)).orElse(""))
+            .add("  created   " + TimeText.exact(task.created()))
+            .add("  updated   " + TimeText.exact(task.updated()) + ", " + age + " ago")
+            .labelled("  expires   ", run.expires().map(TimeText::exact).orElse(""))
+            .labelled("  after     ", run.after().map(id -> id + blocked).orElse(""))
+            .addIf(run.exclusive(), "  exclusive: never repeated automatically once started")
+            .add("  priority  " + task.priority())
+            .add("  attempts  " + attempts(task) + " of " + run.attemptsMax() + doubles(task, run));
     parameters(task).forEach((name, value) -> lines.add("  " + name + " = " + value));
-    return lines.all(remarks(task, colours)).fit(colours);
+    return lines.all(remarks(shown.task().remarks(), colours)).fit(colours);
   }
 
   /** Returns the reason as a sentence. Agents of earlier versions send a shorter one. */
-  private static String reason(AnswerFields task) {
-    String why = task.text("why").isEmpty() ? task.text("reason") : task.text("why");
+  private static String reason(TaskRow task) {
+    String why = task.why().isEmpty() ? task.reason() : task.why();
     return why.isEmpty() ? "." : ": " + Table.printable(TimeText.inSentence(why));
   }
 
   /** Returns the status, or why no node will start an open task. */
-  static String status(AnswerFields task) {
-    String blocked = task.has("blocked") ? "blocked" : task.text("status");
-    return task.flag("cancelling") ? "cancelling" : task.flag("expired") ? "expired" : blocked;
+  static String status(TaskRow task) {
+    return status(
+        task.blocked().isPresent() ? "blocked" : task.status(),
+        task.isCancelling(),
+        task.isExpired());
   }
 
-  private static String proven(AnswerFields task) {
-    return task.flag("proven") ? "" : ", not verified as a member, so no node acts on it";
+  private static String status(String usual, boolean isCancelling, boolean isExpired) {
+    return isCancelling ? "cancelling" : isExpired ? "expired" : usual;
   }
 
   /**
    * Returns the node that the task is for, or {@code any}. A node that was unknown when the task
    * was added is stored as a label.
    */
-  static String on(AnswerFields task) {
-    List<String> labels = task.texts("labels");
+  private static String on(TaskRow task) {
+    List<String> labels = task.labels();
     return labels.size() == 1 && labels.get(0).startsWith(NODE_LABEL)
         ? labels.get(0).substring(NODE_LABEL.length())
-        : task.text("target");
+        : task.target();
   }
 
-  private static String target(AnswerFields task) {
+  private static String target(TaskRow task) {
     String on = on(task);
-    String labels = String.join(" and ", task.texts("labels"));
+    String labels = String.join(" and ", task.labels());
     return on.equals("any") && !labels.isEmpty() ? "any node with " + labels : on;
   }
 
   /** Names the node that claimed, runs or ran the task. */
-  private static String holder(AnswerFields task) {
-    String until =
-        task.has("lease_until") ? ", lease until " + TimeText.exact(task.text("lease_until")) : "";
+  private static String holder(TaskRow task, String name, Execution run) {
     String how =
-        switch (task.text("status")) {
+        switch (task.status()) {
           case "done" -> "done by   ";
           case "failed" -> "tried by  ";
-          case "cancelled" -> task.number("attempts") > 0 ? "run by    " : "held by   ";
+          case "cancelled" -> attempts(task) > 0 ? "run by    " : "held by   ";
           default -> "held by   ";
         };
-    return "  " + how + task.text("holder") + until;
+    return how
+        + name
+        + run.leaseUntil().map(end -> ", lease until " + TimeText.exact(end)).orElse("");
   }
 
-  private static String doubles(AnswerFields task) {
-    if (!task.flag("double_run")) {
-      return "";
-    }
-    String nodes = String.join(" and ", task.texts("starters"));
-    return ", ran on " + (nodes.isEmpty() ? "two nodes" : nodes);
+  private static String doubles(TaskRow task, Execution run) {
+    String nodes = String.join(" and ", run.starters());
+    return ranTwice(task) ? ", ran on " + (nodes.isEmpty() ? "two nodes" : nodes) : "";
   }
 
-  private static List<String> remarks(AnswerFields task, Colours colours) {
+  private static List<String> remarks(List<Remark> remarks, Colours colours) {
     Table table = new Table(colours, "TIME", "AUTHOR", "KIND", "TEXT");
     Lines outputs = new Lines();
-    for (AnswerFields remark : task.docs("remarks")) {
-      String time = TimeText.exact(remark.text("time"));
+    for (Remark remark : remarks) {
+      String time = TimeText.exact(remark.time());
       if (isOutput(remark)) {
-        outputs.add("", remark.text("author") + " reported at " + time + ":");
-        remark.text("text").lines().forEach(line -> outputs.add("  " + line));
+        outputs.add("", remark.author() + " reported at " + time + ":");
+        remark.text().lines().forEach(line -> outputs.add("  " + line));
       } else {
-        table.row(time, remark.text("author"), remark.text("kind"), text(remark));
+        table.row(time, remark.author(), remark.kind(), remark.plainText());
       }
     }
     return new Lines()
@@ -260,58 +290,55 @@ public final class TaskFormatter {
   }
 
   /** What a script printed keeps its lines, which a table has no room for. */
-  private static boolean isOutput(AnswerFields remark) {
-    return remark.text("kind").equals("result") && remark.text("text").contains("\n");
+  private static boolean isOutput(Remark remark) {
+    return remark.kind().equals("result") && remark.text().contains("\n");
   }
 
   /** Lists the entries of a task, each as a sentence. */
-  public static List<String> history(AnswerFields answer, Colours colours) {
+  public static List<String> history(TaskHistory history, Colours colours) {
     Table table = new Table(colours, "TIME", "WHAT HAPPENED");
-    for (AnswerFields entry : answer.docs("entries")) {
-      String note = entry.flag("proven") ? "" : " (not verified yet)";
-      table.row(TimeText.exact(entry.text("time")), sentence(entry).replace("\n", " | ") + note);
+    for (EntryRow entry : history.entries()) {
+      Remark remark = entry.remark();
+      String sentence =
+          entry.sentence().orElse(remark.author() + " " + remark.kind() + ": " + remark.text());
+      String note = entry.proven() ? "" : " (not verified yet)";
+      table.row(TimeText.exact(remark.time()), sentence.replace("\n", " | ") + note);
     }
-    return new Lines().all(table.lines()).all(Lists.more(answer)).list();
-  }
-
-  /** Agents of earlier versions send no sentence. */
-  private static String sentence(AnswerFields entry) {
-    return entry.has("sentence")
-        ? entry.text("sentence")
-        : entry.text("author") + " " + entry.text("kind") + ": " + entry.text("text");
+    return new Lines().all(table.lines()).all(more(history.next())).list();
   }
 
   /** Explains a task's state: reason, since when, and next step. */
-  public static List<String> why(AnswerFields answer, Colours colours, Instant now) {
+  public static List<String> why(TaskWhy task, Colours colours, Instant now) {
     List<String> lines = new ArrayList<>();
-    lines.add(
-        "Task " + Lists.shortId(answer.text("id")) + " " + statusSince(answer, colours, now) + ".");
-    String why = TimeText.inSentence(answer.text("why"));
-    lines.addAll(answer.has("rule") ? Paragraph.lines(why) : List.of(Table.printable(why)));
-    if (answer.has("added") && !answer.has("rule")) {
-      lines.add(Table.printable(answer.text("added")));
+    lines.add("Task " + Lists.shortId(task.id()) + " " + statusSince(task, colours, now) + ".");
+    String why = TimeText.inSentence(task.why());
+    if (task.repair().isPresent()) {
+      lines.addAll(Paragraph.lines(why));
+      lines.addAll(latest(task.id(), task.repair().get().attempts()));
+    } else {
+      lines.add(Table.printable(why));
+      task.added().map(Table::printable).ifPresent(lines::add);
     }
-    lines.addAll(attempts(answer));
-    if (answer.has("now")) {
-      lines.addAll(Paragraph.lines("Now: " + TimeText.inSentence(answer.text("now")) + "."));
-    }
+    task.now()
+        .ifPresent(
+            text -> lines.addAll(Paragraph.lines("Now: " + TimeText.inSentence(text) + ".")));
     // Agents of earlier versions do not say whether there is a next step.
-    boolean isOver = !answer.has("code") && answer.text("status").matches("done|cancelled");
-    if (!answer.text("next").isEmpty() && !answer.flag("nothing_to_do") && !isOver) {
-      lines.add(Table.printable("Next: " + answer.text("next") + "."));
+    boolean isOver = task.reason().code().isEmpty() && task.status().matches("done|cancelled");
+    if (!task.next().isEmpty() && !task.nothingToDo() && !isOver) {
+      lines.add(Table.printable("Next: " + task.next() + "."));
     }
     return Paragraph.fit(lines, colours);
   }
 
   /** Returns the status and since when. */
-  private static String statusSince(AnswerFields answer, Colours colours, Instant now) {
-    String status = status(answer);
-    String age = TimeText.age(answer.text("since"), now);
+  private static String statusSince(TaskWhy task, Colours colours, Instant now) {
+    String status = status(task.status(), task.cancelling().orElse(false), task.expired());
+    String age = TimeText.age(task.since().orElse(""), now);
     // The last change was before the expiry, and the next sentence gives that time.
-    if (age.equals("-") || answer.flag("expired")) {
+    if (age.equals("-") || task.expired()) {
       return "is " + colours.state(status);
     }
-    String exact = TimeText.exact(answer.text("since"));
+    String exact = TimeText.exact(task.since().orElse(""));
     return switch (status) {
       case "done" -> "finished " + age + " ago (" + exact + ")";
       case "failed" -> colours.state(status) + " " + age + " ago (" + exact + ")";
@@ -321,31 +348,31 @@ public final class TaskFormatter {
   }
 
   /** Lists the latest attempts of a task that a rule created. */
-  private static List<String> attempts(AnswerFields answer) {
-    List<AnswerFields> attempts = answer.docs("attempts");
+  private static List<String> latest(String id, List<TaskWhy.Attempt> attempts) {
     int first = Math.max(0, attempts.size() - ATTEMPTS_SHOWN);
     List<String> lines = new ArrayList<>();
     if (first > 0) {
-      String id = Lists.shortId(answer.text("id"));
-      lines.add("  " + Plural.of(first, "earlier attempt") + ": echofield task history " + id);
+      lines.add(
+          "  "
+              + Plural.of(first, "earlier attempt")
+              + ": echofield task history "
+              + Lists.shortId(id));
     }
-    for (AnswerFields attempt : attempts.subList(first, attempts.size())) {
+    for (TaskWhy.Attempt attempt : attempts.subList(first, attempts.size())) {
+      String outcome =
+          attempt.result().map(text -> text + "; ").orElse("")
+              + RepairNote.plain(attempt.outcome());
       lines.addAll(
           Paragraph.below(
-              TimeText.exact(attempt.text("time"))
-                  + " "
-                  + attempt.text("action")
-                  + ": "
-                  + (attempt.has("result") ? attempt.text("result") + "; " : "")
-                  + RepairNote.plain(attempt.text("outcome"))));
+              TimeText.exact(attempt.time()) + " " + attempt.action() + ": " + outcome));
     }
     return lines;
   }
 
   /** Reports a page of the archive without a task; older pages may follow. */
-  public static List<String> noneArchived(AnswerFields answer) {
-    String where = answer.has("next") ? "this part of the archive" : "the archive";
-    return Stream.concat(Stream.of("no such tasks in " + where), Lists.more(answer).stream())
+  public static List<String> noneArchived(TaskList list) {
+    String where = list.next().isPresent() ? "this part of the archive" : "the archive";
+    return Stream.concat(Stream.of("no such tasks in " + where), more(list.next()).stream())
         .toList();
   }
 }

@@ -1,5 +1,8 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.task.TaskCounts;
+import io.echofield.swarmkit.api.task.TaskList;
+import io.echofield.swarmkit.api.task.TaskRow;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -85,7 +88,7 @@ public final class WatchFrames {
         switch (view) {
           case FLEET -> problems(overview.docs("problems"), columns, room, now);
           case HEALTH -> health(overview.docs("nodes"), columns, room, now);
-          case TASKS -> tasks(tasks.docs("tasks"), columns, room, now);
+          case TASKS -> tasks(tasks.as(TaskList.class).tasks(), columns, room, now);
           case LINKS -> links(overview.docs("links"), columns, room, now);
         };
     lines.addAll(body.subList(0, Math.min(room, body.size())));
@@ -183,10 +186,9 @@ public final class WatchFrames {
     return rows.size() < room ? rows : rows.subList(0, Math.max(0, room - 2));
   }
 
-  private List<String> tasks(List<AnswerFields> rows, int columns, int room, Instant now) {
+  private List<String> tasks(List<TaskRow> rows, int columns, int room, Instant now) {
     // Agents of earlier versions hide nothing.
-    List<AnswerFields> tasks =
-        rows.stream().filter(row -> !TaskFormatter.isInternal(row.fields())).toList();
+    List<TaskRow> tasks = rows.stream().filter(row -> !TaskFormatter.isInternal(row)).toList();
     if (tasks.isEmpty()) {
       return List.of("no tasks");
     }
@@ -204,13 +206,13 @@ public final class WatchFrames {
         .forEach(
             task ->
                 table.row(
-                    Lists.shortId(task.text("id")),
-                    task.text("action"),
+                    Lists.shortId(task.id()),
+                    task.action(),
                     TaskFormatter.parameter(task, TEXT_COLUMNS),
                     TaskFormatter.status(task),
                     TaskFormatter.where(task),
-                    TimeText.age(task.text("created"), now),
-                    TimeText.inSentence(task.text(task.has("why") ? "why" : "reason"))));
+                    TimeText.age(task.created(), now),
+                    TimeText.inSentence(task.why().isEmpty() ? task.reason() : task.why())));
     return table.lines(colours, columns);
   }
 
@@ -242,11 +244,8 @@ public final class WatchFrames {
       }
     }
     keys.append(narrow ? "q" : "q quit");
-    AnswerFields tasks = overview.doc("tasks");
-    long under =
-        tasks.has("under_way")
-            ? tasks.number("under_way")
-            : tasks.number("claimed") + tasks.number("running");
+    TaskCounts tasks = overview.doc("tasks").as(TaskCounts.class);
+    long under = tasks.underWay().orElse(tasks.claimed() + tasks.running());
     String counts =
         under + " under way" + (narrow ? " " : ", ") + overview.number("owed") + " pending";
     int gap = columns - keys.length() - counts.length();

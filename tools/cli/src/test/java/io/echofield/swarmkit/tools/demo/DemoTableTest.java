@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Colours;
 import java.util.ArrayList;
@@ -45,9 +46,10 @@ class DemoTableTest {
 
   private static DemoSnapshot photo(
       String node, String ledger, int owed, String link, List<String> hears, int... tasks) {
-    List<AnswerFields> known = new ArrayList<>();
+    List<TaskRow> known = new ArrayList<>();
     for (int task : tasks) {
-      known.add(doc("id", "t" + task, "created", "2026-12-20T10:00:0" + task + "Z"));
+      known.add(
+          doc("id", "t" + task, "created", "2026-12-20T10:00:0" + task + "Z").as(TaskRow.class));
     }
     List<Map<String, Object>> peers =
         hears.stream().map(peer -> doc("node", peer, "state", "ok").fields()).toList();

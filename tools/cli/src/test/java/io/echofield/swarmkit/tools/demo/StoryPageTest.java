@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.List;
 import java.util.Map;
@@ -13,9 +14,12 @@ class StoryPageTest {
     AnswerFields status =
         new AnswerFields(
             Map.of("state", "ok", "links", List.of(Map.of("name", "hub", "state", link))));
-    List<AnswerFields> known =
+    List<TaskRow> known =
         List.of(tasks).stream()
-            .map(id -> new AnswerFields(Map.of("id", id, "created", id, "action", "notify")))
+            .map(
+                id ->
+                    new AnswerFields(Map.of("id", id, "created", id, "action", "notify"))
+                        .as(TaskRow.class))
             .toList();
     return new DemoSnapshot(node, status, "5b9f7d02", known);
   }

@@ -3,6 +3,8 @@ package io.echofield.swarmkit.tools.show;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.task.TaskHistory;
+import io.echofield.swarmkit.api.task.TaskShow;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -375,8 +377,9 @@ class PagesTest {
   void incompleteAnswersOfOtherVersionsAreShown() throws IOException {
     assertThat(StatusFormatter.lines(doc("{}"), PLAIN, NOW)).isNotEmpty();
     assertThat(HealthFormatter.lines(doc("{\"readings\":7}"), PLAIN, NOW)).hasSize(1);
-    assertThat(TaskFormatter.show(doc("{\"task\":[]}"), PLAIN, NOW)).isNotEmpty();
-    assertThat(TaskFormatter.history(doc("{}"), PLAIN)).hasSize(1);
+    assertThat(TaskFormatter.show(doc("{\"task\":[]}").as(TaskShow.class), PLAIN, NOW))
+        .isNotEmpty();
+    assertThat(TaskFormatter.history(doc("{}").as(TaskHistory.class), PLAIN)).hasSize(1);
     assertThat(Lists.outbox(doc("{}"), PLAIN)).hasSize(1);
   }
 

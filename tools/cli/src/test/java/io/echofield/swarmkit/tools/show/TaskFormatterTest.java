@@ -3,6 +3,11 @@ package io.echofield.swarmkit.tools.show;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.task.ActionList;
+import io.echofield.swarmkit.api.task.TaskHistory;
+import io.echofield.swarmkit.api.task.TaskList;
+import io.echofield.swarmkit.api.task.TaskShow;
+import io.echofield.swarmkit.api.task.TaskWhy;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +27,7 @@ class TaskFormatterTest {
               "target":"b","creator":"a","attempts":1,"created":"2026-11-23T07:59:00Z",
               "reason":"unsupported","proven":false,"double_run":true}],"next":"aaaa"}
             """);
-    assertThat(TaskFormatter.list(tasks, PLAIN, NOW))
+    assertThat(TaskFormatter.list(tasks.as(TaskList.class), PLAIN, NOW))
         .containsExactly(
             "ID        ACTION  STATUS  NODE  FROM   AGE  REMARK",
             "01234567  notify  failed  b     a     60 s  unsupported; not verified, so no node"
@@ -43,13 +48,13 @@ class TaskFormatterTest {
                 .formatted(
                     task.formatted("check the pump"),
                     task.formatted("look at the mast, then at the antenna\\u001b on it")));
-    assertThat(TaskFormatter.list(tasks, PLAIN, NOW))
+    assertThat(TaskFormatter.list(tasks.as(TaskList.class), PLAIN, NOW))
         .containsExactly(
             "ID        ACTION                                            STATUS  NODE  FROM  AGE"
                 + "  REMARK",
             "01234567  notify  check the pump                            open    b     a       -",
             "01234567  notify  look at the mast, then at the antenna? ~  open    b     a       -");
-    assertThat(TaskFormatter.list(tasks, new Colours(false, 60), NOW).get(1))
+    assertThat(TaskFormatter.list(tasks.as(TaskList.class), new Colours(false, 60), NOW).get(1))
         .startsWith("01234567  notify  check")
         .hasSizeLessThanOrEqualTo(60);
   }
@@ -60,16 +65,20 @@ class TaskFormatterTest {
         """
         {"id":"%s","action":"notify","status":"open","target":"b","creator":"a","attempts":0,%s}
         """;
-    String expired = task.formatted("0123456789abcdef", "\"expired\":true");
+    String expired = task.formatted("0123456789abcdef", "\"proven\":true,\"expired\":true");
     String blocked =
         task.formatted(
             "123456789abcdef0", "\"after\":\"01234567\",\"blocked\":\"01234567 was cancelled\"");
-    assertThat(TaskFormatter.list(doc("{\"tasks\":[" + expired + "," + blocked + "]}"), PLAIN, NOW))
+    assertThat(
+            TaskFormatter.list(
+                doc("{\"tasks\":[" + expired + "," + blocked + "]}").as(TaskList.class),
+                PLAIN,
+                NOW))
         .containsExactly(
             "ID        ACTION  STATUS   NODE  FROM  AGE  REMARK",
             "01234567  notify  expired  b     a       -",
             "12345678  notify  blocked  b     a       -  01234567 was cancelled");
-    assertThat(TaskFormatter.show(doc("{\"task\":" + blocked + "}"), PLAIN, NOW))
+    assertThat(TaskFormatter.show(doc("{\"task\":" + blocked + "}").as(TaskShow.class), PLAIN, NOW))
         .contains("notify is blocked.", "  after     01234567: 01234567 was cancelled");
   }
 
@@ -83,7 +92,7 @@ class TaskFormatterTest {
              {"id":"123456789abcdef0","action":"notify","status":"done","target":"b",
               "creator":"a","code":"task-done","why":"b completed it."}]}
             """);
-    assertThat(TaskFormatter.list(tasks, PLAIN, NOW))
+    assertThat(TaskFormatter.list(tasks.as(TaskList.class), PLAIN, NOW))
         .endsWith(
             "01234567  notify  open    b     a       -  It waits for b, which is offline.",
             "12345678  notify  done    b     a       -");
@@ -94,10 +103,11 @@ class TaskFormatterTest {
     String done =
         "{\"id\":\"0123456789abcdef\",\"status\":\"done\",\"why\":\"W\",\"next\":\"N\"%s}";
     for (String more : List.of("", ",\"code\":\"task-done\",\"nothing_to_do\":true")) {
-      assertThat(TaskFormatter.why(doc(done.formatted(more)), PLAIN, NOW)).endsWith("W");
+      assertThat(TaskFormatter.why(doc(done.formatted(more)).as(TaskWhy.class), PLAIN, NOW))
+          .endsWith("W");
     }
     AnswerFields rehearsed = doc(done.formatted(",\"code\":\"task-rehearsed\""));
-    assertThat(TaskFormatter.why(rehearsed, PLAIN, NOW)).endsWith("Next: N.");
+    assertThat(TaskFormatter.why(rehearsed.as(TaskWhy.class), PLAIN, NOW)).endsWith("Next: N.");
   }
 
   @Test
@@ -114,7 +124,7 @@ class TaskFormatterTest {
                {"time":"2026-11-23T07:59:20Z","author":"a","kind":"result","text":"one"},
                {"time":"2026-11-23T07:59:30Z","author":"b","kind":"result","text":"two"}]}}
             """);
-    assertThat(TaskFormatter.show(task, PLAIN, NOW))
+    assertThat(TaskFormatter.show(task.as(TaskShow.class), PLAIN, NOW))
         .contains(
             "notify is done: b did it.",
             "  for       any node with role=a and site=north",
@@ -136,7 +146,7 @@ class TaskFormatterTest {
              "since":"2026-11-23T07:59:00Z","next":"echofield node list",
              "added":"a added it for b."}
             """);
-    assertThat(TaskFormatter.why(why, PLAIN, NOW))
+    assertThat(TaskFormatter.why(why.as(TaskWhy.class), PLAIN, NOW))
         .containsExactly(
             "Task 01234567 has been open for 60 s (since 2026-11-23 07:59:00Z).",
             "It is for b, which is silent since 2026-11-23 07:30:19Z: gone.",
@@ -152,7 +162,7 @@ class TaskFormatterTest {
             {"id":"0123456789abcdef","status":"open","expired":true,"since":"2026-11-23T07:00:00Z",
              "why":"It expired at 2026-11-23T07:59:00Z, so nobody begins it any more."}
             """);
-    assertThat(TaskFormatter.why(why, PLAIN, NOW))
+    assertThat(TaskFormatter.why(why.as(TaskWhy.class), PLAIN, NOW))
         .containsExactly(
             "Task 01234567 is expired.",
             "It expired at 2026-11-23 07:59:00Z, so nobody begins it any more.");
@@ -169,7 +179,7 @@ class TaskFormatterTest {
              {"time":"2026-11-23T07:59:09Z","author":"b","kind":"running","text":"gen 0 term 1",
               "proven":false}]}
             """);
-    assertThat(TaskFormatter.history(history, PLAIN))
+    assertThat(TaskFormatter.history(history.as(TaskHistory.class), PLAIN))
         .containsExactly(
             "TIME                  WHAT HAPPENED",
             "2026-11-23 07:59:00Z  a added it for b.",
@@ -187,7 +197,7 @@ class TaskFormatterTest {
                {"name":"text","allowed":"text","needed":true,"help":"what to say"}],
               "example":"echofield task add reset --on van-2 --param port=a --param text=hello"}]}
             """);
-    assertThat(ActionFormatter.lines(actions, PLAIN))
+    assertThat(ActionFormatter.lines(actions.as(ActionList.class), PLAIN))
         .containsExactly(
             "van-2 can do this; its remediation.mode is dry-run, so repairs only report what they"
                 + " would do, but orders and repairs with consent run:",

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli.status;
 
+import io.echofield.swarmkit.api.task.TaskWhy;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.TaskFormatter;
 import io.echofield.swarmkit.tools.show.WhyHealthFormatter;
@@ -20,7 +21,9 @@ public final class WhyCommands {
 
     @Override
     public Integer call() {
-      return request("why.task").with("id", id).print(TaskFormatter::why);
+      return request("why.task")
+          .with("id", id)
+          .print((doc, colours, now) -> TaskFormatter.why(doc.as(TaskWhy.class), colours, now));
     }
   }
 

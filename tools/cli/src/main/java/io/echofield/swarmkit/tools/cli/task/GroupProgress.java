@@ -2,12 +2,15 @@ package io.echofield.swarmkit.tools.cli.task;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.task.TaskRow;
+import io.echofield.swarmkit.api.task.TaskShow;
+import io.echofield.swarmkit.api.task.TaskShow.Machine;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.TerminalSize;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.FittedText;
 import io.echofield.swarmkit.tools.show.GroupFormatter;
@@ -16,6 +19,7 @@ import io.echofield.swarmkit.tools.show.TerminalRedraw;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -48,25 +52,23 @@ final class GroupProgress {
    *
    * @param explains whether to say, without a terminal, what holds machines back
    */
-  void show(AnswerFields answer, boolean explains) {
+  void show(TaskShow answer, boolean explains) {
     if (globals.format() != Format.TABLE) {
       return;
     }
-    List<AnswerFields> open =
-        answer.docs("machines").stream().filter(GroupProgress::isOpen).toList();
+    List<Machine> open = answer.allMachines().stream().filter(GroupProgress::isOpen).toList();
     print(
         answer,
-        answer.docs("machines").stream().filter(one -> !isOpen(one)).toList(),
+        answer.allMachines().stream().filter(one -> !isOpen(one)).toList(),
         size -> frame(answer, open, size));
     if (explains && screen.isEmpty()) {
       Stream<String> reasons =
           open.stream()
-              .filter(one -> (one.has("id") || one.has("transfer")) && !one.text("text").isEmpty())
-              .map(one -> one.text("node") + ": " + one.text("text"));
+              .filter(one -> one.id().or(one::transfer).isPresent() && !one.text().isEmpty())
+              .map(one -> one.node() + ": " + one.text());
       // Other next steps can wait for the summary.
       Stream<String> approval =
-          Stream.of(answer.doc("task").text("next"))
-              .filter(next -> next.startsWith("echofield task approve "));
+          answer.task().next().stream().filter(next -> next.startsWith("echofield task approve "));
       HintPrinter.print(
           globals,
           Stream.concat(reasons, approval)
@@ -79,33 +81,31 @@ final class GroupProgress {
    * Prints the rest and the summary; returns 0 if all are done, 2 if some only wait, and else 1.
    */
   int end(ApiAnswer last) {
-    AnswerFields answer = new AnswerFields(last.document());
+    TaskShow answer = JsonRecords.read(TaskShow.class, last.document());
     if (globals.format() == Format.TABLE) {
-      print(answer, answer.docs("machines"), size -> List.of());
+      print(answer, answer.allMachines(), size -> List.of());
     }
-    AnswerFields counts = answer.doc("task").doc("counts");
-    long open = OPEN.stream().mapToLong(counts::number).sum();
+    Map<String, Integer> counts = answer.row().counts().orElse(Map.of());
+    long open = OPEN.stream().mapToLong(status -> counts.getOrDefault(status, 0)).sum();
     boolean failed =
-        answer.doc("task").flag("stopped")
-            || counts.number("done") + open < answer.docs("machines").size();
+        answer.row().roll().filter(TaskRow.Roll::stopped).isPresent()
+            || counts.getOrDefault("done", 0) + open < answer.allMachines().size();
     int exit = failed ? Exit.FAILED : open > 0 ? Exit.DEGRADED : Exit.OK;
     return AnswerPrinter.print(
         globals,
         new ApiAnswer(exit, last.document()),
         "machines",
-        (doc, colours, now) -> GroupFormatter.summary(doc, true, colours));
+        (doc, colours, now) -> GroupFormatter.summary(answer, true, colours));
   }
 
-  private static boolean isOpen(AnswerFields machine) {
-    return OPEN.contains(machine.text("status")) || machine.flag("cancelling");
+  private static boolean isOpen(Machine machine) {
+    return OPEN.contains(machine.status()) || machine.isCancelling();
   }
 
   private void print(
-      AnswerFields answer, List<AnswerFields> machines, Function<ScreenSize, List<String>> frame) {
-    List<AnswerFields> fresh =
-        machines.stream()
-            .filter(one -> printed.add(one.text("node") + " " + one.text("status")))
-            .toList();
+      TaskShow answer, List<Machine> machines, Function<ScreenSize, List<String>> frame) {
+    List<Machine> fresh =
+        machines.stream().filter(one -> printed.add(one.node() + " " + one.status())).toList();
     if (screen.isPresent()) {
       FittedText lines =
           columns ->
@@ -119,14 +119,14 @@ final class GroupProgress {
     }
   }
 
-  private List<String> frame(AnswerFields answer, List<AnswerFields> open, ScreenSize size) {
+  private List<String> frame(TaskShow answer, List<Machine> open, ScreenSize size) {
     Colours colours = new Colours(globals.colours().on(), size.textColumns());
     List<String> summary = GroupFormatter.summary(answer, true, colours);
-    List<AnswerFields> first =
+    List<Machine> first =
         open.stream()
             .sorted(
-                Comparator.comparing((AnswerFields one) -> !one.text("status").equals("running"))
-                    .thenComparing(one -> !one.has("id")))
+                Comparator.comparing((Machine one) -> !one.status().equals("running"))
+                    .thenComparing(one -> one.id().isEmpty()))
             .limit(size.lines())
             .toList();
     return Stream.concat(

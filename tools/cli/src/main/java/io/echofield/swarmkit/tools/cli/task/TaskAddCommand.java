@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli.task;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
@@ -164,7 +165,8 @@ public final class TaskAddCommand extends Subcommand {
     }
     List<String> names;
     try (AgentCalls agent = globals.agent(effort(true))) {
-      names = AnswerPrinter.check(task("task.check").send(agent)).texts("nodes");
+      names =
+          AnswerPrinter.check(task("task.check").send(agent)).as(TaskAdded.OfGroup.class).nodes();
     }
     if (names.size() > 1) {
       Paragraph.lines(
@@ -181,24 +183,24 @@ public final class TaskAddCommand extends Subcommand {
     try (AgentCalls agent = globals.agent(effort(true))) {
       AnswerFields added = AnswerPrinter.check(add.send(agent));
       HintPrinter.print(globals, lines(added, Instant.now()));
-      return new TaskWait(globals, agent, added.text("id")).untilEnd();
+      return new TaskWait(globals, agent, added.as(TaskAdded.class).id().orElse("")).untilEnd();
     }
   }
 
   /** Lets the agent check the task without adding it, with the same errors. */
   private int check() {
-
     AnswerFields checked;
     try (AgentCalls agent = globals.agent(effort(false))) {
       checked = AnswerPrinter.check(task("task.check").send(agent));
     }
     notice(checked);
-    List<String> names = checked.texts("nodes");
+    TaskAdded.OfGroup group = checked.as(TaskAdded.OfGroup.class);
+    List<String> names = group.nodes();
     String where =
         machines.isSeveral()
             ? "each of "
                 + DryRun.counted(names)
-                + (checked.has("batch") ? ", " + checked.number("batch") + " at a time" : "")
+                + group.batch().map(size -> ", " + size + " at a time").orElse("")
             : machines.hasNames()
                 ? machines.names()
                 : any || machines.isGiven() ? "any node" : "this node";
@@ -224,12 +226,13 @@ public final class TaskAddCommand extends Subcommand {
 
   private List<String> lines(AnswerFields answer, Instant now) {
     notice(answer);
-    HintPrinter.print(globals, TaskFormatter.addedBefore(answer, now));
-    if (expires != null && !answer.flag("added_before")) {
+    TaskAdded task = answer.as(TaskAdded.class);
+    HintPrinter.print(globals, TaskFormatter.addedBefore(task, answer.text("unanswered_at"), now));
+    if (expires != null && !task.addedBefore().orElse(false)) {
       String span = DurationArgument.inSeconds(expires);
       HintPrinter.print(globals, List.of("It expires unless it starts within " + span + "."));
     }
-    return TaskFormatter.added(answer);
+    return TaskFormatter.added(task);
   }
 
   private void notice(AnswerFields answer) {

@@ -3,6 +3,13 @@ package io.echofield.swarmkit.tools.cli.task;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.task.ActionList;
+import io.echofield.swarmkit.api.task.TaskChanged;
+import io.echofield.swarmkit.api.task.TaskHistory;
+import io.echofield.swarmkit.api.task.TaskList;
+import io.echofield.swarmkit.api.task.TaskRow;
+import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
@@ -23,6 +30,7 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -114,7 +122,10 @@ public final class TaskCommands {
      */
     private ApiAnswer judge(ApiAnswer answer) {
       boolean filtered = node != null || action != null || search != null;
-      return filtered && !archived && !answer.isError() && !answer.document().containsKey("counts")
+      return filtered
+              && !archived
+              && !answer.isError()
+              && JsonRecords.read(TaskList.class, answer.document()).counts().isEmpty()
           ? ApiAnswer.error(
               Exit.USAGE,
               "this agent does not know --on, --action and --search",
@@ -125,34 +136,34 @@ public final class TaskCommands {
     @Override
     protected List<?> newRows(List<?> rows) {
       return rows.stream()
-          .filter(row -> row instanceof Map<?, ?> task && isNew(task) && !isHidden(task))
+          .filter(
+              row ->
+                  row instanceof Map<?, ?> task && isShown(JsonRecords.read(TaskRow.class, task)))
           .toList();
     }
 
     /** Agents of earlier versions hide nothing. */
-    private boolean isHidden(Map<?, ?> task) {
-      return hidesInternal() && TaskFormatter.isInternal(task);
+    private boolean isShown(TaskRow task) {
+      return isNew(task) && !(hidesInternal() && TaskFormatter.isInternal(task));
     }
 
-    private boolean isNew(Map<?, ?> task) {
-      String id = String.valueOf(task.get("id"));
-      if (task.containsKey("counts")) {
-        return unsettled.add(id); // the tasks of a group may be on several pages
-      }
-      String state = String.valueOf(task.get("status"));
+    private boolean isNew(TaskRow task) {
       boolean over =
-          state.equals(TaskStatus.DONE.word()) || state.equals(TaskStatus.CANCELLED.word());
-      return over ? !unsettled.contains(id) : unsettled.add(id);
+          task.status().equals(TaskStatus.DONE.word())
+              || task.status().equals(TaskStatus.CANCELLED.word());
+      // The tasks of a group may be on several pages.
+      return over && !task.isGroup() ? !unsettled.contains(task.id()) : unsettled.add(task.id());
     }
 
     private List<String> lines(AnswerFields answer, Colours colours, Instant now) {
+      TaskList list = answer.as(TaskList.class);
       boolean filtered = status != null || node != null || action != null || search != null;
-      if (archived && answer.docs("tasks").isEmpty()) {
-        return TaskFormatter.noneArchived(answer);
+      if (archived && list.tasks().isEmpty()) {
+        return TaskFormatter.noneArchived(list);
       }
-      return answer.docs("tasks").isEmpty() && filtered
+      return list.tasks().isEmpty() && filtered
           ? List.of("no such tasks; all: echofield task list --all")
-          : TaskFormatter.list(answer, colours, now);
+          : TaskFormatter.list(list, colours, now);
     }
   }
 
@@ -171,7 +182,9 @@ public final class TaskCommands {
     public Integer call() {
       return request("task.actions")
           .with("node", node)
-          .print("actions", (doc, colours, now) -> ActionFormatter.lines(doc, colours));
+          .print(
+              "actions",
+              (doc, colours, now) -> ActionFormatter.lines(doc.as(ActionList.class), colours));
     }
   }
 
@@ -183,9 +196,8 @@ public final class TaskCommands {
     /** Waits for the end of the task or group, and returns the exit code. */
     final int untilEnd() {
       try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
-        ApiAnswer found = ofTask("task.show").send(agent);
-        return new TaskWait(globals, agent, AnswerPrinter.check(found).doc("task").text("id"))
-            .untilEnd();
+        TaskShow found = AnswerPrinter.check(ofTask("task.show").send(agent)).as(TaskShow.class);
+        return new TaskWait(globals, agent, found.row().id()).untilEnd();
       }
     }
 
@@ -202,7 +214,7 @@ public final class TaskCommands {
     final int change(AgentRequest request, String deed, String done) {
       return request
           .intent(deed + " task " + id)
-          .print((doc, colours, now) -> TaskFormatter.changed(done, doc, id));
+          .print((doc, colours, now) -> TaskFormatter.changed(done, doc.as(TaskChanged.class), id));
     }
   }
 
@@ -216,7 +228,12 @@ public final class TaskCommands {
 
     @Override
     public Integer call() {
-      return waits ? untilEnd() : ofTask("task.show").print("machines", TaskFormatter::show);
+      return waits
+          ? untilEnd()
+          : ofTask("task.show")
+              .print(
+                  "machines",
+                  (doc, colours, now) -> TaskFormatter.show(doc.as(TaskShow.class), colours, now));
     }
   }
 
@@ -233,7 +250,7 @@ public final class TaskCommands {
       return printPages(
           request("task.history").with("id", id),
           "entries",
-          (doc, colours, now) -> TaskFormatter.history(doc, colours));
+          (doc, colours, now) -> TaskFormatter.history(doc.as(TaskHistory.class), colours));
     }
 
     @Override
@@ -266,33 +283,33 @@ public final class TaskCommands {
     public Integer call() {
       AgentRequest request = ofTask("task.cancel").with("reason", reason);
       if (!waits || globals.isDryRun()) {
-        return request.intent("cancel task " + super.id).print((doc, colours, now) -> lines(doc));
+        return request
+            .intent("cancel task " + super.id)
+            .print((doc, colours, now) -> lines(doc.as(TaskChanged.class)));
       }
       try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
-        String task = AnswerPrinter.check(request.send(agent)).text("id");
+        String task = AnswerPrinter.check(request.send(agent)).as(TaskChanged.class).id();
         return print(
             new TaskWait(globals, agent, task).untilStopped(),
-            (doc, colours, now) -> List.of(doc.doc("task").text("status") + " " + task));
+            (doc, colours, now) -> List.of(doc.as(TaskShow.class).row().status() + " " + task));
       }
     }
 
-    private List<String> lines(AnswerFields answer) {
-      boolean runs = answer.flag("cancelling");
+    private List<String> lines(TaskChanged answer) {
+      boolean runs = answer.cancelling().orElse(false);
+      Optional<Object> unaware = answer.state().map(state -> state.fields().get("unaware"));
       List<String> lines =
           new ArrayList<>(
               TaskFormatter.changed(runs ? "cancelling" : "cancelled", answer, super.id));
       if (runs) {
-        lines.addAll(Paragraph.lines(answer.text("why")));
+        lines.addAll(Paragraph.lines(answer.why().orElse("")));
         lines.add(
-            "Wait for its end: echofield task show "
-                + answer.text("id").substring(0, 8)
-                + " --wait");
-      } else if (answer.doc("fields").has("unaware")) {
+            "Wait for its end: echofield task show " + answer.id().substring(0, 8) + " --wait");
+      } else if (unaware.isPresent()) {
         HintPrinter.print(
             globals,
             Paragraph.lines(
-                answer.doc("fields").text("unaware")
-                    + " has reported no start, and has yet to learn of this."));
+                unaware.get() + " has reported no start, and has yet to learn of this."));
       }
       return lines;
     }

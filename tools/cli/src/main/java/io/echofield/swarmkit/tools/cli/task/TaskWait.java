@@ -3,6 +3,12 @@ package io.echofield.swarmkit.tools.cli.task;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.task.Remark;
+import io.echofield.swarmkit.api.task.TaskCode;
+import io.echofield.swarmkit.api.task.TaskRow;
+import io.echofield.swarmkit.api.task.TaskShow;
+import io.echofield.swarmkit.api.task.TaskWhy;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.remedy.host.OneLine;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
@@ -10,8 +16,6 @@ import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
-import io.echofield.swarmkit.tools.show.AnswerFields;
-import io.echofield.swarmkit.tools.show.GroupFormatter;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;
 import java.time.Duration;
@@ -19,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 
 /**
  * Waits for the end of a task or a group. Its result goes to standard output, and what it waits for
@@ -49,7 +52,7 @@ public final class TaskWait {
   /** Returns the exit code: 0 only if the task, or every task of the group, is done. */
   public int untilEnd() {
     ApiAnswer first = ask("task.show");
-    return GroupFormatter.isGroup(new AnswerFields(first.document()))
+    return read(first).machines().isPresent()
         ? untilGroupEnds(first, (any, answer) -> answer)
         : untilTaskEnds(first);
   }
@@ -59,17 +62,18 @@ public final class TaskWait {
     String told = "";
     for (long pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
       ApiAnswer answer = ask("task.show");
-      AnswerFields fields = new AnswerFields(answer.document());
-      if (!fields.doc("task").flag("cancelling")) {
+      TaskShow task = read(answer);
+      Optional<String> runsOn = Optional.of(TaskCode.TASK_RUNS_ON.word());
+      if (!task.row().isCancelling()) {
         return answer;
-      } else if (Stream.concat(Stream.of(fields.doc("task")), fields.docs("machines").stream())
-          .anyMatch(one -> one.text("code").equals("task-runs-on"))) {
+      } else if (task.row().code().equals(runsOn.get())
+          || task.allMachines().stream().anyMatch(one -> one.code().equals(runsOn))) {
         throw new Failure(
             Exit.FAILED,
             "it is cancelled, but runs on: a machine's release cannot stop a script",
             "see where: echofield task show " + id);
-      } else if (pause == PAUSE_MILLIS_MAX && !answer.text("task", "why").equals(told)) {
-        told = answer.text("task", "why");
+      } else if (pause == PAUSE_MILLIS_MAX && !task.row().why().equals(told)) {
+        told = task.row().why();
         HintPrinter.print(globals, Paragraph.lines(told));
       }
       sleep(pause);
@@ -87,34 +91,33 @@ public final class TaskWait {
     GroupProgress progress = new GroupProgress(globals);
     ApiAnswer answer = first;
     for (long pause = PAUSE_MILLIS_MIN;
-        answer.text("task", "status").equals("running") || awaitsStop(answer);
+        isUnderWay(read(answer));
         pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
-      AnswerFields fields = new AnswerFields(shown.apply(agent, answer).document());
-      progress.show(fields, pause == PAUSE_MILLIS_MAX);
+      TaskShow group = read(shown.apply(agent, answer));
+      progress.show(group, pause == PAUSE_MILLIS_MAX);
       // Each answer costs the agent a read of every task.
-      sleep(pause + fields.docs("machines").size());
+      sleep(pause + group.allMachines().size());
       answer = ask("task.show");
     }
     return progress.end(shown.apply(agent, answer));
   }
 
-  private static boolean awaitsStop(ApiAnswer group) {
-    return new AnswerFields(group.document())
-        .docs("machines").stream()
-            .anyMatch(machine -> machine.flag("cancelling") && machine.flag("reachable"));
+  private static boolean isUnderWay(TaskShow group) {
+    return group.row().status().equals("running")
+        || group.allMachines().stream().anyMatch(one -> one.isCancelling() && one.reachable());
   }
 
   private int untilTaskEnds(ApiAnswer first) {
     ApiAnswer answer = first;
     String told = "";
     for (long pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
-      AnswerFields task = new AnswerFields(answer.document()).doc("task");
+      TaskRow task = read(answer).row();
       if (isOver(task)) {
-        return print(answer, task);
+        return print(answer);
       }
       // A task that ends within a second needs no word about its steps.
-      if (pause == PAUSE_MILLIS_MAX && !task.text("why").equals(told)) {
-        told = task.text("why");
+      if (pause == PAUSE_MILLIS_MAX && !task.why().equals(told)) {
+        told = task.why();
         HintPrinter.print(globals, List.of(told));
       }
       sleep(pause);
@@ -122,12 +125,21 @@ public final class TaskWait {
     }
   }
 
-  private static boolean isOver(AnswerFields task) {
-    return switch (task.text("status")) {
-      case "done", "cancelled" -> !task.flag("cancelling");
-      case "failed" -> !task.text("code").equals("task-retries");
-      default -> task.flag("expired") || task.has("blocked");
+  private static boolean isOver(TaskRow task) {
+    return switch (task.status()) {
+      case "done", "cancelled" -> !task.isCancelling();
+      case "failed" -> !task.code().equals(TaskCode.TASK_RETRIES.word());
+      default -> task.isExpired() || task.blocked().isPresent();
     };
+  }
+
+  /** Returns the task or group as it is now. */
+  public TaskShow show() {
+    return read(ask("task.show"));
+  }
+
+  private static TaskShow read(ApiAnswer shown) {
+    return JsonRecords.read(TaskShow.class, shown.document());
   }
 
   /** Makes a call about the task, and waits for an agent that restarts. */
@@ -155,29 +167,31 @@ public final class TaskWait {
     return new Failure(exit, why, "the task stays: echofield task show " + id);
   }
 
-  private int print(ApiAnswer answer, AnswerFields task) {
-    boolean done = task.text("status").equals("done");
+  private int print(ApiAnswer answer) {
+    TaskRow task = read(answer).row();
+    List<String> result = result(read(answer).task().remarks());
+    boolean done = task.status().equals("done");
     ApiAnswer shown = new ApiAnswer(done ? Exit.OK : Exit.FAILED, answer.document());
-    int exit = AnswerPrinter.print(globals, shown, "", (doc, colours, now) -> result(task));
-    if (result(task).stream().limit(1).anyMatch(line -> line.startsWith(OneLine.CUT))) {
+    int exit = AnswerPrinter.print(globals, shown, "", (doc, colours, now) -> result);
+    if (result.stream().limit(1).anyMatch(line -> line.startsWith(OneLine.CUT))) {
       HintPrinter.print(globals, List.of("All of it: echofield task output " + id.substring(0, 8)));
     }
     if (!done) {
-      AnswerFields why = new AnswerFields(ask("why.task").document());
-      globals.terminal().err().println("echofield: " + Table.printable(task.text("why")));
-      if (!why.flag("nothing_to_do")) {
-        HintPrinter.print(globals, Paragraph.lines("Next: " + why.text("next") + "."));
+      TaskWhy why = JsonRecords.read(TaskWhy.class, ask("why.task").document());
+      globals.terminal().err().println("echofield: " + Table.printable(task.why()));
+      if (!why.nothingToDo()) {
+        HintPrinter.print(globals, Paragraph.lines("Next: " + why.next() + "."));
       }
     }
     return exit;
   }
 
-  private static List<String> result(AnswerFields task) {
-    return task.docs("remarks").stream()
-        .filter(remark -> remark.text("kind").equals("result"))
+  private static List<String> result(List<Remark> remarks) {
+    return remarks.stream()
+        .filter(remark -> remark.kind().equals("result"))
         .reduce((earlier, later) -> later)
         .stream()
-        .flatMap(result -> result.text("text").lines())
+        .flatMap(result -> result.text().lines())
         .map(Table::printable)
         .toList();
   }

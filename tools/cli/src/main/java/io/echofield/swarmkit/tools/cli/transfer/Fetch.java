@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
+import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
@@ -102,7 +103,10 @@ final class Fetch implements AutoCloseable {
     String id =
         checked.has("same") && options.isPlain()
             ? checked.text("same")
-            : call("task.add", options.task(kind, node, parameters)).text("id");
+            : call("task.add", options.task(kind, node, parameters))
+                .as(TaskAdded.class)
+                .id()
+                .orElse("");
     return await(id, true, arrival);
   }
 
@@ -140,7 +144,7 @@ final class Fetch implements AutoCloseable {
 
   private void explain(TaskWait task, AnswerFields transfer, ProgressLine line) {
     line.close();
-    hint(new AnswerFields(task.ask("task.show").document()).doc("task").text("why"));
+    hint(task.show().row().why());
     hint("The task stays if you press Ctrl-C. Later: " + later(transfer));
   }
 

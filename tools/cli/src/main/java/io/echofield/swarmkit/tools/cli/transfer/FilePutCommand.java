@@ -6,6 +6,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.alarm.Acknowledgement;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
@@ -292,24 +293,26 @@ public final class FilePutCommand extends Subcommand {
     TaskWait task = new TaskWait(globals, agent, id);
     int exit = task.untilEnd();
     if (exit == Exit.FAILED) {
-      AnswerFields shown = new AnswerFields(task.ask("task.show").document());
-      for (AnswerFields one :
-          shown.has("machines") ? shown.docs("machines") : List.of(shown.doc("task"))) {
-        if (one.text("status").equals("failed") && one.has("id")) {
-          Row ack =
-              new Row()
-                  .with("node", one.has("node") ? one.text("node") : one.text("target"))
-                  .with(
-                      "about", Acknowledgement.task(new TaskId(Bytes.ofHex(one.text("id"))).key()))
-                  .with(
-                      "until",
-                      Documents.time(System.currentTimeMillis() + StalledTask.FAILED_SHOWN_MILLIS))
-                  .with("reason", "shown by file put --wait");
-          ApiAnswer unused = agent.call("ack", ack); // if that fails, there is an alert
-        }
+      TaskShow shown = task.show();
+      if (shown.machines().isEmpty() && shown.row().status().equals("failed")) {
+        acknowledge(agent, shown.row().target(), shown.row().id());
       }
+      shown.allMachines().stream()
+          .filter(one -> one.status().equals("failed"))
+          .forEach(one -> one.id().ifPresent(own -> acknowledge(agent, one.node(), own)));
     }
     return exit;
+  }
+
+  private static void acknowledge(AgentCalls agent, String node, String task) {
+    long until = System.currentTimeMillis() + StalledTask.FAILED_SHOWN_MILLIS;
+    Row ack =
+        new Row()
+            .with("node", node)
+            .with("about", Acknowledgement.task(new TaskId(Bytes.ofHex(task)).key()))
+            .with("until", Documents.time(until))
+            .with("reason", "shown by file put --wait");
+    ApiAnswer unused = agent.call("ack", ack); // if that fails, there is an alert
   }
 
   private int print(List<ApiAnswer> added, List<String> names) {

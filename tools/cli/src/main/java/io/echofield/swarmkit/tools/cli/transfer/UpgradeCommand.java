@@ -3,8 +3,12 @@ package io.echofield.swarmkit.tools.cli.transfer;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.ActionList;
+import io.echofield.swarmkit.api.task.TaskAdded;
+import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
@@ -146,7 +150,7 @@ public final class UpgradeCommand extends Subcommand {
     }
     AnswerFields checked = AnswerPrinter.check(agent.call("task.check", order(left)));
     HintPrinter.notice(globals, checked);
-    return checked.texts("nodes");
+    return checked.as(TaskAdded.OfGroup.class).nodes();
   }
 
   /** Finds and prints the packages of each machine, from what it last reported. */
@@ -184,8 +188,9 @@ public final class UpgradeCommand extends Subcommand {
   /** Returns the packages that a machine has reported; none if it has not. */
   private static List<String> installed(AgentCalls agent, String name) {
     ApiAnswer answer = agent.call("task.actions", Map.of("node", name));
-    for (AnswerFields action : new AnswerFields(answer.document()).docs("actions")) {
-      String help = action.text("action").equals(Upgrades.ACTION.text()) ? action.text("help") : "";
+    for (ActionList.ActionRow action :
+        JsonRecords.read(ActionList.class, answer.document()).actions()) {
+      String help = action.action().equals(Upgrades.ACTION.text()) ? action.help() : "";
       if (Upgrades.isOwnersScript(help)) {
         String next = "to leave it out, add --on '!" + name + "'";
         throw new Failure(Exit.USAGE, name + " has a script of its own named upgrade", next);
@@ -214,7 +219,7 @@ public final class UpgradeCommand extends Subcommand {
   }
 
   private static String store(AgentCalls agent, Row task) {
-    return AnswerPrinter.check(agent.call("task.add", task)).text("id");
+    return AnswerPrinter.check(agent.call("task.add", task)).as(TaskAdded.class).id().orElse("");
   }
 
   /**
@@ -285,11 +290,12 @@ public final class UpgradeCommand extends Subcommand {
     Map<String, String> after = builds(agent);
     List<Row> rows = new ArrayList<>();
     for (AnswerFields one : new AnswerFields(shown.document()).docs("machines")) {
-      String name = one.text("node");
+      TaskShow.Machine machine = one.as(TaskShow.Machine.class);
+      String name = machine.node();
       Row row = row(name).with("after", after.get(name));
       row.putAll(one.fields());
       boolean changed =
-          one.text("status").equals("done") && !Objects.equals(before.get(name), after.get(name));
+          machine.status().equals("done") && !Objects.equals(before.get(name), after.get(name));
       rows.add(changed ? row.with("text", before.get(name) + " -> " + after.get(name)) : row);
     }
     Row document = document().with("id", shown.text("task", "id")).with("machines", rows);

@@ -1,8 +1,11 @@
 package io.echofield.swarmkit.tools.cli.tree;
 
 import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.task.TaskCounts;
+import io.echofield.swarmkit.api.task.TaskList;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -229,20 +232,22 @@ final class CheckCommand extends Subcommand {
   }
 
   private int tasks(AnswerFields overview, AgentCalls agent) {
-    AnswerFields list =
-        new AnswerFields(
-            agent.call("task.list", Map.of("limit", 1L, "hide_internal", true)).document());
-    AnswerFields tasks = list.has("counts") ? list.doc("counts") : overview.doc("tasks");
-    long failed = tasks.number("failed");
+    ApiAnswer list = agent.call("task.list", Map.of("limit", 1L, "hide_internal", true));
+    TaskCounts tasks =
+        JsonRecords.read(TaskList.class, list.document())
+            .counts()
+            .orElseGet(() -> overview.doc("tasks").as(TaskCounts.class));
+    long failed = tasks.failed();
     result.data("failed", "" + failed, "", warning, critical, "0", "");
-    for (String status : List.of("open", "claimed", "running", "done", "cancelled")) {
-      result.data(status, tasks.number(status));
-    }
+    result.data("open", tasks.open());
+    result.data("claimed", tasks.claimed());
+    result.data("running", tasks.running());
+    result.data("done", tasks.done());
+    result.data("cancelled", tasks.cancelled());
+    String others =
+        tasks.underWay().map(count -> count + " under way").orElse(tasks.open() + " open");
     return say(
-        judge(failed, failed == 0 ? State.OK : State.WARNING),
-        tasks.has("under_way")
-            ? Texts.format("%d failed, %d under way", failed, tasks.number("under_way"))
-            : Texts.format("%d failed, %d open", failed, tasks.number("open")));
+        judge(failed, failed == 0 ? State.OK : State.WARNING), failed + " failed, " + others);
   }
 
   /** Returns the state by the user's thresholds, or {@code usual} if there are none. */

@@ -1,0 +1,15 @@
+package io.echofield.swarmkit.api.task;
+
+import io.echofield.swarmkit.api.JsonRecords.Inlined;
+import java.util.Optional;
+
+/**
+ * An entry of the ledger, in a task's history or in an outbox.
+ *
+ * @param entry the first digits of its ID
+ * @param proven whether its signature is verified
+ * @param sentence what happened; only in a history, and not from agents of earlier versions
+ */
+public record EntryRow(
+    Remark remark, long seq, String entry, boolean proven, Optional<String> sentence)
+    implements Inlined {}

@@ -1,0 +1,71 @@
+package io.echofield.swarmkit.api.task;
+
+import io.echofield.swarmkit.api.JsonRecords.Inlined;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The answer of {@code task.show}.
+ *
+ * @param machines those of a group, by name; empty for a single task
+ */
+public record TaskShow(Details task, Optional<List<Machine>> machines, Optional<Boolean> archived) {
+  /**
+   * A task's row, with what lists leave out.
+   *
+   * @param execution empty for a group
+   * @param group the ID of the group that a single task belongs to
+   * @param next what to do about a group
+   */
+  public record Details(
+      TaskRow row,
+      Optional<Execution> execution,
+      List<Remark> remarks,
+      Optional<String> group,
+      Optional<String> next) {}
+
+  /** When and how often a single task may run, and who has started it. */
+  public record Execution(
+      Optional<String> expires,
+      int attemptsMax,
+      boolean exclusive,
+      Optional<String> after,
+      List<String> starters,
+      Optional<String> leaseUntil)
+      implements Inlined {}
+
+  /**
+   * One machine of a group.
+   *
+   * @param id of its task, once it has one
+   * @param transfer the ID of the task that still brings its package
+   * @param code that of its task, while this waits or is being cancelled
+   * @param seconds how long its last attempt took, or has been running
+   * @param text its state in a few words
+   */
+  public record Machine(
+      String node,
+      String status,
+      boolean reachable,
+      Optional<Boolean> cancelling,
+      Optional<String> id,
+      Optional<String> transfer,
+      Optional<String> code,
+      Optional<Long> seconds,
+      String text,
+      Optional<String> result) {
+    public boolean isCancelling() {
+      return cancelling.orElse(false);
+    }
+  }
+
+  /** Returns the row of the task or group. */
+  public TaskRow row() {
+    return task.row();
+  }
+
+  /** Returns the machines of a group; none for a single task. */
+  public List<Machine> allMachines() {
+    return machines.orElse(List.of());
+  }
+}

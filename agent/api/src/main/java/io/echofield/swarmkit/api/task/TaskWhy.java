@@ -1,0 +1,58 @@
+package io.echofield.swarmkit.api.task;
+
+import io.echofield.swarmkit.api.JsonRecords.Inlined;
+import io.echofield.swarmkit.api.ReasonParts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The answer of {@code why.task}. That for a group has only the fields of {@link OfGroup}.
+ *
+ * @param added who added the task, as a sentence
+ * @param here why this node does not start it
+ * @param repair present if a rule created the task
+ * @param now how far its repair or transfer has come
+ * @param ruleState present while the rule still attends to the task
+ */
+public record TaskWhy(
+    String id,
+    String status,
+    boolean expired,
+    Optional<Boolean> cancelling,
+    String why,
+    ReasonParts reason,
+    Optional<String> added,
+    Optional<String> since,
+    Optional<Lease> lease,
+    Optional<String> here,
+    String next,
+    boolean nothingToDo,
+    Optional<Repair> repair,
+    Optional<String> now,
+    Optional<RuleState> ruleState,
+    Optional<Boolean> archived) {
+
+  /** The claim of a node on the task. */
+  public record Lease(String holder, String leaseUntil, boolean leaseLost) implements Inlined {}
+
+  /** The rule, what it saw when it fired, and the attempts in the order in which they began. */
+  public record Repair(String rule, String fired, List<Attempt> attempts) implements Inlined {}
+
+  /** One attempt at a repair. */
+  public record Attempt(String action, String outcome, Optional<String> result, String time) {}
+
+  /** The sentence {@code now} for programs. */
+  public record RuleState(String nowCode, Map<String, Object> nowFields) implements Inlined {}
+
+  /** The answer for a group. */
+  public record OfGroup(
+      String id,
+      String status,
+      String why,
+      String code,
+      Optional<Boolean> cancelling,
+      String next,
+      boolean nothingToDo,
+      Optional<Boolean> archived) {}
+}
