@@ -3,9 +3,9 @@ package io.echofield.swarmkit.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.call.ApiServer;
-import io.echofield.swarmkit.lab.Fuzzer;
-import io.echofield.swarmkit.lab.Fuzzer.Target;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Fuzzer;
+import io.echofield.swarmkit.testing.Fuzzer.Target;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;

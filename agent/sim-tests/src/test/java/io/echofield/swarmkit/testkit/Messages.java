@@ -39,9 +39,4 @@ public final class Messages {
         Optional.empty(),
         Message.Beacon.Manner.NONE);
   }
-
-  /** Returns a message about all logs. */
-  public static Message.Heads allHeads(List<Message.Heads.Item> items, Message.Stamp stamp) {
-    return new Message.Heads(items, stamp, Bytes.EMPTY, Bytes.EMPTY, false);
-  }
 }

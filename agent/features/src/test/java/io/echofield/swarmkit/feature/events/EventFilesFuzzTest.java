@@ -2,10 +2,10 @@ package io.echofield.swarmkit.feature.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.lab.Fuzzer;
-import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
-import io.echofield.swarmkit.lab.Fuzzer.Target;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Fuzzer;
+import io.echofield.swarmkit.testing.Fuzzer.NoRefusal;
+import io.echofield.swarmkit.testing.Fuzzer.Target;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.check.CheckException;
-import io.echofield.swarmkit.lab.Fuzzer;
-import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
-import io.echofield.swarmkit.lab.Fuzzer.Target;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Fuzzer;
+import io.echofield.swarmkit.testing.Fuzzer.NoRefusal;
+import io.echofield.swarmkit.testing.Fuzzer.Target;
 import io.echofield.swarmkit.testing.Waits;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,10 +2,10 @@ package io.echofield.swarmkit.link.drop;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
-import io.echofield.swarmkit.lab.Fuzzer;
-import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
-import io.echofield.swarmkit.lab.Fuzzer.Target;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Fuzzer;
+import io.echofield.swarmkit.testing.Fuzzer.NoRefusal;
+import io.echofield.swarmkit.testing.Fuzzer.Target;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

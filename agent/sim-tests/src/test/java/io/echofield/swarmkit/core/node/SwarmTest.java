@@ -29,7 +29,6 @@ import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
-import io.echofield.swarmkit.testkit.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -530,7 +529,9 @@ class SwarmTest {
     Message.Heads.Item item =
         new Message.Heads.Item(log, 4_000_000_000L, 4_000_000_000L, IdSum.ZERO, 4_000_000_000L);
     for (int i = 1; i <= 40; i++) {
-      Message heads = Messages.allHeads(List.of(item), new Message.Stamp(1, i));
+      Message heads =
+          new Message.Heads(
+              List.of(item), new Message.Stamp(1, i), Bytes.EMPTY, Bytes.EMPTY, false);
       Bytes frame = swarm.frames(ToyKeys.of("liar").author()).encode(heads, Optional.empty());
       swarm.nodes().forEach(node -> node.received(cell, Channel.HEAD, node.id(), false, frame));
       swarm.run(15_000);

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.doctor;
 
-import io.echofield.swarmkit.lab.Fuzzer;
-import io.echofield.swarmkit.lab.Fuzzer.Target;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Fuzzer;
+import io.echofield.swarmkit.testing.Fuzzer.Target;
 import java.math.BigDecimal;
 import java.util.List;
 import org.junit.jupiter.api.Test;

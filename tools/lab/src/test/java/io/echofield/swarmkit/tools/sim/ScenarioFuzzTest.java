@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.sim;
 
-import io.echofield.swarmkit.lab.Fuzzer;
-import io.echofield.swarmkit.lab.Fuzzer.Target;
+import io.echofield.swarmkit.testing.Fuzzer;
+import io.echofield.swarmkit.testing.Fuzzer.Target;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.tree.FingerprintTree;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Digests;
+import io.echofield.swarmkit.core.sync.HeadsIndex;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
@@ -92,7 +93,7 @@ final class Stranger {
 
   /** Returns a beacon; where it differs from the node's digests, it has many logs. */
   Message.Beacon beacon(boolean sameLive, boolean sameHeads, boolean liveOnly) {
-    long logs = HeadsRecords.tree(peer.author(), peer.core().ledger()).count();
+    long logs = new HeadsIndex(peer.author(), peer.core().ledger()).tree().count();
     return beacon(sameLive, sameHeads, liveOnly, sameHeads ? logs : MANY_LOGS);
   }
 
@@ -100,7 +101,7 @@ final class Stranger {
   Message.Beacon beacon(boolean sameLive, boolean sameHeads, boolean liveOnly, long logs) {
     Message.Stamp stamp = next();
     LiveDigest live = peer.core().ledger().live();
-    FingerprintTree heads = HeadsRecords.tree(peer.author(), peer.core().ledger());
+    FingerprintTree heads = new HeadsIndex(peer.author(), peer.core().ledger()).tree();
     return Messages.beacon(
         stamp,
         new Digests(

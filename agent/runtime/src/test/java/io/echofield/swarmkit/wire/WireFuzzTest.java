@@ -8,11 +8,10 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.time.HybridTime;
-import io.echofield.swarmkit.lab.Fuzzer;
-import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
-import io.echofield.swarmkit.lab.Fuzzer.Target;
-import io.echofield.swarmkit.lab.RandomWrites;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Fuzzer;
+import io.echofield.swarmkit.testing.Fuzzer.NoRefusal;
+import io.echofield.swarmkit.testing.Fuzzer.Target;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -32,7 +31,7 @@ class WireFuzzTest {
   static Stream<Target> parsers() throws IOException {
     RandomLedger ledger = new RandomLedger(1, GoldenVectors.ENTRIES, GoldenVectors.KEYS);
     RandomMessages messages = new RandomMessages(ledger);
-    RandomWrites writes = new RandomWrites(1, GoldenVectors.ENTRIES);
+    WriteCodecTest.Source batches = new WriteCodecTest.Source(1, GoldenVectors.ENTRIES);
     return Stream.of(
         target(
             "a frame with a valid MAC",
@@ -48,7 +47,7 @@ class WireFuzzTest {
         target("an entry", () -> ledger.entry().canonical(), GoldenVectors.ENTRIES::decode),
         target(
             "a journal record",
-            () -> GoldenVectors.WRITES.encode(writes.batch(5)),
+            () -> GoldenVectors.WRITES.encode(batches.writes()),
             GoldenVectors.WRITES::decode),
         target(
             "a health document",

@@ -13,7 +13,6 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Message;
-import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.wire.v1.BundleEnd;
 import io.echofield.swarmkit.wire.v1.BundleRecord;
 import java.io.ByteArrayOutputStream;
@@ -76,7 +75,7 @@ final class GoldenFiles {
           new BundleManifest(GoldenVectors.ROVER.author(), GoldenVectors.TIME, entries.size());
       BundleWriter bundle =
           new BundleWriter(out, GoldenVectors.HASH, SWARM, GoldenVectors.ROVER, manifest);
-      bundle.heads(Messages.allHeads(GoldenLedger.items(), new Message.Stamp(0, 0)));
+      bundle.heads(GoldenVectors.allHeads(GoldenLedger.items(), new Message.Stamp(0, 0)));
       for (HeadSig signature : GoldenLedger.signatures()) {
         bundle.proof(signature);
       }

@@ -12,15 +12,11 @@ import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.Signer;
-import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
-import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.time.HybridTime;
-import io.echofield.swarmkit.lab.RandomWrites;
 import io.echofield.swarmkit.security.Ed25519Verifier;
 import io.echofield.swarmkit.testing.Shows;
-import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.wire.v1.BundleRecord;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -255,7 +251,7 @@ final class BundleTest {
   private static byte[] bundle(List<Entry> entries, List<HeadSig> proofs) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     BundleWriter bundle = new BundleWriter(out, HASH, SWARM, MAKER, MANIFEST);
-    bundle.heads(Messages.allHeads(List.of(), new Message.Stamp(0, 0)));
+    bundle.heads(GoldenVectors.allHeads(List.of(), new Message.Stamp(0, 0)));
     for (HeadSig proof : proofs) {
       bundle.proof(proof);
     }
@@ -278,16 +274,6 @@ final class BundleTest {
   }
 
   static List<Entry> entries(int count) {
-    RandomWrites source = new RandomWrites(4, CODEC);
-    List<Entry> entries = new ArrayList<>();
-    while (entries.size() < count) {
-      for (Write write : source.batch(50)) {
-        if (write instanceof Write.Append append && entries.size() < count) {
-          StoredEntry stored = append.stored();
-          entries.add(stored.entry());
-        }
-      }
-    }
-    return entries;
+    return new RandomLedger(4, CODEC, List.of(TestKeys.of(2))).run(count);
   }
 }

@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.machine.service;
 
-import io.echofield.swarmkit.lab.Fuzzer;
-import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
-import io.echofield.swarmkit.lab.Fuzzer.Target;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.machine.mount.MountTable;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Fuzzer;
+import io.echofield.swarmkit.testing.Fuzzer.NoRefusal;
+import io.echofield.swarmkit.testing.Fuzzer.Target;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -15,7 +15,6 @@ import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.testing.Shows;
-import io.echofield.swarmkit.testkit.Messages;
 import io.echofield.swarmkit.wire.v1.Beacon;
 import io.echofield.swarmkit.wire.v1.Delta;
 import io.echofield.swarmkit.wire.v1.Entries;
@@ -126,7 +125,7 @@ final class FrameRefusalTest {
         new Message.Entries(Collections.nCopies(4_097, statuses.get(0))), "at most 4096 entries");
     refusesMessage(
         new Message.Entries(Collections.nCopies(600, GoldenVectors.create())), "at most 65536");
-    refusesMessage(Messages.allHeads(List.of(), new Message.Stamp(1L << 32, 0)), "session");
+    refusesMessage(GoldenVectors.allHeads(List.of(), new Message.Stamp(1L << 32, 0)), "session");
     refusesMessage(new Message.Frag(Bytes.ofHex("01"), 2, 0, Bytes.ofHex("01")), "8 bytes");
   }
 

@@ -1,13 +1,12 @@
-package io.echofield.swarmkit.lab;
+package io.echofield.swarmkit.testing;
 
 import com.sun.management.ThreadMXBean;
-import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.text.Texts;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
@@ -175,7 +174,8 @@ public final class Fuzzer {
   }
 
   /** One call of the parser; {@code startNanos} is the CPU time of its thread before it. */
-  private record Call(String origin, Bytes input, long startNanos) {}
+  @SuppressWarnings("ArrayRecordComponent") // calls are never compared
+  private record Call(String origin, byte[] input, long startNanos) {}
 
   /** The cases of one parser: one thread checks them, and another watches it. */
   private static final class Trial {
@@ -198,15 +198,15 @@ public final class Fuzzer {
 
     void checkAll(int cases) {
       for (byte[] sample : target.samples()) {
-        check("a valid input", Bytes.copyOf(sample), NoRefusal.class);
+        check("a valid input", sample, NoRefusal.class);
       }
       for (int i = 0; i < cases; i++) {
-        Bytes input = Bytes.copyOf(new Fuzzer(SEED + i, target.samples()).input());
+        byte[] input = new Fuzzer(SEED + i, target.samples()).input();
         check("-Dechofield.fuzz.seed=" + (SEED + i), input, target.refusal());
       }
     }
 
-    private void check(String origin, Bytes input, Class<? extends Exception> refusal) {
+    private void check(String origin, byte[] input, Class<? extends Exception> refusal) {
       long unitNanos = referenceNanos;
       for (int measurement = 1; ; measurement++) {
         long allocated = THREADS.getCurrentThreadAllocatedBytes();
@@ -229,7 +229,7 @@ public final class Fuzzer {
     private void read(Call call, Class<? extends Exception> refusal) {
       current.set(call);
       try {
-        target.parser().read(call.input().toArray());
+        target.parser().read(call.input().clone());
       } catch (Exception | StackOverflowError | OutOfMemoryError e) {
         if (!refusal.isInstance(e)) {
           throw new AssertionError(fault(call, e.toString()), e);
@@ -255,9 +255,10 @@ public final class Fuzzer {
 
     /** The seed gives the whole input again; a long one is shown in part. */
     private String fault(Call call, String what) {
-      int size = call.input().size();
-      byte[] part = call.input().slice(0, Math.min(size, SHOWN_BYTES_MAX)).toArray();
-      return Texts.format(
+      int size = call.input().length;
+      byte[] part = Arrays.copyOf(call.input(), Math.min(size, SHOWN_BYTES_MAX));
+      return String.format(
+          Locale.ROOT,
           "%s, %s: %s%n%d bytes: %s%nin hex: %s",
           target.name(),
           call.origin(),

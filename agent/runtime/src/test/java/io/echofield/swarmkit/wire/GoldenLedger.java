@@ -21,9 +21,8 @@ import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.tree.FingerprintTree;
+import io.echofield.swarmkit.core.sync.HeadsIndex;
 import io.echofield.swarmkit.core.sync.Message;
-import io.echofield.swarmkit.core.sync.engine.HeadsRecords;
-import io.echofield.swarmkit.lab.swarm.MemoryStore;
 import io.echofield.swarmkit.security.Ed25519Verifier;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,12 +95,12 @@ final class GoldenLedger {
   }
 
   private GoldenLedger() {
-    MemoryStore store = new MemoryStore();
-    store.open();
+    // Nothing is committed: the ledger keeps all entries in its batch.
     Ed25519Verifier verifier = new Ed25519Verifier();
     Optional<Bytes> authority = Optional.of(GoldenVectors.AUTHORITY.publicKey());
     roster = new RosterState(GoldenVectors.HASH, verifier, authority, GoldenVectors.ROVER);
-    ledger = new Ledger(GoldenVectors.HASH, roster, store.reader(), List.of(), LiveDigest.EMPTY, 0);
+    ledger =
+        new Ledger(GoldenVectors.HASH, roster, new EmptyStore(), List.of(), LiveDigest.EMPTY, 0);
     held().values().forEach(ledger::merge);
     Proofs proofs = new Proofs(GoldenVectors.HASH, ledger, roster, verifier, GoldenVectors.ROVER);
     for (HeadSig signature : signatures()) {
@@ -121,7 +120,7 @@ final class GoldenLedger {
 
   /** The HEADS space. */
   static FingerprintTree heads() {
-    return HeadsRecords.tree(GoldenVectors.ROVER.author(), HELD.ledger);
+    return new HeadsIndex(GoldenVectors.ROVER.author(), HELD.ledger).tree();
   }
 
   /** The LIVE space. */
@@ -136,11 +135,11 @@ final class GoldenLedger {
   }
 
   static List<Message.Heads.Item> items() {
-    return HELD.ledger.logs().values().stream().map(HeadsRecords::item).toList();
+    return HELD.ledger.logs().values().stream().map(HeadsIndex::item).toList();
   }
 
   static Message.Heads.Item item(LogId log) {
-    return HeadsRecords.item(HELD.ledger.log(log));
+    return HeadsIndex.item(HELD.ledger.log(log));
   }
 
   /** Name of the vector to the entry, of all that are held. */

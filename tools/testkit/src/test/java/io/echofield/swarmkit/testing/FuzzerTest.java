@@ -1,11 +1,11 @@
-package io.echofield.swarmkit.lab;
+package io.echofield.swarmkit.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.echofield.swarmkit.lab.Fuzzer.NoRefusal;
-import io.echofield.swarmkit.lab.Fuzzer.Target;
-import io.echofield.swarmkit.lab.Fuzzer.TextParser;
+import io.echofield.swarmkit.testing.Fuzzer.NoRefusal;
+import io.echofield.swarmkit.testing.Fuzzer.Target;
+import io.echofield.swarmkit.testing.Fuzzer.TextParser;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -9,7 +9,6 @@ import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.testing.Shows;
-import io.echofield.swarmkit.testkit.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +97,7 @@ final class RadioSizeTest {
 
   /** No name, no health, no leases. */
   private static Message inSync(Message.Stamp stamp) {
-    return Messages.beacon(
+    return new Message.Beacon(
         stamp,
         new Digests(
             new Digests.Digest(1_200, 0x0123_4567_89ab_cdefL),
@@ -110,7 +109,11 @@ final class RadioSizeTest {
         Optional.empty(),
         "",
         Bytes.EMPTY,
-        false);
+        false,
+        "",
+        List.of(),
+        Optional.empty(),
+        Message.Beacon.Manner.NONE);
   }
 
   private static HeadSig headSig() {

@@ -31,7 +31,6 @@ import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.time.HybridTime;
-import io.echofield.swarmkit.testkit.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -144,7 +143,7 @@ final class GoldenVectors {
     all.put("frame-beacon", beacon(stamp));
     all.put("frame-beacon-card", cardBeacon(stamp));
     all.put("frame-beacon-radio", radioBeacon(stamp));
-    all.put("frame-heads", Messages.allHeads(GoldenLedger.items(), stamp));
+    all.put("frame-heads", allHeads(GoldenLedger.items(), stamp));
     all.put("frame-heads-bounded", boundedHeads(stamp));
     all.put("frame-heads-partial", partialHeads(stamp));
     all.put("frame-head-sig", new Message.HeadSigMessage(headSig()));
@@ -342,6 +341,11 @@ final class GoldenVectors {
   }
 
   /** With the digests of the ledger, salted by the counter; the later one is a goodbye. */
+  /** Returns a message about all logs. */
+  static Message.Heads allHeads(List<Message.Heads.Item> items, Message.Stamp stamp) {
+    return new Message.Heads(items, stamp, Bytes.EMPTY, Bytes.EMPTY, false);
+  }
+
   private static Message.Beacon beacon(
       Message.Stamp stamp,
       boolean liveOnly,
@@ -351,7 +355,7 @@ final class GoldenVectors {
       Bytes publicKey) {
     FingerprintTree.Summary live = GoldenLedger.live().summary(Bytes.EMPTY, Bytes.EMPTY);
     FingerprintTree.Summary heads = GoldenLedger.heads().summary(Bytes.EMPTY, Bytes.EMPTY);
-    return Messages.beacon(
+    return new Message.Beacon(
         stamp,
         new Digests(
             new Digests.Digest(
@@ -367,7 +371,11 @@ final class GoldenVectors {
         health,
         name,
         publicKey,
-        stamp.counter() == 301);
+        stamp.counter() == 301,
+        "",
+        List.of(),
+        Optional.empty(),
+        Message.Beacon.Manner.NONE);
   }
 
   /** Open tasks and ledger hash are those of the ledger; all else is made up. */

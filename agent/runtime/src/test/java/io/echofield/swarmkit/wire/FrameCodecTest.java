@@ -15,7 +15,6 @@ import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
-import io.echofield.swarmkit.testkit.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -197,7 +196,7 @@ final class FrameCodecTest {
 
   private static Message beacon(
       Message.Stamp stamp, long live, long heads, List<Message.Beacon.Lease> leases) {
-    return Messages.beacon(
+    return new Message.Beacon(
         stamp,
         new Digests(new Digests.Digest(1, live), new Digests.Digest(1, heads)),
         1,
@@ -207,7 +206,11 @@ final class FrameCodecTest {
         Optional.empty(),
         "",
         Bytes.EMPTY,
-        false);
+        false,
+        "",
+        List.of(),
+        Optional.empty(),
+        Message.Beacon.Manner.NONE);
   }
 
   @Test

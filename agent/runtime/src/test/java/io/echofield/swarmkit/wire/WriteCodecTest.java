@@ -85,7 +85,8 @@ final class WriteCodecTest {
   }
 
   /** Writes of every kind, drawn from a seed. */
-  private static final class Source {
+  /** Random batches with changes of every kind. */
+  static final class Source {
     private final RandomLedger ledger;
     private final RandomMessages messages;
 

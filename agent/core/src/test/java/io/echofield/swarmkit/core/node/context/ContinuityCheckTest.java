@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.heal.HealingState;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.node.event.Continuity;
 import io.echofield.swarmkit.core.node.event.ContinuityFound;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
-import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.EnumMap;
 import java.util.List;
@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which differences between a store and the record beside it matter. */
 class ContinuityCheckTest {
-  private static final Author SELF = ToyKeys.of("self").author();
-  private static final Author OTHER = ToyKeys.of("other").author();
+  private static final Author SELF = new Author(Bytes.ofHex("a1a2a3a4a5a6"));
+  private static final Author OTHER = new Author(Bytes.ofHex("b1b2b3b4b5b6"));
   private static final long NOW_MILLIS = 1_790_000_000_000L;
 
   /** Store: nonce, the one before, epoch, own seq; record: nonce, epoch, own seq. */

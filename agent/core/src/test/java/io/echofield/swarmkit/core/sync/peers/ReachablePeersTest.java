@@ -3,15 +3,15 @@ package io.echofield.swarmkit.core.sync.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.peers.ReachablePeers.Meeting;
-import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.testing.Shows;
 import org.junit.jupiter.api.Test;
 
 class ReachablePeersTest {
   private static final long AGE_MILLIS = 60_000;
-  private static final Author PEER = ToyKeys.of("peer").author();
+  private static final Author PEER = new Author(Bytes.ofHex("a1a2a3a4a5a6"));
 
   private final ReachablePeers peers = new ReachablePeers();
 

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.lab;
+package io.echofield.swarmkit.testing;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
