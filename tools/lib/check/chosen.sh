@@ -1,5 +1,5 @@
-# Sourced by tools/check: the system tests, the long tests, and tests chosen by name or by change. tools/lib/testrun
-# runs them, because it starts the longest first and across modules.
+# Sourced by tools/check: the system tests, the long tests, tests chosen by name or by change, and coverage.
+# tools/lib/testrun runs them, because it starts the longest first and across modules.
 # shellcheck shell=bash
 
 # shellcheck source=tools/lib/check/needs.sh

@@ -5,10 +5,12 @@ import random
 import signal
 import sys
 from collections.abc import Sequence
+from contextlib import nullcontext
 from pathlib import Path
 
 from build import Build, BuildFailed
 from changes import NoHistory, breakable, changed_files
+from jacoco import measurement
 from pool import Outcome, Pool
 from project import Project, Test, UnknownTest
 
@@ -24,6 +26,7 @@ def main() -> int:
     arguments.add_argument("--system", action="store_true", help="only system tests")
     arguments.add_argument("--long", action="store_true", help="only long tests, and campaigns at full size")
     arguments.add_argument("--changed", metavar="COMMIT", nargs="?", const="HEAD", help="only what changes can break")
+    arguments.add_argument("--coverage", action="store_true", help="write a report of the lines that ran")
     arguments.add_argument("--needs", action="store_true", help="only print the @Needs tags of the tests")
     arguments.add_argument("-D", metavar="NAME=VALUE", dest="properties", action="append", default=[])
     options = arguments.parse_args()
@@ -42,6 +45,10 @@ def main() -> int:
         return 64
     # For JUnit, which also knows the tags of each method.
     tags = "!long" if options.changed else "any() | none()"
+    is_some = bool(options.test or options.changed)
+    is_main = not (is_some or options.system or options.long)
+    if is_main:
+        tests, tags = [test for test in tests if test.is_main], "!system & !long"
     if options.fast:
         tests = [test for test in tests if not test.is_integration]
     elif options.system:
@@ -54,7 +61,7 @@ def main() -> int:
         print(f"check: {part} leaves none of these tests", file=sys.stderr)
         return 64
     if options.needs:
-        print(*sorted(set().union(*(test.needs for test in tests))))
+        print(*sorted(set().union(*(test.needs for test in tests if not is_main))))
         return 0
     if not tests:
         print("check: nothing that a test uses has changed")
@@ -63,27 +70,37 @@ def main() -> int:
     for one in (signal.SIGINT, signal.SIGTERM, signal.SIGHUP):
         if signal.getsignal(one) != signal.SIG_IGN:  # as nohup wants it
             signal.signal(one, lambda number, _: sys.exit(128 + number))
-    build = Build(project)
-    is_some = bool(options.test or options.changed)
     properties = [f"echofield.tags={tags}", *options.properties]
     if options.system or options.long:
         properties.append("echofield.whole=true")
     if options.long:
         properties += long_properties(options.properties)
-    with Pool(build, tests if is_some else longest_first(tests), [f"-D{one}" for one in properties]) as pool:
-        try:
+    try:
+        return 0 if run_tests(Build(project), tests, properties, is_some=is_some, is_measured=options.coverage) else 1
+    except BuildFailed:
+        print("check: the build failed, its reason is above")
+        return 1
+
+
+def run_tests(
+    build: Build, tests: Sequence[Test], properties: Sequence[str], *, is_some: bool, is_measured: bool
+) -> bool:
+    """Builds and runs the tests; false unless all passed."""
+    with measurement(build) if is_measured else nullcontext() as coverage:
+        flags = [*(f"-D{one}" for one in properties), *(coverage.jvm_flags if coverage else ())]
+        with Pool(build, tests if is_some else longest_first(tests), flags) as pool:
             if is_some:
                 build_some(build, pool, tests)
             else:
                 print("check: building", flush=True)
                 build.by_maven("-DskipTests")
-                for module in project.modules:
+                for module in build.project.modules:
                     pool.admit(module, module.target / "test-classes")
-        except BuildFailed:
-            print("check: the build failed, its reason is above")
-            return 1
-        with build.counts_as_built():
-            return 0 if summarize(pool.finish(), len(tests)) else 1
+            with build.counts_as_built():
+                outcomes = pool.finish()
+        if coverage:
+            coverage.report()
+    return summarize(outcomes, len(tests))
 
 
 def build_some(build: Build, pool: Pool, tests: Sequence[Test]) -> None:

@@ -48,14 +48,14 @@ class Build:
         for file in (*stamps, *(module.target / "test-classpath" for module in self.project.modules)):
             file.unlink(missing_ok=True)
         started = time.time()  # a source saved from now on counts as newer
-        _run(*MAVEN, "package", *options, *CLASS_PATH_GOAL, cwd=self.project.root)
+        run(*MAVEN, "package", *options, *CLASS_PATH_GOAL, cwd=self.project.root)
         self.make_class_archive()
         for stamp in stamps:
             _date(stamp, started)
 
     def make_class_archive(self) -> None:
         """Else the first start would make it in the background, beside the tests."""
-        _run(self.dist / "bin/echofield", env=os.environ | {"ECHOFIELD_CLASS_ARCHIVE": "now"})
+        run(self.dist / "bin/echofield", env=os.environ | {"ECHOFIELD_CLASS_ARCHIVE": "now"})
 
     @contextmanager
     def counts_as_built(self) -> Iterator[None]:
@@ -128,7 +128,7 @@ class Build:
             for name in file.read_text("utf-8").split()
         ]
         class_path = self.class_path(module)
-        self._compile([*sources, *found_by_name], into, class_path, "-sourcepath", str(module.test_sources))
+        self.compile([*sources, *found_by_name], into, class_path, "-sourcepath", str(module.test_sources))
         if module.test_resources.is_dir():
             shutil.copytree(module.test_resources, into, dirs_exist_ok=True)
         return into
@@ -138,7 +138,7 @@ class Build:
         into = self.project.root / "target/test-worker"
         made = into / "TestWorker.class"
         if not made.exists() or _newer_ones([WORKER], made):
-            self._compile([WORKER], into, self.class_path(self.project.modules[0]))
+            self.compile([WORKER], into, self.class_path(self.project.modules[0]))
         return into
 
     def _refresh_module(self, module: Module) -> None:
@@ -155,7 +155,7 @@ class Build:
                 new = Path(scratch)
                 class_path = self.class_path(module)
                 if not whole:
-                    self._compile(changed, new, class_path, "-implicit:none")
+                    self.compile(changed, new, class_path, "-implicit:none")
                     outer = {_outer(file, new) for file in new.rglob("*.class")}
                     if _interface(new, outer) != _interface(module.classes, outer):
                         # Others were compiled against the old one; even inlined constants may differ.
@@ -164,7 +164,7 @@ class Build:
                 if whole:
                     for later in self.project.modules[self.project.modules.index(module) + 1 :]:
                         _stamp(later).unlink(missing_ok=True)
-                    self._compile(sources, new, class_path[1:])
+                    self.compile(sources, new, class_path[1:])
                 _replace(module.classes, new, whole)
         _date(stamp, started)
 
@@ -174,17 +174,19 @@ class Build:
         end = max(file.stat().st_mtime_ns for file in ends)
         return any(file.stat().st_mtime_ns > end for file in module.classes.rglob("*.class"))
 
-    def _compile(self, sources: Iterable[Path], into: Path, class_path: list[Path], *flags: str) -> None:
+    def compile(self, sources: Iterable[Path], into: Path, class_path: list[Path], *flags: str) -> None:
+        """Compiles these sources into a folder."""
         into.mkdir(parents=True, exist_ok=True)
         with tempfile.NamedTemporaryFile("w", encoding="utf-8", suffix=".args") as arguments:
             arguments.writelines(f'"{source}"\n' for source in sources)
             arguments.flush()
             path = os.pathsep.join(map(str, class_path))
             where = ("-d", str(into), "-cp", path, f"@{arguments.name}")
-            _run(java_program("javac"), *COMPILER_FLAGS, *flags, *where)
+            run(java_program("javac"), *COMPILER_FLAGS, *flags, *where)
 
 
-def _run(*command: str | Path, cwd: Path | None = None, env: dict[str, str] | None = None) -> None:
+def run(*command: str | Path, cwd: Path | None = None, env: dict[str, str] | None = None) -> None:
+    """Runs a step of the build."""
     if subprocess.run(command, cwd=cwd, env=env, stdin=subprocess.DEVNULL, check=False).returncode:
         raise BuildFailed
 

@@ -121,10 +121,10 @@ class Pool:
     One test runs for each core, and a further one starts only while fewer processes are busy than there are cores.
     """
 
-    def __init__(self, build: Build, tests: Sequence[Test], properties: Sequence[str]) -> None:
+    def __init__(self, build: Build, tests: Sequence[Test], flags: Sequence[str]) -> None:
         self.build = build
         self.total = len(tests)
-        self.flags = [*_jvm_flags(build.project), *properties]
+        self.flags = [*_jvm_flags(build.project), *flags]
         self.logs = build.project.root / "target/tests"
         shutil.rmtree(self.logs, ignore_errors=True)
         self.logs.mkdir(parents=True)

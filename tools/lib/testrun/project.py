@@ -82,6 +82,11 @@ class Test:
         """The @Needs tags of the class and its methods, such as Mosquitto."""
         return set(NEED.findall(self.source.read_text("utf-8")))
 
+    @property
+    def is_main(self) -> bool:
+        """Whether "mvn verify" runs it, or some of its methods."""
+        return not re.search(r"^@Needs\.(?!Nothing)", self.source.read_text("utf-8"), re.M)
+
     def has_tag(self, *annotations: str) -> bool:
         """Whether the class or one of its methods has one of these annotations."""
         return bool(re.search(rf"^ *@[\w.]*\b({'|'.join(annotations)})\b", self.source.read_text("utf-8"), re.M))

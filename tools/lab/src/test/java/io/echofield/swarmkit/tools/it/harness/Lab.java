@@ -20,7 +20,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A user at a terminal: a home of its own in a scratch folder, and the built distribution.
@@ -38,13 +40,16 @@ public final class Lab implements AutoCloseable {
   /** The JVM flags of every program of a test. Its agents ignore the load of the host. */
   public static final String JAVA_FLAGS = SHORT_LIFE + " -Dechofield.fixed-load=0";
 
+  /** The JVM flags that measure coverage; empty unless {@code tools/check --coverage} runs. */
+  private static final String COVERAGE = System.getProperty("echofield.coverage", "");
+
   private static final long COMMAND_IDLE_SECONDS_MAX = 90;
 
   private final Path folder;
   private final Path home;
   private final RunningAgents agents;
   private final List<Process> started = new CopyOnWriteArrayList<>();
-  private String javaFlags = JAVA_FLAGS;
+  private String javaFlags = (JAVA_FLAGS + " " + COVERAGE).strip();
 
   /** What a command left: its exit code and both streams. */
   public record Result(int exit, String out, String err) {
@@ -259,9 +264,22 @@ public final class Lab implements AutoCloseable {
 
   @Override
   public void close() {
+    if (!COVERAGE.isEmpty()) {
+      letSaveCoverage();
+    }
     started.forEach(Process::destroyForcibly);
     leftovers().forEach(ProcessHandle::destroyForcibly);
     await("nothing of the lab runs", START_MAX).until(() -> leftovers().isEmpty());
+  }
+
+  /** Ends the programs by SIGTERM. One that is suspended or hangs loses its last second. */
+  private void letSaveCoverage() {
+    List<ProcessHandle> running = leftovers();
+    running.forEach(ProcessHandle::destroy);
+    CompletableFuture.allOf(
+            running.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
+        .completeOnTimeout(null, 2, TimeUnit.SECONDS)
+        .join();
   }
 
   /** A running agent of the lab. */

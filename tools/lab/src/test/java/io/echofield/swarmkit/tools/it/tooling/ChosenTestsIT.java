@@ -19,7 +19,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What {@code tools/check --test} and {@code --changed} run, in a project of two small modules. */
+/**
+ * What {@code tools/check --test} and {@code --changed} run and {@code --coverage} counts, in a
+ * project of two small modules.
+ */
 @Needs.Python
 @Needs.Tools
 class ChosenTestsIT {
@@ -132,6 +135,74 @@ class ChosenTestsIT {
     write(LIMIT, limit("10", "return n * 2;"));
     write("core/src/main/java/p/Box.java", box(""));
     assertThat(run("--test", "LimitTest").err()).contains("cannot find symbol");
+  }
+
+  @Test
+  void coverageCountsTheTestsAndTheProgramsThatTheyStart() throws Exception {
+    write(
+        "core/src/main/java/io/echofield/swarmkit/Half.java",
+        """
+        package io.echofield.swarmkit;
+
+        public interface Half {
+          static int of(int n) {
+            return n / 2;
+          }
+
+          static int unused() {
+            return 0;
+          }
+        }
+        """);
+    write(
+        "app/src/main/java/io/echofield/swarmkit/Daemon.java",
+        """
+        package io.echofield.swarmkit;
+
+        public interface Daemon {
+          static void main(String[] arguments) throws Exception {
+            int pid = (int) ProcessHandle.current().pid();
+            new ProcessBuilder("sh", "-c", "kill -TERM " + pid).start();
+            System.in.read();
+          }
+        }
+        """);
+    write(
+        "app/src/test/java/p/app/DaemonTest.java",
+        """
+        package p.app;
+
+        import static org.junit.jupiter.api.Assertions.assertEquals;
+
+        import java.util.ArrayList;
+        import java.util.List;
+
+        class DaemonTest {
+          @org.junit.jupiter.api.Test
+          void endsBySigtermAndPrintsNothing() throws Exception {
+            assertEquals(2, io.echofield.swarmkit.Half.of(4));
+            List<String> command = new ArrayList<>();
+            command.add(System.getProperty("java.home") + "/bin/java");
+            command.addAll(List.of(System.getProperty("echofield.coverage").split(" ")));
+            command.addAll(List.of("-cp", "target/classes", "io.echofield.swarmkit.Daemon"));
+            Process child = new ProcessBuilder(command).redirectErrorStream(true).start();
+            assertEquals("", new String(child.getInputStream().readAllBytes()));
+            assertEquals(143, child.waitFor());
+          }
+        }
+        """);
+
+    Lab.Result result = run("--coverage", "--test", "DaemonTest");
+
+    assertThat(result).satisfies(ends("1 passed, 0 failed, 0 skipped"));
+    assertThat(result.out())
+        .containsPattern("\ncore +4 +25.0 %")
+        .containsPattern("\napp +\\d+ +[1-9]\\d.\\d %")
+        .contains("check: coverage of 2 JVMs: target/coverage/index.html");
+    assertThat(project.resolve("target/coverage"))
+        .isDirectoryContaining("glob:**/index.html")
+        .isDirectoryContaining("glob:**/coverage.xml")
+        .isDirectoryContaining("glob:**/coverage.csv");
   }
 
   private static String box(String inside) {
