@@ -3,7 +3,6 @@ package io.echofield.swarmkit.app.settings;
 import io.echofield.swarmkit.app.settings.checks.ChecksReader;
 import io.echofield.swarmkit.app.settings.links.LinkListReader;
 import io.echofield.swarmkit.app.settings.rules.RemediationReader;
-import io.echofield.swarmkit.app.settings.schedules.ScheduleReader;
 import io.echofield.swarmkit.app.settings.value.Bounds;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.Layer;
@@ -11,6 +10,7 @@ import io.echofield.swarmkit.app.settings.value.PathText;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.Section;
+import io.echofield.swarmkit.app.settings.yaml.StructuredReader;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -90,7 +90,9 @@ final class FileReader {
     section("remediation")
         .ifPresent(remediation -> RemediationReader.read(remediation, this::path, layer));
     section("notices").ifPresent(notices -> NoticeReader.read(notices, this::path, layer));
-    ScheduleReader.read(root, layer);
+    for (SettingKey.Items<?> key : SettingKey.structured()) {
+      sectionOf(key).ifPresent(section -> StructuredReader.read(section, key, layer));
+    }
     KeepReader.read(root, layer);
     refuseKeysOfOtherVersions();
     finish();
@@ -110,11 +112,10 @@ final class FileReader {
   }
 
   private <T> void value(SettingKey.Value<T> setting) {
-    int dot = setting.name().lastIndexOf('.');
-    String key = setting.name().substring(dot + 1);
+    String key = setting.name().substring(setting.name().lastIndexOf('.') + 1);
     Section.Versions<T> reader =
         (text, strict) -> setting.read(text, strict ? this::path : name -> earlier(setting, name));
-    section(setting.name().substring(0, Math.max(0, dot)))
+    sectionOf(setting)
         .flatMap(section -> section.value(key, section.tolerant(key, reader)))
         .ifPresent(given -> layer.put(setting, given.value(), given.origin()));
   }
@@ -126,6 +127,10 @@ final class FileReader {
       return Files.exists(store.value().resolveSibling(".")) ? store : path(text);
     }
     return key.equals(SettingKey.DATA_DIR) ? PathText.readOrExisting(text, base, home) : path(text);
+  }
+
+  private Optional<Section> sectionOf(SettingKey<?> key) {
+    return section(key.name().substring(0, Math.max(0, key.name().lastIndexOf('.'))));
   }
 
   /** One section at the beginning of a line, always the same object; the root has no name. */

@@ -17,7 +17,6 @@ import io.echofield.swarmkit.app.SharingSetting;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.ToolSetting;
 import io.echofield.swarmkit.app.settings.schedules.ScheduleCheck;
-import io.echofield.swarmkit.app.settings.schedules.ScheduleReader;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.Layer;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
@@ -37,8 +36,6 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.time.Spans;
-import io.echofield.swarmkit.feature.schedules.ScheduledAction;
-import io.echofield.swarmkit.feature.schedules.SchedulesModule;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.proxy.Proxies;
@@ -51,6 +48,7 @@ import io.echofield.swarmkit.remedy.NoticeTopic;
 import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.host.NotifyHandler;
+import io.echofield.swarmkit.setting.Setting;
 import io.echofield.swarmkit.setting.SettingValues;
 import io.echofield.swarmkit.setting.Wording;
 import java.nio.file.Path;
@@ -169,11 +167,20 @@ public final class SettingsResolver {
     for (SettingKey.Declared<?> declared : SettingKey.ofFeatures()) {
       values = withChosen(values, declared);
     }
-    List<SourcedValue<ScheduledAction>> schedules = listed(SettingKey.SCHEDULES);
-    schedules.forEach(
-        each -> note(ScheduleReader.key(each.value()), each.value().text(), each.origin()));
-    return values.with(
-        SchedulesModule.SCHEDULES, schedules.stream().map(SourcedValue::value).toList());
+    for (SettingKey.Items<?> key : SettingKey.structured()) {
+      values = withItems(values, key);
+    }
+    return values;
+  }
+
+  private <E> SettingValues withItems(SettingValues values, SettingKey.Items<E> key) {
+    Setting.Structured<E> setting = key.setting();
+    List<SourcedValue<E>> items = listed(key);
+    items.forEach(
+        each ->
+            note(
+                setting.key(each.value()), setting.formatter().apply(each.value()), each.origin()));
+    return values.with(setting, items.stream().map(SourcedValue::value).toList());
   }
 
   private SettingValues withTransfers(SettingValues values, Optional<Path> config) {

@@ -18,8 +18,8 @@ import java.util.Optional;
  * upgrade must not leave a machine without its agent, and reports them as problems.
  */
 public final class ToleratedErrors {
-  private static final Setting<List<Fault>> ERRORS = Setting.list("tolerated.errors");
-  private static final Setting<List<Path>> FILE = Setting.list("tolerated.file");
+  private static final Setting<List<Fault>> ERRORS = new Setting.Derived<>("tolerated.errors");
+  private static final Setting<List<Path>> FILE = new Setting.Derived<>("tolerated.file");
 
   private ToleratedErrors() {}
 

@@ -51,9 +51,11 @@ class FeaturesTest {
   }
 
   private static <T> void assertReadsItsDefault(Setting<T> setting) {
-    assertThat(setting.parser().apply(setting.formatter().apply(setting.byDefault())))
-        .as(setting.name())
-        .isEqualTo(new Decoded.Accepted<>(setting.byDefault()));
+    if (setting instanceof Setting.Single<T> single) {
+      assertThat(single.parser().apply(single.formatter().apply(single.byDefault())))
+          .as(setting.name())
+          .isEqualTo(new Decoded.Accepted<>(setting.byDefault()));
+    }
   }
 
   @Test
@@ -86,7 +88,7 @@ class FeaturesTest {
 
     assertThat(settings.features())
         .isEqualTo(SettingValues.DEFAULTS.with(AlertsModule.SILENT_AFTER, 120_000L));
-    assertThat(SettingKey.values())
+    assertThat(Stream.concat(SettingKey.values().stream(), SettingKey.structured().stream()))
         .extracting(SettingKey::name)
         .containsAll(Features.settings().map(Setting::name).toList())
         .doesNotHaveDuplicates();

@@ -14,7 +14,18 @@ import java.util.List;
 /** The schedules of a machine. */
 public final class SchedulesModule extends FeatureModule {
   /** The machine's own schedules, then shared ones. */
-  public static final Setting<List<ScheduledAction>> SCHEDULES = Setting.list("schedules");
+  public static final Setting.Structured<ScheduledAction> SCHEDULES =
+      new Setting.Structured<>(
+          "schedules",
+          ScheduledAction.COUNT_MAX,
+          ScheduleReader::read,
+          ScheduledAction::name,
+          ScheduledAction::text);
+
+  @Override
+  public List<Setting<?>> settings() {
+    return List.of(SCHEDULES);
+  }
 
   @Provides
   @Singleton

@@ -17,11 +17,12 @@ import java.util.List;
 /** Fetches logs, output and files from other machines, and puts files there. */
 public final class TransferModule extends FeatureModule {
   // Read with the rest of a machine's consent.
-  public static final Setting<List<String>> LOGS = Setting.list("accept.logs");
-  public static final Setting<List<String>> FILES = Setting.list("accept.files");
+  public static final Setting<List<String>> LOGS = new Setting.Derived<>("accept.logs");
+  public static final Setting<List<String>> FILES = new Setting.Derived<>("accept.files");
 
   /** The configuration file, which no transfer may touch. It is no key of that file. */
-  public static final Setting<List<Path>> CONFIGURATION = Setting.list("accept.configuration");
+  public static final Setting<List<Path>> CONFIGURATION =
+      new Setting.Derived<>("accept.configuration");
 
   @Provides
   @Singleton

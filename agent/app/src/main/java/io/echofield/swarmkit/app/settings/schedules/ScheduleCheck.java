@@ -61,7 +61,9 @@ public final class ScheduleCheck {
       check
           .overLimit(each.value(), of(settings))
           .ifPresent(
-              why -> faults.add(each.origin(), ScheduleReader.key(each.value()) + ": " + why));
+              why ->
+                  faults.add(
+                      each.origin(), SchedulesModule.SCHEDULES.key(each.value()) + ": " + why));
     }
   }
 
@@ -73,7 +75,7 @@ public final class ScheduleCheck {
   public List<Fault> faults(Map<String, EffectiveSetting> chosen) {
     List<Fault> faults = new ArrayList<>();
     for (ScheduledAction schedule : of(settings)) {
-      String key = ScheduleReader.key(schedule);
+      String key = SchedulesModule.SCHEDULES.key(schedule);
       refusal(schedule, of(settings))
           .ifPresent(why -> faults.add(new Fault(chosen.get(key).origin(), key + ": " + why)));
     }
@@ -136,7 +138,7 @@ public final class ScheduleCheck {
   public List<String> warnings(Map<String, EffectiveSetting> chosen) {
     List<String> lines = new ArrayList<>();
     for (ScheduledAction schedule : of(settings)) {
-      String place = chosen.get(ScheduleReader.key(schedule)).origin().text();
+      String place = chosen.get(SchedulesModule.SCHEDULES.key(schedule)).origin().text();
       warning(schedule)
           .ifPresent(why -> lines.add(place + ": the schedule " + schedule.name() + " " + why));
     }

@@ -42,7 +42,7 @@ public final class SharedSchedules {
     for (ScheduledAction earlier : List.copyOf(all)) {
       if (earlier.shared() && written.stream().anyMatch(each -> each.value().doesSameAs(earlier))) {
         all.remove(earlier);
-        chosen.remove(ScheduleReader.key(earlier));
+        chosen.remove(SchedulesModule.SCHEDULES.key(earlier));
       }
     }
     ScheduleCheck check = ScheduleCheck.withScripts(own);
@@ -58,7 +58,8 @@ public final class SharedSchedules {
       } else {
         all.add(schedule);
         chosen.put(
-            ScheduleReader.key(schedule), new EffectiveSetting(schedule.text(), each.origin()));
+            SchedulesModule.SCHEDULES.key(schedule),
+            new EffectiveSetting(schedule.text(), each.origin()));
       }
     }
     return remarks;

@@ -1,2 +1,2 @@
-/** Reads {@code schedules}, and checks them against the actions and limits of a machine. */
+/** Checks {@code schedules} against the actions and limits of a machine. */
 package io.echofield.swarmkit.app.settings.schedules;

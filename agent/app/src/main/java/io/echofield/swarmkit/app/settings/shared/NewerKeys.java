@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.app.settings.shared;
 
 import io.echofield.swarmkit.app.Origin;
-import io.echofield.swarmkit.app.settings.schedules.ScheduleReader;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
+import io.echofield.swarmkit.feature.schedules.ScheduleReader;
 import io.echofield.swarmkit.feature.shared.SplitText;
 import java.util.List;
 import java.util.Map;

@@ -3,13 +3,13 @@ package io.echofield.swarmkit.app.settings.shared;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.settings.checks.ChecksReader;
 import io.echofield.swarmkit.app.settings.rules.RemediationReader;
-import io.echofield.swarmkit.app.settings.schedules.ScheduleReader;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.Layer;
 import io.echofield.swarmkit.app.settings.value.PathText;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.Section;
+import io.echofield.swarmkit.app.settings.yaml.StructuredReader;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
 import io.echofield.swarmkit.check.host.NamedCheck;
@@ -126,7 +126,7 @@ public final class SharedReader {
               finish(remediation, SettingKey.VERIFY.name());
             });
     read.scripts().addAll(ScriptList.read(root));
-    ScheduleReader.read(root, read.layer());
+    StructuredReader.read(root, SettingKey.SCHEDULES, read.layer());
     finish(root, "health", "remediation", "schedules");
     return read;
   }

@@ -51,6 +51,7 @@ public class SettingKey<T> {
   private static final List<Value<?>> VALUES = new ArrayList<>();
 
   private static final List<Declared<?>> DECLARED = new ArrayList<>();
+  private static final List<Items<?>> STRUCTURED = new ArrayList<>();
 
   // single values
   public static final Value<NodeId> NODE_ID = value("node_id", ValueReader::nodeId, NodeId::text);
@@ -123,11 +124,12 @@ public class SettingKey<T> {
   public static final Value<LogLevel> LOG_LEVEL =
       add("log_level", (text, paths) -> logLevel(text), Optional.of(LogLevel.INFO), LogLevel::word);
 
-  // the settings of features that no released record has, and that are not named above
+  // shared settings may have it too
+  public static final Items<ScheduledAction> SCHEDULES = items(SchedulesModule.SCHEDULES);
+
+  // the settings of features that are not named above
   static {
-    Features.settings()
-        .filter(setting -> DECLARED.stream().noneMatch(known -> known.setting().equals(setting)))
-        .forEach(SettingKey::of);
+    Features.settings().forEach(SettingKey::declare);
   }
 
   // read by FileReader; peers and links may be options too
@@ -147,10 +149,6 @@ public class SettingKey<T> {
 
   // found by OwnOrders
   public static final SettingKey<OrderSetting> ORDERS = new SettingKey<>("orders");
-
-  // read by ScheduleReader
-  public static final SettingKey<List<SourcedValue<ScheduledAction>>> SCHEDULES =
-      new SettingKey<>(SchedulesModule.SCHEDULES.name());
 
   // read by KeepReader
   public static final SettingKey<List<String>> KEEP = new SettingKey<>("keep");
@@ -222,6 +220,11 @@ public class SettingKey<T> {
     return Collections.unmodifiableList(DECLARED);
   }
 
+  /** Returns the structured settings of all features. */
+  public static List<Items<?>> structured() {
+    return Collections.unmodifiableList(STRUCTURED);
+  }
+
   /** Safe for what {@link Layer} stored under this key: only values of its type. */
   @SuppressWarnings("unchecked")
   SourcedValue<T> cast(SourcedValue<?> stored) {
@@ -262,6 +265,38 @@ public class SettingKey<T> {
     }
   }
 
+  /** A structured setting of a feature; each item has its origin. */
+  public static final class Items<E> extends SettingKey<List<SourcedValue<E>>> {
+    private final Setting.Structured<E> setting;
+
+    private Items(Setting.Structured<E> setting) {
+      super(setting.name());
+      this.setting = setting;
+    }
+
+    public Setting.Structured<E> setting() {
+      return setting;
+    }
+  }
+
+  private static void declare(Setting<?> setting) {
+    if (setting instanceof Setting.Structured<?> list) {
+      if (STRUCTURED.stream().noneMatch(known -> known.setting().equals(list))) {
+        items(list);
+      }
+    } else if (setting instanceof Setting.Single<?>
+        && DECLARED.stream().noneMatch(known -> known.setting().equals(setting))) {
+      of(setting);
+    }
+  }
+
+  @CanIgnoreReturnValue
+  private static <E> Items<E> items(Setting.Structured<E> setting) {
+    Items<E> key = new Items<>(setting);
+    STRUCTURED.add(key);
+    return key;
+  }
+
   private static <T> Value<T> add(
       String name, Form<T> form, Optional<T> byDefault, Function<T, String> text) {
     Value<T> value = new Value<>(name, form, byDefault, text);
@@ -270,7 +305,8 @@ public class SettingKey<T> {
   }
 
   @CanIgnoreReturnValue
-  private static <T> Value<T> of(Setting<T> setting) {
+  private static <T> Value<T> of(Setting<T> declared) {
+    Setting.Single<T> setting = (Setting.Single<T>) declared;
     Value<T> key =
         add(
             setting.name(),

@@ -48,6 +48,7 @@ final class KeyAdvice {
   private static SortedMap<String, Set<String>> sections() {
     SortedMap<String, Set<String>> sections = new TreeMap<>();
     SettingKey.values().forEach(setting -> add(sections, setting.name()));
+    SettingKey.structured().forEach(setting -> add(sections, setting.name()));
     Pattern.compile("\\s+").splitAsStream(OTHER_KEYS).forEach(key -> add(sections, key));
     return sections;
   }

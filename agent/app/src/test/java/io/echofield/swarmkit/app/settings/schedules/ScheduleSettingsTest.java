@@ -9,7 +9,9 @@ import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.Layer;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.yaml.Section;
+import io.echofield.swarmkit.app.settings.yaml.StructuredReader;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.testing.AlsoAsRoot;
@@ -173,9 +175,10 @@ class ScheduleSettingsTest {
   private static Layer layer(String schedules) {
     Faults faults = new Faults();
     Layer layer = new Layer();
-    ScheduleReader.read(
+    StructuredReader.read(
         new Section(
             "", YamlReader.read("a.yaml", "schedules: " + schedules, faults).orElseThrow(), faults),
+        SettingKey.SCHEDULES,
         layer);
     assertThat(faults.inOrder()).isEmpty();
     return layer;

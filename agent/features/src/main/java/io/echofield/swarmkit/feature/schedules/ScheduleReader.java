@@ -1,0 +1,177 @@
+package io.echofield.swarmkit.feature.schedules;
+
+import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.setting.SettingItem;
+import io.echofield.swarmkit.setting.ValueReader;
+import io.echofield.swarmkit.setting.Wording;
+import java.nio.charset.StandardCharsets;
+import java.time.DayOfWeek;
+import java.time.LocalTime;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Reads {@code schedules} of a machine's own file, or of a shared one. */
+public final class ScheduleReader {
+  /** The key that lets a script run beside others. */
+  public static final String PARALLEL = "parallel";
+
+  private static final int TIMES_MAX = 24;
+  private static final int PARAMETERS_MAX = 8;
+
+  /** The task of a failed run must fit into one entry. */
+  private static final int PARAMETER_BYTES_MAX = 600;
+
+  private static final long EVERY_MILLIS_MAX = 366 * Timetable.DAY_MILLIS;
+  private static final long SPREAD_MILLIS_MAX = Timetable.DAY_MILLIS / 2;
+  private static final Pattern TIME = Pattern.compile("([01]?[0-9]|2[0-3]):([0-5][0-9])");
+
+  private final SettingItem entry;
+  private final SortedMap<String, String> parameters = new TreeMap<>();
+
+  private ScheduleReader(SettingItem entry) {
+    this.entry = entry;
+  }
+
+  static Optional<ScheduledAction> read(SettingItem entry, List<ScheduledAction> earlier) {
+    return new ScheduleReader(entry).schedule(earlier);
+  }
+
+  private Optional<ScheduledAction> schedule(List<ScheduledAction> others) {
+    Optional<ActionName> action = action();
+    parameters.putAll(
+        entry.pairs(
+            "params", PARAMETERS_MAX, ScheduleReader::parameterName, ValueReader::someText));
+    if (parameters.toString().getBytes(StandardCharsets.UTF_8).length > PARAMETER_BYTES_MAX) {
+      entry.fault("params", "more than " + PARAMETER_BYTES_MAX + " bytes in all; shorten them");
+    }
+    Optional<Timetable> when = timetable();
+    boolean parallel = entry.value(PARALLEL, ValueReader::flag).orElse(false);
+    if (parallel && action.filter(name -> Orders.isBuiltIn(name.text())).isPresent()) {
+      entry.fault(PARALLEL, "a restart or reboot always waits for its turn; remove it");
+    }
+    return action.flatMap(
+        name ->
+            when.map(
+                times -> ScheduledAction.among(others, name, parameters, times, false, parallel)));
+  }
+
+  private Optional<ActionName> action() {
+    Optional<List<String>> inline = entry.keysBelow("do");
+    if (inline.isEmpty()) {
+      return entry.required(
+          "do", ScheduleReader::actionName, "name a script or an action, like do: update-maps");
+    } else if (!inline.get().equals(List.of(Orders.RESTART))) {
+      entry.fault(
+          "do",
+          "must be a name or {restart: SERVICE}; put anything else into a script, or under remediation.actions");
+      return Optional.empty();
+    }
+    entry
+        .pairs("do", 1, Decoded.Accepted::new, ValueReader::someText)
+        .values()
+        .forEach(service -> parameters.put("service", service));
+    return Optional.of(new ActionName(Orders.RESTART));
+  }
+
+  private static Decoded<ActionName> actionName(String text) {
+    return ActionName.isLegal(text)
+        ? new Decoded.Accepted<>(new ActionName(text))
+        : ValueReader.refused(
+            "the name of a script or an action, not " + Wording.shown(text),
+            text.startsWith(Orders.RESTART + " ")
+                ? "write {restart: SERVICE}"
+                : ActionName.isLegal(text.replace('_', '-'))
+                    ? "write " + text.replace('_', '-')
+                    : "write it like update-maps, without a folder or a suffix");
+  }
+
+  private static Decoded<String> parameterName(String name) {
+    return Card.Parameter.isLegalName(name)
+        ? new Decoded.Accepted<>(name)
+        : new Decoded.Rejected<>(
+            "no parameter can be called " + Wording.shown(name) + "; see echofield task actions");
+  }
+
+  private Optional<Timetable> timetable() {
+    List<LocalTime> at = entry.values("at", TIMES_MAX, ScheduleReader::time);
+    Optional<Long> every =
+        entry.value("every", text -> ValueReader.duration(text, 1_000, EVERY_MILLIS_MAX));
+    Optional<Long> spread =
+        entry.value("spread", text -> ValueReader.duration(text, 0, SPREAD_MILLIS_MAX));
+    Set<DayOfWeek> days = weekdays();
+    if (entry.has("at") == entry.has("every")) {
+      entry.fault("needs either a time of day or an interval; write at: \"03:00\" or every: 15m");
+      return Optional.empty();
+    }
+    if (every.isEmpty()) {
+      return at.isEmpty()
+          ? Optional.empty()
+          : Optional.of(new Timetable(at, 0, days, spread.orElse(Timetable.SPREAD_MILLIS)));
+    }
+    if (spread.isPresent()) {
+      entry.fault("spread", "machines are spread over the whole interval; remove it");
+    }
+    if (every.get() > Timetable.DAY_MILLIS && days.size() < DayOfWeek.values().length) {
+      entry.fault(
+          "every",
+          "must be at most 1d with weekdays; for one run a week, write at: \"03:00\" instead");
+      return Optional.empty();
+    }
+    return Optional.of(Timetable.every(every.get(), days));
+  }
+
+  private static Decoded<LocalTime> time(String text) {
+    Matcher time = TIME.matcher(text);
+    return time.matches()
+        ? new Decoded.Accepted<>(
+            LocalTime.of(Integer.parseInt(time.group(1)), Integer.parseInt(time.group(2))))
+        : ValueReader.refused(
+            "a time of day from 00:00 to 23:59, not " + Wording.shown(text),
+            "write it like \"03:00\", or several like [\"03:00\", \"15:30\"]");
+  }
+
+  private Set<DayOfWeek> weekdays() {
+    Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
+    entry.values("weekdays", DayOfWeek.values().length, ScheduleReader::days).forEach(days::addAll);
+    return days.isEmpty() ? EnumSet.allOf(DayOfWeek.class) : days;
+  }
+
+  /** Reads {@code sun}, {@code Sunday}, {@code fri-mon} and {@code sat, sun}. */
+  private static Decoded<Set<DayOfWeek>> days(String text) {
+    Set<DayOfWeek> days = EnumSet.noneOf(DayOfWeek.class);
+    for (String range : text.split(",", -1)) {
+      List<Optional<DayOfWeek>> ends =
+          Stream.of(range.split("-", 2)).map(ScheduleReader::day).toList();
+      if (ends.stream().anyMatch(Optional::isEmpty)) {
+        return ValueReader.refused(
+            "days of the week, not " + Wording.shown(text),
+            "write them like sun, mon-fri or [mon, thu]");
+      }
+      DayOfWeek day = ends.get(0).orElseThrow();
+      days.add(day);
+      while (day != ends.get(ends.size() - 1).orElseThrow()) {
+        day = day.plus(1);
+        days.add(day);
+      }
+    }
+    return new Decoded.Accepted<>(days);
+  }
+
+  private static Optional<DayOfWeek> day(String text) {
+    String word = text.strip();
+    return Stream.of(DayOfWeek.values())
+        .filter(
+            day -> word.equalsIgnoreCase(day.name()) || word.equalsIgnoreCase(Timetable.word(day)))
+        .findFirst();
+  }
+}

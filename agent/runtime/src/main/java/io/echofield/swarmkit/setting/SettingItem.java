@@ -1,0 +1,47 @@
+package io.echofield.swarmkit.setting;
+
+import io.echofield.swarmkit.core.id.Decoded;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.function.Function;
+
+/**
+ * Port: the keys of one item of a {@link Setting.Structured}. One thread.
+ *
+ * <p>A bad value is reported with its line, and reads as missing. Keys that the reader never asks
+ * for, and keys without a value, are reported too. {@link ValueReader} has parsers.
+ */
+public interface SettingItem {
+  boolean has(String key);
+
+  /** Returns the value of an optional key. */
+  <T> Optional<T> value(String key, Function<String, Decoded<T>> parser);
+
+  /** Returns the value of a key, or reports that it is missing. {@code next}: what to write. */
+  default <T> Optional<T> required(String key, Function<String, Decoded<T>> parser, String next) {
+    if (!has(key)) {
+      fault(key, "is missing; " + next);
+    }
+    return value(key, parser);
+  }
+
+  /** Returns the values of a key that takes one or a list. An empty list is reported. */
+  <T> List<T> values(String key, int itemsMax, Function<String, Decoded<T>> parser);
+
+  /** Returns the keys that stand below a key; empty if it is missing or has a plain value. */
+  Optional<List<String>> keysBelow(String key);
+
+  /** Returns the names and values below a key, such as {@code params: {size: 3}}. */
+  <T> SortedMap<String, T> pairs(
+      String key,
+      int itemsMax,
+      Function<String, Decoded<String>> names,
+      Function<String, Decoded<T>> parser);
+
+  /** Reports what is wrong with the whole item, and after a semicolon what to do. */
+  void fault(String reason);
+
+  /** As {@link #fault(String)}, for one key. */
+  void fault(String key, String reason);
+}
