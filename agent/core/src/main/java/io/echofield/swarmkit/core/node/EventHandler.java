@@ -173,7 +173,7 @@ final class EventHandler implements Event.Visitor {
     // Only a write can show whether the store works, so there must be one even if none is due.
     node.out.counter(Write.Counter.Name.SESSION, node.engine.session());
     node.engine.storing(true, node.now.monoMillis());
-    core.writer.runner().lookAgain();
+    core.writer.runner().waiting().lookAgain();
     reportStore();
   }
 
@@ -181,7 +181,7 @@ final class EventHandler implements Event.Visitor {
   public void measured(Event.UsageMeasured measured) {
     if (node.limits.set(measured.usage())) {
       node.engine.requesting(node.limits.full().isEmpty(), node.now.monoMillis());
-      core.writer.runner().lookAgain();
+      core.writer.runner().waiting().lookAgain();
       reportStore();
     }
   }

@@ -87,7 +87,7 @@ final class FloorFollower {
       node.out.log(new Write.Log(ledger.log(log)));
     }
     node.engine.forgot(change.logs(), node.now.monoMillis());
-    writer.runner().lookAgain();
+    writer.runner().waiting().lookAgain();
     beginRemoval();
   }
 

@@ -224,7 +224,7 @@ final class HealthReporter {
       dueMono = Math.min(dueMono, checked.now().monoMillis() + VERIFY_LOOK_MILLIS);
     }
     report(uptimeSeconds, checked.now());
-    writer.runner().lookAgain();
+    writer.runner().waiting().lookAgain();
   }
 
   /** Keeps the report of an earlier core of this process until the next cycle ends. */

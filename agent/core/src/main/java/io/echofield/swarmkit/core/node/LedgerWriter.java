@@ -250,7 +250,7 @@ final class LedgerWriter {
    */
   void openEpoch(Body.EpochStart.Cause cause, Optional<Body.EpochStart.Earlier> known) {
     sign();
-    runner.restore().doubt();
+    runner.nextSteps().restore().doubt();
     Entry start = node.own.newEpoch(cause, known, node.now.wallMillis());
     node.out.counter(Write.Counter.Name.EPOCH, node.own.epoch());
     mergeOwn(start);
@@ -326,7 +326,7 @@ final class LedgerWriter {
   void keysMayHaveChanged(Bytes publicKey) {
     if (!publicKey.isEmpty() && node.roster.learn(publicKey)) {
       node.ledger.keyLearned(node.parts.verifier().author(publicKey));
-      runner.lookAgain();
+      runner.waiting().lookAgain();
     }
   }
 

@@ -192,7 +192,7 @@ final class MessageHandler {
       gateway.heard(received.link(), sender, node.now.monoMillis());
       beacon.health().ifPresent(report -> reporter.heard(sender, report));
       if (!beacon.leases().isEmpty() && signed(sender)) {
-        writer.runner().renewed(sender, beacon.leases(), node.now);
+        writer.runner().claims().renewed(sender, beacon.leases(), node.now);
       }
     }
 

@@ -217,7 +217,7 @@ public final class SwarmNode {
   /** Call when the writes of all outcomes so far are durable and visible to the reader. */
   public void committed(Now now) {
     node.ledger.settled();
-    core.writer.runner().committed(now);
+    core.writer.runner().leases().sent(now);
   }
 
   /** Call when the continuity record of an outcome is durable. */
@@ -429,7 +429,7 @@ public final class SwarmNode {
 
   /** Whether this node was restored, and its peers may be about to return what it lost (C-19). */
   public boolean awaitsLostEntries() {
-    return core.writer.runner().restore().isHolding();
+    return core.writer.runner().nextSteps().restore().isHolding();
   }
 
   public Rejections rejections() {
@@ -491,13 +491,13 @@ public final class SwarmNode {
     return node.mode
         .readOnly()
         .map(mode -> WaitCode.WAIT_READ_ONLY.reason().with("text", mode.reason()))
-        .or(() -> core.writer.runner().waitingFor(key));
+        .or(() -> core.writer.runner().waiting().waitingFor(key));
   }
 
   /** Returns whether {@link Command.StartRun} would start an action now, or why not. */
   public ExecutionGate.Verdict judgeOwn(
       ActionName action, SortedMap<String, String> parameters, boolean parallel) {
-    return core.writer.runner().judgeOwn(action, parameters, parallel);
+    return core.writer.runner().nextSteps().judgeOwn(action, parameters, parallel);
   }
 
   /** Whether the run that {@link Command.StartRun} started with this ID has not ended. */
@@ -510,17 +510,17 @@ public final class SwarmNode {
    * until one changes. After a start it takes some steps to find all.
    */
   public List<TaskView> transfers() {
-    return core.writer.runner().transfers();
+    return core.writer.runner().nextSteps().transfers().list();
   }
 
   /** Returns whether a task for this node may run now. */
   public ExecutionGate.Verdict judge(TaskView task) {
-    return core.writer.runner().judge(task, node.now);
+    return core.writer.runner().nextSteps().judge(task, node.now);
   }
 
   /** Returns the tasks that do not run here for this reason. */
   public List<TaskKey> waiting(WaitCode code) {
-    return core.writer.runner().waiting(code);
+    return core.writer.runner().waiting().because(code);
   }
 
   /**

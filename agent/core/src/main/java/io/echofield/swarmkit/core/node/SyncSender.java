@@ -62,7 +62,7 @@ final class SyncSender implements SyncHost {
 
   @Override
   public boolean holdsLeases() {
-    return core.writer.runner().holdsLeases(core.node.now);
+    return core.writer.runner().leases().holdsAny(core.node.now);
   }
 
   @Override
@@ -103,7 +103,7 @@ final class SyncSender implements SyncHost {
 
   private List<Message.Beacon.Lease> leases(int leasesMax) {
     boolean claimsToo = core.node.mode.writable() && !core.leaving;
-    return core.writer.runner().renew(claimsToo, leasesMax, core.node.now);
+    return core.writer.runner().leases().renew(claimsToo, leasesMax, core.node.now);
   }
 
   private Optional<HealthReport> health() {

@@ -2,44 +2,33 @@ package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.health.Resource;
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.ArrivingFloors;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.ledger.TransferKind;
-import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.claim.ClaimPlanner;
 import io.echofield.swarmkit.core.node.claim.LeaseTable;
 import io.echofield.swarmkit.core.node.claim.LeaseView;
-import io.echofield.swarmkit.core.node.claim.RestoreGate;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.context.NextStep;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.node.event.Now;
-import io.echofield.swarmkit.core.node.event.ReadOnly;
 import io.echofield.swarmkit.core.node.event.Write;
-import io.echofield.swarmkit.core.sync.Message;
-import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Runs the due tasks of this node one after the other, and its orders in the same way beside them.
  * Each start is durable before its action.
  *
- * <p>{@link TargetedTasks} decides the next step of a targeted task, {@link ClaimPlanner} that of
- * an any-node task. This class keeps the order and carries the steps out. One thread.
+ * <p>{@link NextSteps} decides what each task needs. This class keeps the order and carries the
+ * steps out. One thread.
  */
 final class TaskRunner {
   /**
@@ -68,9 +57,6 @@ final class TaskRunner {
           WaitCode.WAIT_FIRST_SYNC,
           WaitCode.WAIT_LINK_BACK);
 
-  /** A task that stands for its kind, and why it waited. */
-  private record Sampled(String kind, Optional<Reason> reason) {}
-
   /** Writes the entries that the runner decides on. */
   interface Steps {
     void write(TaskView task, Body body);
@@ -78,9 +64,7 @@ final class TaskRunner {
 
   // fixed
   private final NodeContext node;
-  private final TargetedTasks bound;
   private final ClaimPlanner claims;
-  private final RestoreGate restore;
   private final OrphanedTasks orphans;
   private final LeaseTable leases;
   private final RepairRecorder repairs;
@@ -88,17 +72,14 @@ final class TaskRunner {
   // durable: the keys
   private final DueTasks due;
   // while the process runs
-  private final SortedMap<TaskKey, Reason> waiting = new TreeMap<>();
-  private Reason lastReason = WaitCode.WAIT_BUSY.reason();
+  private final WaitingTasks waiting;
+  private final NextSteps nextSteps;
   private final Approvals approvals = new Approvals();
-  private final OpenTransfers transfers = new OpenTransfers();
   private final RunningActions running;
-  private final SortedMap<TaskKey, Sampled> sample = new TreeMap<>();
   private boolean adopted;
   private boolean seeking;
   private boolean backlog;
   private Optional<TaskKey> soughtTo = Optional.empty();
-  private long lookAgainMono = Long.MIN_VALUE;
 
   TaskRunner(NodeContext node, RepairRecorder repairs, Steps steps, List<TaskKey> due) {
     this.node = node;
@@ -107,13 +88,13 @@ final class TaskRunner {
             node.parts.gate().judge(approvals.with(asked), self, roster, wallMillis);
     this.leases = new LeaseTable(node.settings.leaseMillis());
     this.claims = new ClaimPlanner(node, gate, leases);
-    this.bound = new TargetedTasks(node, gate, repairs, claims.backlog());
-    this.restore = new RestoreGate(node, claims.backlog());
     this.orphans = new OrphanedTasks(node, claims.backlog(), steps);
     this.repairs = repairs;
     this.steps = steps;
     this.due = new DueTasks(due);
     this.running = new RunningActions(node, this.due);
+    this.waiting = new WaitingTasks(node, this.due);
+    this.nextSteps = new NextSteps(node, gate, claims, repairs, this.due, running);
   }
 
   /** Call when a task changed. It becomes due if it concerns this node and is not settled. */
@@ -150,15 +131,34 @@ final class TaskRunner {
     return claims;
   }
 
-  RestoreGate restore() {
-    return restore;
+  NextSteps nextSteps() {
+    return nextSteps;
+  }
+
+  WaitingTasks waiting() {
+    return waiting;
+  }
+
+  LeaseTable leases() {
+    return leases;
+  }
+
+  /** Follows the clock: waiting tasks are examined again, and cancelled scripts are stopped. */
+  void timePassed(Now now) {
+    if (waiting.timePassed(now)) {
+      running.stopCancelled();
+    }
   }
 
   /** Examines the claims that wait to settle: a peer has shown what it holds. */
   void receiptMayHaveCome() {
     leases.notStarted().stream()
         .filter(
-            key -> waitingFor(key).filter(why -> why.is(WaitCode.WAIT_OTHER_CLAIMS)).isPresent())
+            key ->
+                waiting
+                    .waitingFor(key)
+                    .filter(why -> why.is(WaitCode.WAIT_OTHER_CLAIMS))
+                    .isPresent())
         .forEach(due::look);
   }
 
@@ -187,9 +187,9 @@ final class TaskRunner {
   }
 
   private void becomesDue(TaskView task) {
-    if (!hasMany() && node.parts.gate().isOrder(task)) {
+    if (!waiting.hasMany() && node.parts.gate().isOrder(task)) {
       // An earlier order may have got its script since it was last examined.
-      waiting(WaitCode.WAIT_MACHINE).forEach(due::look);
+      waiting.because(WaitCode.WAIT_MACHINE).forEach(due::look);
     }
     due.put(task);
     node.out.due(task.id().key(), true);
@@ -202,7 +202,7 @@ final class TaskRunner {
    *     and all tasks must be searched
    */
   void rosterChanged(boolean reopens) {
-    lookAgain();
+    waiting.lookAgain();
     if (reopens) {
       seeking = true;
       soughtTo = Optional.empty();
@@ -220,7 +220,7 @@ final class TaskRunner {
     for (TaskKey key : page) {
       if (!due.contains(key)) {
         toDo(key).ifPresent(task -> found(task, now));
-      } else if (hasMany() && node.ledger.isSmall()) {
+      } else if (waiting.hasMany() && node.ledger.isSmall()) {
         due.look(key);
       }
     }
@@ -228,7 +228,7 @@ final class TaskRunner {
       soughtTo = Optional.of(page.get(page.size() - 1));
     } else {
       seeking = false;
-      if (hasMany() && !node.ledger.isSmall()) {
+      if (waiting.hasMany() && !node.ledger.isSmall()) {
         // The search has left out due tasks that are settled now.
         due.lookAtAll();
       }
@@ -244,44 +244,9 @@ final class TaskRunner {
     becomesDue(task);
   }
 
-  /**
-   * Examines all due tasks again, because something changed that the gate considers, or because a
-   * new key verifies more entries. New keys appear only in an open swarm, where no tasks of others
-   * run, so settled tasks are not affected.
-   */
-  void lookAgain() {
-    if (hasMany()) {
-      lookAtSample();
-    } else {
-      due.lookAtAll();
-    }
-  }
-
-  private void lookAtSample() {
-    due.lookAtSample().forEach((key, kind) -> sample.put(key, new Sampled(kind, waitingFor(key))));
-  }
-
   /** Returns how many tasks a tick reads: those of a large ledger come from the disk. */
   private int tickTasks() {
     return node.ledger.isSmall() ? LOOKED_AT_MAX : LOOKED_AT_MAX / 2;
-  }
-
-  private boolean hasMany() {
-    return due.size() > LOOKED_AT_MAX;
-  }
-
-  /** Examines the waiting tasks again from time to time. */
-  void timePassed(Now now) {
-    if (now.monoMillis() < lookAgainMono) {
-      return;
-    }
-    lookAgainMono = now.monoMillis() + LOOK_AGAIN_MILLIS * (1 + due.kinds() / LOOKED_AT_MAX);
-    running.stopCancelled();
-    if (hasMany()) {
-      lookAtSample();
-    } else {
-      waiting.keySet().forEach(due::look);
-    }
   }
 
   /** Call before each event. Gives up claims whose lease has ended, even if a clock steps back. */
@@ -296,34 +261,9 @@ final class TaskRunner {
     }
   }
 
-  /** Returns why a due task does not run; empty if it is not waiting. */
-  Optional<Reason> waitingFor(TaskKey key) {
-    return isHeapFull() && due.restored(key)
-        ? Optional.of(WaitCode.WAIT_AT_LIMIT.reason())
-        : Optional.ofNullable(waiting.get(key));
-  }
-
-  /** Returns tasks that wait for this reason, at most {@value #LOOKED_AT_MAX}. */
-  List<TaskKey> waiting(WaitCode code) {
-    return (hasMany() ? due.ofKinds(code.name() + " ") : waiting.keySet().stream())
-        .filter(key -> waitingFor(key).filter(reason -> reason.is(code)).isPresent())
-        .limit(LOOKED_AT_MAX)
-        .toList();
-  }
-
   /** Returns which node holds an any-node task; empty if none does. */
   Optional<LeaseView> lease(TaskKey key, Now now) {
-    return node.ledger.task(key).flatMap(task -> claims.lease(task, runs(task), now));
-  }
-
-  List<TaskView> transfers() {
-    return transfers.list();
-  }
-
-  /** Returns whether a task of this node may run now. */
-  ExecutionGate.Verdict judge(TaskView task, Now now) {
-    ExecutionGate.Asked asked = approvals.with(ExecutionGate.Asked.of(task));
-    return node.parts.gate().judge(asked, node.self, node.roster, now.wallMillis());
+    return node.ledger.task(key).flatMap(task -> claims.lease(task, runs(key), now));
   }
 
   int dueCount() {
@@ -342,7 +282,7 @@ final class TaskRunner {
     jobs.forEach(running::keep);
     leases.resume(earlier.leases, jobs.stream().map(job -> job.task().key()).toList());
     claims.resume(earlier.claims);
-    restore.resume(earlier.restore);
+    nextSteps.restore().resume(earlier.nextSteps.restore());
   }
 
   /** Call when a job ended. Returns its run, if it was running. */
@@ -380,7 +320,8 @@ final class TaskRunner {
 
   /** Returns when {@link #pump} has something to do next. */
   long wakeMono(long nowMono) {
-    long gates = Math.min(claims.backlog().wakeMono(nowMono), restore.wakeMono(nowMono));
+    long gates =
+        Math.min(claims.backlog().wakeMono(nowMono), nextSteps.restore().wakeMono(nowMono));
     return wantsPump() ? nowMono : Math.min(due.ringsMono(), gates);
   }
 
@@ -395,7 +336,7 @@ final class TaskRunner {
     if (claims.backlog().update()) {
       BACKLOG.forEach(code -> due.lookAtKinds(code.name() + " "));
     }
-    if (restore.update()) {
+    if (nextSteps.restore().update()) {
       due.lookAtKinds(WaitCode.WAIT_RESTORED.name() + " ");
     }
     // Else each of the hundreds of events that wait for the node would work on the backlog.
@@ -409,7 +350,7 @@ final class TaskRunner {
         backlog = seeking;
         return;
       }
-      lookAt(next.get(), now);
+      waiting.examine(next.get(), () -> examine(next.get(), now));
     }
     backlog = true;
   }
@@ -427,7 +368,8 @@ final class TaskRunner {
       return;
     }
     Optional<TaskView> task =
-        other(job.task())
+        nextSteps
+            .other(job.task())
             .filter(one -> one.status() == TaskStatus.RUNNING || Cancelling.lacksEnd(one))
             .filter(one -> repairs.episode(one).isEmpty())
             .filter(one -> one.gen() == job.gen() && one.term() == job.term())
@@ -477,18 +419,6 @@ final class TaskRunner {
     return running.isFree(false) ? due.nextReady(claims.room()) : Optional.empty();
   }
 
-  private void lookAt(TaskKey key, Now now) {
-    waiting.remove(key);
-    examine(key, now);
-    // While another action runs, the gate was not asked.
-    if (sample.containsKey(key) && !due.awaitsHands(key)) {
-      Sampled before = sample.remove(key);
-      if (!before.reason().equals(waitingFor(key))) {
-        due.lookAtAll(before.kind());
-      }
-    }
-  }
-
   private void examine(TaskKey key, Now now) {
     Optional<TaskView> task = toDo(key);
     if (task.isEmpty()) {
@@ -501,13 +431,14 @@ final class TaskRunner {
     } else {
       boolean order =
           node.parts.gate().isOrder(task.get()) && repairs.episode(task.get()).isEmpty();
-      follow(key, task.get(), order, orphans.look(task.get(), look(task.get(), order, now)));
+      follow(
+          key, task.get(), order, orphans.look(task.get(), nextSteps.of(task.get(), order, now)));
     }
   }
 
   private void settle(TaskKey key) {
     orphans.drop(key);
-    transfers.remove(key);
+    nextSteps.transfers().remove(key);
     if (due.drop(key)) {
       node.out.due(key, false);
     }
@@ -517,132 +448,27 @@ final class TaskRunner {
     }
   }
 
-  private NextStep look(TaskView task, boolean order, Now now) {
-    if (!task.counts() || task.collision()) {
-      transfers.remove(task.id().key());
-      return new NextStep.Waits(
-          (task.collision() ? WaitCode.WAIT_SAME_ID : WaitCode.WAIT_UNVERIFIED).reason());
-    }
-    if (!node.ledger.mayWrite(node.self)) {
-      return new NextStep.Waits(WaitCode.WAIT_NO_MEMBER.reason());
-    }
-    if (!runs(task) && awaitsFloor(task)) {
-      transfers.remove(task.id().key());
-      return new NextStep.Waits(WaitCode.WAIT_FLOOR.reason());
-    }
-    if (task.settled()) {
-      return cancelled(task, now);
-    }
-    if (!takesPart(task)) {
-      return undone(task)
-          .<NextStep>map(first -> new NextStep.Behind(behind(first), first))
-          .orElseGet(NextStep.Rests::new);
-    }
-    Optional<Reason> restored =
-        restore
-            .holds(task)
-            .filter(
-                any -> task.target().isPresent() && !runs(task) && repairs.episode(task).isEmpty());
-    if (restored.isPresent()) {
-      transfers.remove(task.id().key());
-      return new NextStep.Waits(restored.get());
-    }
-    boolean isTransfer = TransferKind.of(task).isPresent();
-    if (isTransfer) {
-      transfers.put(task);
-      if (!task.target().equals(Optional.of(node.self))) {
-        undone(task).ifPresent(first -> due.behind(task.id().key(), first));
-        return new NextStep.Rests();
-      }
-    }
-    Optional<TaskId> earlier = undone(task).or(() -> arrivingPackage(task));
-    boolean begun = task.status() == TaskStatus.CLAIMED || task.status() == TaskStatus.RUNNING;
-    if (earlier.isPresent() && !begun) {
-      return new NextStep.Behind(behind(earlier.get()), earlier.get());
-    }
-    if (isTransfer) {
-      // It is no job: the shell finds it among the open transfers, and ends it by a command.
-      NextStep step = bound.look(task, true, true, now);
-      return step instanceof NextStep.Starts starts ? new NextStep.Writes(starts.life()) : step;
-    }
-    return task.target().isPresent()
-        ? bound.look(task, running.isFree(order), runs(task), now)
-        : claims.look(task, running.isFree(order), runs(task), now);
-  }
-
-  /**
-   * Reports the end of a cancelled attempt that an earlier process started. Only an agent knows
-   * that it has ended.
-   */
-  private NextStep cancelled(TaskView task, Now now) {
-    boolean mayRun =
-        runs(task)
-            || (judge(task, now) instanceof ExecutionGate.Wait wait
-                && wait.reason().is(WaitCode.WAIT_NO_AGENT));
-    return mayRun
-        ? new NextStep.Rests()
-        : new NextStep.Writes(TaskSteps.failed(task.gen(), task.term(), TaskSteps.INTERRUPTED));
-  }
-
-  /** Whether a floor has closed a task, or may have (O-6). */
-  private boolean awaitsFloor(TaskView task) {
-    Entry create = task.create();
-    ArrivingFloors floors = node.ledger.floors();
-    boolean own = node.own.wroteSinceStart(create) || repairs.episode(task).isPresent();
-    return node.ledger.floor().forgets(create)
-        || (!own && (floors.sum().forgets(create) || floors.mayCover(create)));
-  }
-
-  /** Returns the task that must be done before this one, if it is not done yet. */
-  private Optional<TaskId> undone(TaskView task) {
-    return task.after()
-        .filter(id -> other(id).filter(t -> t.status() == TaskStatus.DONE).isEmpty());
-  }
-
-  /** Returns a put that an upgrade waits for, so that other orders can run meanwhile (G-7). */
-  private Optional<TaskId> arrivingPackage(TaskView task) {
-    return !task.body().action().equals(Upgrades.ACTION)
-        ? Optional.empty()
-        : transfers.list().stream()
-            .filter(put -> Upgrades.bringsPackage(put, node.self) && undone(put).isEmpty())
-            .map(TaskView::id)
-            .filter(id -> other(id).filter(put -> !put.settled()).isPresent())
-            .findFirst();
-  }
-
-  private Reason behind(TaskId earlier) {
-    return other(earlier)
-        .map(task -> WaitCode.WAIT_EARLIER.reason().with("status", task.status().word()))
-        .orElseGet(WaitCode.WAIT_EARLIER_UNKNOWN::reason)
-        .with("earlier", earlier.key().brief());
-  }
-
-  private Optional<TaskView> other(TaskId id) {
-    return node.ledger.task(id.key()).filter(task -> task.id().equals(id));
-  }
-
   /** Carries out a task's next step. */
   private void follow(TaskKey key, TaskView task, boolean order, NextStep look) {
-
     if (look instanceof NextStep.Waits waits) {
-      waits(key, waits.reason());
+      waiting.put(key, waits.reason());
     } else if (look instanceof NextStep.Asks asks) {
-      waits(key, asks.reason());
+      waiting.put(key, asks.reason());
       if (!RepairNote.asked(task).equals(Optional.of(asks.action().text()))) {
         // All nodes show it, so that people find it wherever they look.
         steps.write(task, new Body.Note(RepairNote.asks(asks.action())));
       }
     } else if (look instanceof NextStep.WaitsUntil waits) {
-      waits(key, waits.reason());
+      waiting.put(key, waits.reason());
       due.wake(key, waits.mono());
     } else if (look instanceof NextStep.Behind behind) {
-      waits(key, behind.reason());
+      waiting.put(key, behind.reason());
       due.behind(key, behind.earlier());
     } else if (look instanceof NextStep.WaitsForOtherAction needs) {
       due.await(key, order ? DueTasks.For.ORDER : DueTasks.For.HANDS);
       due.wake(key, needs.mono());
     } else if (look instanceof NextStep.WaitsForClaimLimit needs) {
-      waits(key, needs.reason());
+      waiting.put(key, needs.reason());
       due.await(key, order && !running.isFree(true) ? DueTasks.For.ORDER : DueTasks.For.ROOM);
     } else if (look instanceof NextStep.Writes writes) {
       steps.write(task, writes.life());
@@ -657,21 +483,13 @@ final class TaskRunner {
    * or an alarm tells when to look at it again. The task of a rule is of a kind of its own.
    */
   private Optional<String> kind(TaskKey key, TaskView task, NextStep look) {
-    String code = waitingFor(key).map(reason -> reason.code().name()).orElse("");
+    String code = waiting.waitingFor(key).map(reason -> reason.code().name()).orElse("");
     if (look instanceof NextStep.Rests || repairs.episode(task).isPresent()) {
       return Optional.of(code + " " + key);
     }
     return look instanceof NextStep.Waits || look instanceof NextStep.Asks
         ? Optional.of(code + " " + task.body().action() + " " + task.creator())
         : Optional.empty();
-  }
-
-  /** Thousands of tasks may wait for the same reason, so they share one object. */
-  private void waits(TaskKey key, Reason reason) {
-    if (!reason.equals(lastReason)) {
-      lastReason = reason;
-    }
-    waiting.put(key, lastReason);
   }
 
   private void begin(TaskView task, NextStep.Starts starts) {
@@ -696,32 +514,11 @@ final class TaskRunner {
             order));
   }
 
-  /** Returns whether an action may start now without a task, as an order of this node would. */
-  ExecutionGate.Verdict judgeOwn(
-      ActionName action, SortedMap<String, String> parameters, boolean parallel) {
-    Optional<ReadOnly> readOnly = node.mode.readOnly();
-    if (readOnly.isPresent()) {
-      return new ExecutionGate.Wait(
-          WaitCode.WAIT_READ_ONLY.reason().with("text", readOnly.get().reason()));
-    } else if (!node.ledger.mayWrite(node.self)) {
-      return new ExecutionGate.Wait(WaitCode.WAIT_NO_MEMBER.reason());
-    }
-    ExecutionGate.Verdict verdict =
-        node.parts.gate().judgeOwn(action, parameters, parallel, node.self, node.roster);
-    return verdict instanceof ExecutionGate.Run run
-        ? running
-            .ahead(action, run.order(), parallel)
-            .<ExecutionGate.Verdict>map(
-                other ->
-                    new ExecutionGate.Wait(
-                        WaitCode.WAIT_OTHER_ACTION.reason().with("action", other.text())))
-            .orElse(verdict)
-        : verdict;
-  }
-
-  /** Starts a run without a task if {@link #judgeOwn} allows it; returns whether it did. */
+  /**
+   * Starts a run without a task if {@link NextSteps#judgeOwn} allows it; returns whether it did.
+   */
   boolean startOwn(Command.StartRun start) {
-    if (!(judgeOwn(start.action(), start.parameters(), start.parallel())
+    if (!(nextSteps.judgeOwn(start.action(), start.parameters(), start.parallel())
         instanceof ExecutionGate.Run run)) {
       return false;
     }
@@ -741,26 +538,6 @@ final class TaskRunner {
     return true;
   }
 
-  /** Call when what this wrote is durable and about to be sent. */
-  void committed(Now now) {
-    leases.sent(now);
-  }
-
-  /** Renews this node's leases and returns them for a beacon that is sent now. */
-  List<Message.Beacon.Lease> renew(boolean claimsToo, int max, Now now) {
-    return leases.renew(claimsToo, max, now);
-  }
-
-  /** Whether this node holds a lease that has not ended. */
-  boolean holdsLeases(Now now) {
-    return leases.holdsAny(now);
-  }
-
-  /** Takes the renewals in a live beacon with a valid signature. */
-  void renewed(Author sender, List<Message.Beacon.Lease> renewals, Now now) {
-    claims.renewed(sender, renewals, now);
-  }
-
   /** Releases the claims that were not started, because the node shuts down. */
   void leave() {
     for (TaskKey key : leases.notStarted()) {
@@ -773,21 +550,11 @@ final class TaskRunner {
     }
   }
 
-  private boolean runs(TaskView task) {
-    return runs(task.id().key());
-  }
-
   private boolean runs(TaskKey key) {
     return running.runs(key);
   }
 
   private boolean concerns(TaskView task) {
-    return takesPart(task) || orphans.watches(task);
-  }
-
-  private boolean takesPart(TaskView task) {
-    return task.target().isEmpty()
-        || task.target().get().equals(node.self)
-        || (task.creator().equals(node.self) && TransferKind.of(task).isPresent());
+    return nextSteps.takesPart(task) || orphans.watches(task);
   }
 }

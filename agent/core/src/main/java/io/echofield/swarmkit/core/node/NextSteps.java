@@ -1,0 +1,207 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.ArrivingFloors;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskSteps;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.ledger.Upgrades;
+import io.echofield.swarmkit.core.node.claim.ClaimPlanner;
+import io.echofield.swarmkit.core.node.claim.RestoreGate;
+import io.echofield.swarmkit.core.node.context.ExecutionGate;
+import io.echofield.swarmkit.core.node.context.NextStep;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.node.event.ReadOnly;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.WaitCode;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/**
+ * Decides what a due task needs next. It applies the rules that hold for all tasks; then {@link
+ * TargetedTasks} decides for a targeted task, and {@link ClaimPlanner} for an any-node task. One
+ * thread.
+ */
+final class NextSteps {
+  private final NodeContext node;
+  private final ExecutionGate gate;
+  private final ClaimPlanner claims;
+  private final RepairRecorder repairs;
+  private final DueTasks due;
+  private final RunningActions running;
+  private final TargetedTasks bound;
+  private final RestoreGate restore;
+  private final OpenTransfers transfers = new OpenTransfers();
+
+  NextSteps(
+      NodeContext node,
+      ExecutionGate gate,
+      ClaimPlanner claims,
+      RepairRecorder repairs,
+      DueTasks due,
+      RunningActions running) {
+    this.node = node;
+    this.gate = gate;
+    this.claims = claims;
+    this.repairs = repairs;
+    this.due = due;
+    this.running = running;
+    this.bound = new TargetedTasks(node, gate, repairs, claims.backlog());
+    this.restore = new RestoreGate(node, claims.backlog());
+  }
+
+  RestoreGate restore() {
+    return restore;
+  }
+
+  OpenTransfers transfers() {
+    return transfers;
+  }
+
+  /** {@code order}: whether the task runs in the place of orders. */
+  NextStep of(TaskView task, boolean order, Now now) {
+    if (!task.counts() || task.collision()) {
+      transfers.remove(task.id().key());
+      return new NextStep.Waits(
+          (task.collision() ? WaitCode.WAIT_SAME_ID : WaitCode.WAIT_UNVERIFIED).reason());
+    }
+    if (!node.ledger.mayWrite(node.self)) {
+      return new NextStep.Waits(WaitCode.WAIT_NO_MEMBER.reason());
+    }
+    if (!runs(task) && awaitsFloor(task)) {
+      transfers.remove(task.id().key());
+      return new NextStep.Waits(WaitCode.WAIT_FLOOR.reason());
+    }
+    if (task.settled()) {
+      return cancelled(task, now);
+    }
+    if (!takesPart(task)) {
+      return undone(task)
+          .<NextStep>map(first -> new NextStep.Behind(behind(first), first))
+          .orElseGet(NextStep.Rests::new);
+    }
+    Optional<Reason> restored =
+        restore
+            .holds(task)
+            .filter(
+                any -> task.target().isPresent() && !runs(task) && repairs.episode(task).isEmpty());
+    if (restored.isPresent()) {
+      transfers.remove(task.id().key());
+      return new NextStep.Waits(restored.get());
+    }
+    boolean isTransfer = TransferKind.of(task).isPresent();
+    if (isTransfer) {
+      transfers.put(task);
+      if (!task.target().equals(Optional.of(node.self))) {
+        undone(task).ifPresent(first -> due.behind(task.id().key(), first));
+        return new NextStep.Rests();
+      }
+    }
+    Optional<TaskId> earlier = undone(task).or(() -> arrivingPackage(task));
+    boolean begun = task.status() == TaskStatus.CLAIMED || task.status() == TaskStatus.RUNNING;
+    if (earlier.isPresent() && !begun) {
+      return new NextStep.Behind(behind(earlier.get()), earlier.get());
+    }
+    if (isTransfer) {
+      // It is no job: the shell finds it among the open transfers, and ends it by a command.
+      NextStep step = bound.look(task, true, true, now);
+      return step instanceof NextStep.Starts starts ? new NextStep.Writes(starts.life()) : step;
+    }
+    return task.target().isPresent()
+        ? bound.look(task, running.isFree(order), runs(task), now)
+        : claims.look(task, running.isFree(order), runs(task), now);
+  }
+
+  /**
+   * Reports the end of a cancelled attempt that an earlier process started. Only an agent knows
+   * that it has ended.
+   */
+  private NextStep cancelled(TaskView task, Now now) {
+    boolean mayRun =
+        runs(task)
+            || (judge(task, now) instanceof ExecutionGate.Wait wait
+                && wait.reason().is(WaitCode.WAIT_NO_AGENT));
+    return mayRun
+        ? new NextStep.Rests()
+        : new NextStep.Writes(TaskSteps.failed(task.gen(), task.term(), TaskSteps.INTERRUPTED));
+  }
+
+  /** Whether a floor has closed a task, or may have (O-6). */
+  private boolean awaitsFloor(TaskView task) {
+    Entry create = task.create();
+    ArrivingFloors floors = node.ledger.floors();
+    boolean own = node.own.wroteSinceStart(create) || repairs.episode(task).isPresent();
+    return node.ledger.floor().forgets(create)
+        || (!own && (floors.sum().forgets(create) || floors.mayCover(create)));
+  }
+
+  /** Returns the task that must be done before this one, if it is not done yet. */
+  private Optional<TaskId> undone(TaskView task) {
+    return task.after()
+        .filter(id -> other(id).filter(t -> t.status() == TaskStatus.DONE).isEmpty());
+  }
+
+  /** Returns a put that an upgrade waits for, so that other orders can run meanwhile (G-7). */
+  private Optional<TaskId> arrivingPackage(TaskView task) {
+    return !task.body().action().equals(Upgrades.ACTION)
+        ? Optional.empty()
+        : transfers.list().stream()
+            .filter(put -> Upgrades.bringsPackage(put, node.self) && undone(put).isEmpty())
+            .map(TaskView::id)
+            .filter(id -> other(id).filter(put -> !put.settled()).isPresent())
+            .findFirst();
+  }
+
+  private Reason behind(TaskId earlier) {
+    return other(earlier)
+        .map(task -> WaitCode.WAIT_EARLIER.reason().with("status", task.status().word()))
+        .orElseGet(WaitCode.WAIT_EARLIER_UNKNOWN::reason)
+        .with("earlier", earlier.key().brief());
+  }
+
+  Optional<TaskView> other(TaskId id) {
+    return node.ledger.task(id.key()).filter(task -> task.id().equals(id));
+  }
+
+  /** Returns whether a task of this node may run now. */
+  ExecutionGate.Verdict judge(TaskView task, Now now) {
+    return gate.judge(ExecutionGate.Asked.of(task), node.self, node.roster, now.wallMillis());
+  }
+
+  /** Returns whether an action may start now without a task, as an order of this node would. */
+  ExecutionGate.Verdict judgeOwn(
+      ActionName action, SortedMap<String, String> parameters, boolean parallel) {
+    Optional<ReadOnly> readOnly = node.mode.readOnly();
+    if (readOnly.isPresent()) {
+      return new ExecutionGate.Wait(
+          WaitCode.WAIT_READ_ONLY.reason().with("text", readOnly.get().reason()));
+    } else if (!node.ledger.mayWrite(node.self)) {
+      return new ExecutionGate.Wait(WaitCode.WAIT_NO_MEMBER.reason());
+    }
+    ExecutionGate.Verdict verdict =
+        node.parts.gate().judgeOwn(action, parameters, parallel, node.self, node.roster);
+    return verdict instanceof ExecutionGate.Run run
+        ? running
+            .ahead(action, run.order(), parallel)
+            .<ExecutionGate.Verdict>map(
+                other ->
+                    new ExecutionGate.Wait(
+                        WaitCode.WAIT_OTHER_ACTION.reason().with("action", other.text())))
+            .orElse(verdict)
+        : verdict;
+  }
+
+  boolean takesPart(TaskView task) {
+    return task.target().isEmpty()
+        || task.target().get().equals(node.self)
+        || (task.creator().equals(node.self) && TransferKind.of(task).isPresent());
+  }
+
+  private boolean runs(TaskView task) {
+    return running.runs(task.id().key());
+  }
+}
