@@ -44,16 +44,16 @@ final class EventHandler implements Event.Visitor {
   @Override
   public void linkDown(Event.LinkDown linkDown) {
     long mono = node.now.monoMillis();
-    List<Author> peers = node.engine.heard(linkDown.link(), mono);
+    List<Author> peers = node.engine.reach().heard(linkDown.link(), mono);
     node.engine.linkDown(linkDown.link());
-    if (peers.stream().anyMatch(peer -> !node.engine.hears(peer, mono))
+    if (peers.stream().anyMatch(peer -> !node.engine.reach().hears(peer, mono))
         && !core.gateway.isRadio(linkDown.link())) {
       core.writer.runner().claims().backlog().cutOff(linkDown.link());
     }
     core.gateway.linkDown(linkDown.link());
     core.far.linkDown(linkDown.link());
     core.feeds.linkDown(linkDown.link());
-    node.engine.beaconSoon(node.now.monoMillis());
+    node.engine.announce().beaconSoon(node.now.monoMillis());
     cutOff();
   }
 
@@ -123,7 +123,7 @@ final class EventHandler implements Event.Visitor {
   @Override
   public void vanished(Event.PeerVanished vanished) {
     if (node.board.hint(vanished.node().text(), vanished.session(), node.now.wallMillis())) {
-      node.engine.statusSoon(node.now.monoMillis());
+      node.engine.announce().statusSoon(node.now.monoMillis());
       core.far.changed(node.now);
     }
   }
@@ -200,7 +200,7 @@ final class EventHandler implements Event.Visitor {
   /** Marks the peers as suspect that were reachable only by a link that is gone. */
   private void cutOff() {
     long mono = node.now.monoMillis();
-    node.board.cutOff(author -> node.engine.hears(author, mono), node.now.wallMillis());
+    node.board.cutOff(author -> node.engine.reach().hears(author, mono), node.now.wallMillis());
     core.far.changed(node.now);
   }
 }

@@ -15,7 +15,7 @@ import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.node.event.Send;
 import io.echofield.swarmkit.core.node.peer.PeerClocks;
 import io.echofield.swarmkit.core.sync.LinkView;
-import io.echofield.swarmkit.core.sync.engine.SyncEngine.HealthNews;
+import io.echofield.swarmkit.core.sync.engine.Announcements.HealthNews;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -196,7 +196,7 @@ final class HealthReporter {
     for (LinkView link : node.engine.views()) {
       Published last = published.get(link.name());
       boolean same = last != null && last.report().ledgerPrefix() == newest.ledgerPrefix();
-      if (link.up() && !same && node.engine.documentsFollowLedger(link.name())) {
+      if (link.up() && !same && node.engine.reach().documentsFollowLedger(link.name())) {
         publish(link.name(), Optional.of(newest), nowMono);
       }
     }
@@ -242,7 +242,7 @@ final class HealthReporter {
     report = Optional.of(newer);
     publish(report, now.monoMillis());
     awaitNumbers(now.monoMillis());
-    node.engine.healthReported(news, now.monoMillis());
+    node.engine.announce().healthReported(news, now.monoMillis());
   }
 
   private static HealthNews news(HealthReport before, HealthReport after) {
@@ -302,7 +302,9 @@ final class HealthReporter {
     Published last = published.get(link);
     return last == null
         || nowMono - last.atMono()
-            >= node.engine.documentMillis(link, news(last.report(), newest) != HealthNews.NONE);
+            >= node.engine
+                .reach()
+                .documentMillis(link, news(last.report(), newest) != HealthNews.NONE);
   }
 
   private void publish(LinkName link, Optional<HealthReport> shown, long nowMono) {

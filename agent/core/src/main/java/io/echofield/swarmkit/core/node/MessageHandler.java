@@ -128,7 +128,9 @@ final class MessageHandler {
             peers.heard(
                 sender, beacon, goodbye, card(sender, beacon), () -> signed(sender), received);
         boolean fed = received.channel() == Channel.FEED;
-        if (fed ? beacon.manner().feeding() == Feeding.NONE : node.engine.isFed(received.link())) {
+        if (fed
+            ? beacon.manner().feeding() == Feeding.NONE
+            : node.engine.reach().isFed(received.link())) {
           peers.followed(sender); // the last message of its feed, or one from before the feed came
         }
         if (fed && goodbye) {
@@ -136,7 +138,7 @@ final class MessageHandler {
         }
         if (newer && live) {
           liveBeacon(sender, beacon);
-        } else if (newer && node.engine.isMetered(received.link())) {
+        } else if (newer && node.engine.reach().isMetered(received.link())) {
           // This node did not listen when it was sent.
           beacon.health().ifPresent(report -> reporter.heard(sender, report));
         }

@@ -84,7 +84,7 @@ final class NodeCore {
       continuity.leave();
     }
     reporter.publish(Optional.empty(), node.now.monoMillis());
-    node.engine.sendShutdownNotice(node.now.monoMillis());
+    node.engine.announce().sendShutdownNotice(node.now.monoMillis());
   }
 
   /** See {@link SwarmNode#nameOf}. */

@@ -123,7 +123,7 @@ public final class SwarmNode {
         core.floors.step();
       }
       DisruptionGuard guard = core.repairs.guard();
-      guard.linked(node.engine.isAnyLinkUp(), now);
+      guard.linked(node.engine.reach().isAnyLinkUp(), now);
       core.writer.runner().pump(now, tick);
       if (guard.takeChange()) {
         core.reporter.report(uptimeSeconds(), now);
@@ -257,22 +257,24 @@ public final class SwarmNode {
    * hour, elsewhere as long as the caller says.
    */
   public long patienceMillis(LinkName link, long usualMillis) {
-    return isRadio(link) ? Math.max(usualMillis, node.engine.silenceMillisMax(link)) : usualMillis;
+    return isRadio(link)
+        ? Math.max(usualMillis, node.engine.reach().silenceMillisMax(link))
+        : usualMillis;
   }
 
   /** Whether this node sends members with metered links all that they need on a link. */
   public boolean feeds(LinkName link) {
-    return node.engine.feeds(link);
+    return node.engine.reach().feeds(link);
   }
 
   /** {@link SyncEngine#hopTo(LinkName, Author, long)}. */
   public Optional<Hop> hopTo(LinkName link, Author member) {
-    return node.engine.hopTo(link, member, node.now.monoMillis());
+    return node.engine.reach().hopTo(link, member, node.now.monoMillis());
   }
 
   /** {@link SyncEngine#hopTo(Author, Predicate, long)}. */
   public Optional<Hop> hopTo(Author member, Predicate<LinkName> usable) {
-    return node.engine.hopTo(member, usable, node.now.monoMillis());
+    return node.engine.reach().hopTo(member, usable, node.now.monoMillis());
   }
 
   /** Whether a link is a radio that is up. */
@@ -339,7 +341,7 @@ public final class SwarmNode {
     return node.engine.claimLinks().stream()
         .flatMap(
             link ->
-                node.engine.heard(link.name(), node.now.monoMillis()).stream()
+                node.engine.reach().heard(link.name(), node.now.monoMillis()).stream()
                     .filter(peer -> !link.peers().has(peer, Message.Beacon.Trait.FOLLOWS_FLOOR)))
         .filter(node.ledger::mayWrite)
         .distinct()
@@ -409,7 +411,7 @@ public final class SwarmNode {
 
   /** {@link SyncEngine#hearsSeldom}. */
   public boolean hearsSeldom() {
-    return node.engine.hearsSeldom();
+    return node.engine.reach().hearsSeldom();
   }
 
   /** {@link SyncEngine#headsHash}. */
@@ -529,7 +531,7 @@ public final class SwarmNode {
    */
   public boolean comparable() {
     long reported =
-        REPORT_INTERVALS * (node.settings.healthMillis() + node.engine.pauseMillisMax());
+        REPORT_INTERVALS * (node.settings.healthMillis() + node.engine.reach().pauseMillisMax());
     return node.engine.quietMillis(node.now.monoMillis()) > reported;
   }
 

@@ -90,7 +90,7 @@ final class SyncSender implements SyncHost {
 
   @Override
   public void listen(LinkName link, Listening listening) {
-    if (listening == Listening.TAILS && !core.node.engine.anyFed()) {
+    if (listening == Listening.TAILS && !core.node.engine.reach().anyFed()) {
       core.node.board.unfed();
     }
     core.node.out.send(new Send.OfListening(link, listening));

@@ -48,7 +48,9 @@ final class Candidates {
       for (ClaimLink link : node.engine.claimLinks()) {
         if (!link.limits().radio()) {
           all.addAll(
-              node.engine.heard(link.name(), mono).stream().filter(this::isStarting).toList());
+              node.engine.reach().heard(link.name(), mono).stream()
+                  .filter(this::isStarting)
+                  .toList());
         }
       }
       present = List.copyOf(all);

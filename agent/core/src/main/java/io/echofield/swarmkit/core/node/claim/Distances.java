@@ -87,7 +87,7 @@ public final class Distances {
 
   private boolean works(Author peer, Way way) {
     long mono = node.now.monoMillis();
-    return node.engine.hears(way.link(), way.next(), mono)
+    return node.engine.reach().hears(way.link(), way.next(), mono)
         && (way.next().equals(peer)
             || mono - way.heardMono() <= node.settings.healthMaxAgeMillis());
   }

@@ -34,7 +34,7 @@ public final class CardMonitor {
       Optional<Card> newer = source.map(Supplier::get);
       if (!newer.equals(card)) {
         card = newer;
-        engine.cardChanged(now.monoMillis());
+        engine.announce().cardChanged(now.monoMillis());
       }
     }
   }

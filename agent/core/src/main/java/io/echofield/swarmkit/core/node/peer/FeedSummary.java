@@ -127,7 +127,7 @@ public final class FeedSummary {
 
   /** Returns when {@link #pump} has something to do. */
   public long dueMono() {
-    return links.keySet().stream().anyMatch(engine::feeds) ? lookMono : Long.MAX_VALUE;
+    return links.keySet().stream().anyMatch(engine.reach()::feeds) ? lookMono : Long.MAX_VALUE;
   }
 
   /**
@@ -135,7 +135,7 @@ public final class FeedSummary {
    * have been stalled or cut off, and have reported running nodes as lost.
    */
   public void heard(LinkName link, Author sender, Message.Beacon.Feeding feeding) {
-    if (feeding == Message.Beacon.Feeding.SENDS && engine.feeds(link)) {
+    if (feeding == Message.Beacon.Feeding.SENDS && engine.reach().feeds(link)) {
       rivals.add(sender);
     } else if (rivals.remove(sender)) {
       introduced(link);
@@ -153,7 +153,7 @@ public final class FeedSummary {
   /** Call when something changed for a node. */
   void changed(Author author, Now now) {
     for (Map.Entry<LinkName, Told> link : links.entrySet()) {
-      if (engine.feeds(link.getKey())) {
+      if (engine.reach().feeds(link.getKey())) {
         board.peer(author).ifPresent(peer -> changed(link.getKey(), link.getValue(), peer, now));
       }
     }
@@ -162,9 +162,9 @@ public final class FeedSummary {
   private void changed(LinkName link, Told told, Peer peer, Now now) {
     Last last = told.nodes().get(peer.author());
     if (last != null && news(peer, now).urges(last.news())) {
-      engine.feedSoon(link, now.monoMillis());
+      engine.announce().feedSoon(link, now.monoMillis());
     } else if (last != null && hasNewState(peer, last, now)) {
-      engine.feedState(link, now.monoMillis());
+      engine.announce().feedState(link, now.monoMillis());
     }
   }
 
@@ -212,7 +212,7 @@ public final class FeedSummary {
     }
     due.sort(Comparator.comparing(Due::reportedMono));
     if (due.size() > told.max()) {
-      engine.feedSoon(link, now.monoMillis());
+      engine.announce().feedSoon(link, now.monoMillis());
     }
     List<Message.Beacon.Far> reports = new ArrayList<>();
     for (Due each : due.subList(0, Math.min(told.max(), due.size()))) {

@@ -123,7 +123,7 @@ public final class PeerTracker {
       after = node.board.correct(news, signed, node.now.wallMillis());
     }
     after.filter(peer -> worthWriting(before, peer)).ifPresent(this::remember);
-    long deafMillis = node.engine.deafMillis(received.link());
+    long deafMillis = node.engine.reach().deafMillis(received.link());
     // A feed loses nothing, so that a message is missed after half of the usual patience.
     boolean fed = received.channel() == Channel.FEED;
     long announced = beacon.manner().nextSeconds() * 1_000L / (fed ? 2 : 1);

@@ -154,7 +154,7 @@ public final class RadioGateway {
 
   private SortedSet<String> speakers(LinkName link, long nowMono) {
     SortedSet<String> speakers = new TreeSet<>();
-    node.engine.heard(link, nowMono).forEach(author -> speakers.add(names.apply(author)));
+    node.engine.reach().heard(link, nowMono).forEach(author -> speakers.add(names.apply(author)));
     return speakers;
   }
 
@@ -173,7 +173,7 @@ public final class RadioGateway {
     Optional<Peer> peer = far.author().flatMap(node.board::peer);
     boolean left = peer.filter(Peer::hasLeft).isPresent();
     long newsMono = Math.max(far.newsMono(), radioSinceMono);
-    boolean silent = nowMono - newsMono > node.engine.silenceMillisMax(radios.first());
+    boolean silent = nowMono - newsMono > node.engine.reach().silenceMillisMax(radios.first());
     if (left || silent) {
       long wallMillis =
           peer.flatMap(Peer::report)

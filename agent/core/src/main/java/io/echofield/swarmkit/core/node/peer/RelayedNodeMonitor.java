@@ -214,7 +214,7 @@ public final class RelayedNodeMonitor {
     Optional<Peer> peer = board.peer(author);
     for (Map.Entry<LinkName, Audience> link : audiences.entrySet()) {
       if (peer.filter(p -> isNews(link.getKey(), link.getValue(), p, now)).isPresent()) {
-        engine.beaconSoon(link.getKey(), now.monoMillis());
+        engine.announce().beaconSoon(link.getKey(), now.monoMillis());
       }
     }
   }
@@ -266,10 +266,11 @@ public final class RelayedNodeMonitor {
     boolean introduces = last == null && onAir.test(peer.author());
     boolean due =
         links.size() > 1 && (Math.abs(age) <= settings.healthMaxAgeMillis() || introduces);
-    if (!(due || carries(peer.author())) || engine.hears(link, peer.author(), now.monoMillis())) {
+    if (!(due || carries(peer.author()))
+        || engine.reach().hears(link, peer.author(), now.monoMillis())) {
       return false;
     }
-    if (last != null && last.reporter() == Reporter.OTHERS && engine.isFed(link)) {
+    if (last != null && last.reporter() == Reporter.OTHERS && engine.reach().isFed(link)) {
       return false; // the node that sends the feed hears it there
     }
     int newer = last == null ? 1 : Knowledge.of(peer).compareTo(last.knowledge());

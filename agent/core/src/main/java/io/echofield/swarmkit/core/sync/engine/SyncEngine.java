@@ -13,7 +13,6 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.HeadsIndex;
-import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.sync.Message;
@@ -23,17 +22,13 @@ import io.echofield.swarmkit.core.sync.SyncSettings;
 import io.echofield.swarmkit.core.sync.peers.ConfirmedEntries;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
 /**
  * Decides what to send on each link: beacons, heads, new entries, reconciliation, requests, answers
@@ -56,14 +51,13 @@ public final class SyncEngine {
 
   private static final long OWN_REPAIR_MILLIS = 10_000;
 
-  /** Several nodes often change together. */
-  private static final long FEED_NEWS_MILLIS = 1_000;
-
   // fixed
   private final SyncContext context;
+  private final Announcements announcements;
+  private final Reachability reachability;
 
   // while the process lives
-  private final NavigableMap<LinkName, LinkSession> links = new TreeMap<>();
+  private final SessionTable links = new SessionTable();
 
   /** Links of which the store has a cursor, but which this process does not have. */
   private final SortedSet<LinkName> gone = new TreeSet<>();
@@ -95,8 +89,18 @@ public final class SyncEngine {
             host,
             new Sessions(session, host),
             new ConfirmedEntries());
-    cursors.forEach((name, cursor) -> links.put(name, new LinkSession(name, cursor, context)));
+    cursors.forEach((name, cursor) -> links.put(new LinkSession(name, cursor, context)));
     gone.addAll(cursors.keySet());
+    this.announcements = new Announcements(links);
+    this.reachability = new Reachability(links, settings);
+  }
+
+  public Announcements announce() {
+    return announcements;
+  }
+
+  public Reachability reach() {
+    return reachability;
   }
 
   /**
@@ -132,11 +136,11 @@ public final class SyncEngine {
 
   private void followRequests(boolean before, long nowMono) {
     if (requests() && !before) {
-      up().forEach(link -> link.wants.hurry(nowMono));
-      up().forEach(link -> link.tailFetcher.resume(nowMono));
+      links.up().forEach(link -> link.wants.hurry(nowMono));
+      links.up().forEach(link -> link.tailFetcher.resume(nowMono));
       changed(Optional.empty(), true, nowMono);
     } else if (before && !requests()) {
-      up().forEach(link -> link.tailFetcher.stop());
+      links.up().forEach(link -> link.tailFetcher.stop());
     }
   }
 
@@ -157,7 +161,7 @@ public final class SyncEngine {
    */
   public void standIn(LinkName name) {
     long cursor = links.values().stream().mapToLong(link -> link.outbox.cursor()).max().orElse(0);
-    links.put(name, new LinkSession(name, cursor, context));
+    links.put(new LinkSession(name, cursor, context));
     context.host().cursor(name, cursor);
   }
 
@@ -167,8 +171,8 @@ public final class SyncEngine {
   }
 
   private void open(LinkName name) {
-    if (!links.containsKey(name)) {
-      links.put(name, new LinkSession(name, 0, context));
+    if (links.get(name) == null) {
+      links.put(new LinkSession(name, 0, context));
       // Store the cursor now: it tells the store that every entry is pending on this link.
       context.host().cursor(name, 0);
     }
@@ -191,10 +195,7 @@ public final class SyncEngine {
 
   /** Follows a new share of the channel of a link that is up. */
   public void paced(LinkName name, LinkLimits limits, long nowMono) {
-    LinkSession link = links.get(name);
-    if (link != null && link.up) {
-      link.paced(limits, nowMono);
-    }
+    links.ifUp(name).ifPresent(link -> link.paced(limits, nowMono));
   }
 
   /** Makes the pauses between periodic messages on a metered link so many times as long. */
@@ -210,10 +211,7 @@ public final class SyncEngine {
 
   /** Notes that the link refused frames; the outbox resends them later. */
   public void refused(LinkName name, long nowMono) {
-    LinkSession link = links.get(name);
-    if (link != null && link.up) {
-      link.outbox.refused(nowMono);
-    }
+    links.ifUp(name).ifPresent(link -> link.outbox.refused(nowMono));
   }
 
   /**
@@ -225,7 +223,8 @@ public final class SyncEngine {
     Entry entry = stored.entry();
     context.heads().changed(entry.log());
     from.map(links::get).ifPresent(link -> link.learned(stored.arrival(), nowMono));
-    feeds()
+    links
+        .feeds()
         .filter(feed -> feed.peers.isOnly(entry.log().author()))
         .forEach(feed -> feed.learned(stored.arrival(), nowMono));
     // A fragmented copy may have begun to arrive on any link: request no more of it.
@@ -245,9 +244,12 @@ public final class SyncEngine {
    */
   public void signed(LogId log, Optional<LinkName> from, long nowMono) {
     context.heads().changed(log);
-    up().filter(link -> from.filter(link.name::equals).isEmpty())
+    links
+        .up()
+        .filter(link -> from.filter(link.name::equals).isEmpty())
         .forEach(link -> link.signatures.signed(log, nowMono));
-    feeds()
+    links
+        .feeds()
         .filter(feed -> !feed.peers.isOnly(log.author()))
         .forEach(feed -> feed.signatures.signed(log, nowMono));
     changed(from, true, nowMono);
@@ -277,128 +279,7 @@ public final class SyncEngine {
         link.changed(from.filter(link.name::equals).isPresent(), signed, nowMono);
       }
     }
-    feeds().forEach(feed -> feed.beacon.changed(false, nowMono));
-  }
-
-  /** Returns the links that are up, in the order of names. */
-  private Stream<LinkSession> up() {
-    return links.values().stream().filter(link -> link.up);
-  }
-
-  /** Returns the sessions with the members that read only a feed of this node. */
-  private Stream<LinkSession> feeds() {
-    return up().flatMap(link -> link.feeder.feed().stream());
-  }
-
-  /** Sends a status soon on every radio: this node's state changed, or a member vanished. */
-  public void statusSoon(long nowMono) {
-    up().filter(link -> link.limits.radio()).forEach(link -> link.status.changed(nowMono));
-  }
-
-  /**
-   * Sends a beacon soon on every other link: this node's state changed, or one of its links broke,
-   * so that members may take it for gone.
-   */
-  public void beaconSoon(long nowMono) {
-    up().filter(link -> !link.limits.radio()).forEach(link -> link.beacon.news(nowMono));
-  }
-
-  /** What is new in a health report. */
-  public enum HealthNews {
-    /** Nothing but numbers. */
-    NONE,
-    /** The state of a reading. */
-    READING,
-    /** Whether the node is degraded. */
-    DEGRADED,
-    /** Whether the node is critical, or people work on the machine. */
-    STATE,
-    /** Whether it wants to repair something or does so: others wait for it. */
-    TURN
-  }
-
-  /** Announces a new health report. */
-  public void healthReported(HealthNews news, long nowMono) {
-    if (news == HealthNews.STATE || news == HealthNews.TURN) {
-      statusSoon(nowMono);
-      beaconSoon(nowMono);
-      if (news == HealthNews.TURN) {
-        up().filter(link -> link.limits.metered())
-            .forEach(
-                link -> {
-                  link.beacon.now(nowMono);
-                  link.listening.attend(nowMono);
-                });
-      }
-      feeds().forEach(feed -> feed.beacon.now(nowMono));
-      return;
-    }
-    for (LinkSession link : links.values()) {
-      if (link.up && !link.limits.radio()) {
-        if (news != HealthNews.NONE && !link.limits.metered()) {
-          link.beacon.now(nowMono);
-        } else if (news == HealthNews.DEGRADED) {
-          link.beacon.stateChanged(nowMono);
-        } else {
-          link.beacon.newHealth(nowMono);
-        }
-      }
-    }
-    if (news == HealthNews.DEGRADED) {
-      feeds().forEach(feed -> feed.beacon.stateChanged(nowMono));
-    }
-  }
-
-  /** Sends a beacon soon on one link, whose members may not hear the nodes that it reports. */
-  public void beaconSoon(LinkName name, long nowMono) {
-    LinkSession link = links.get(name);
-    if (link != null && link.up) {
-      link.beacon.changed(false, nowMono);
-    }
-  }
-
-  /** Returns whether this node sends the feed of a link. */
-  public boolean feeds(LinkName name) {
-    LinkSession link = links.get(name);
-    return link != null && link.up && link.feeder.feed().isPresent();
-  }
-
-  /** Sends a beacon soon in the feed of a link: its readers do not know something about others. */
-  public void feedSoon(LinkName name, long nowMono) {
-    LinkSession link = links.get(name);
-    if (link != null && link.up) {
-      link.feeder.feed().ifPresent(feed -> feed.beacon.news(nowMono + FEED_NEWS_MILLIS));
-    }
-  }
-
-  /** Sends a beacon in the feed of a link within minutes: a node became degraded or recovered. */
-  public void feedState(LinkName name, long nowMono) {
-    feeds()
-        .filter(feed -> feed.name.equals(name))
-        .forEach(feed -> feed.beacon.stateChanged(nowMono));
-  }
-
-  /** Sends this node's card soon, on the links that carry cards. */
-  public void cardChanged(long nowMono) {
-    links.values().forEach(link -> link.beacon.introduce(nowMono));
-    beaconSoon(nowMono);
-  }
-
-  /** Announces on all links that this node is stopping. */
-  public void sendShutdownNotice(long nowMono) {
-    for (LinkSession link : links.values()) {
-      if (link.up) {
-        link.share.hurry();
-        link.status.now(nowMono);
-        link.beacon.introduce(nowMono); // retained until the next start
-        link.beacon.now(nowMono);
-        if (link.retains()) {
-          link.head.now(nowMono); // shows later readers whether they need the tail
-        }
-        link.tail.now(nowMono);
-      }
-      link.feeder.feed().ifPresent(feed -> feed.beacon.now(nowMono));
-    }
+    links.feeds().forEach(feed -> feed.beacon.changed(false, nowMono));
   }
 
   /**
@@ -502,10 +383,6 @@ public final class SyncEngine {
     links.values().forEach(link -> link.unreadFrames = frames);
   }
 
-  public boolean isAnyLinkUp() {
-    return links.values().stream().anyMatch(link -> link.up);
-  }
-
   /** Returns the state of all links, in the order of names. */
   public List<LinkView> views() {
     List<LinkView> views = new ArrayList<>();
@@ -522,74 +399,6 @@ public final class SyncEngine {
     return views;
   }
 
-  /** Returns the members that are reachable on a link, in the order of key IDs. */
-  public List<Author> heard(LinkName name, long nowMono) {
-    LinkSession link = links.get(name);
-    return link == null
-        ? List.of()
-        : link.peers.authors().stream().filter(author -> link.hears(author, nowMono)).toList();
-  }
-
-  /** Returns whether a member is reachable on any link that is up. */
-  public boolean hears(Author member, long nowMono) {
-    return up().anyMatch(link -> link.hears(member, nowMono));
-  }
-
-  /** Returns whether a member is reachable on a link. */
-  public boolean hears(LinkName name, Author member, long nowMono) {
-    LinkSession link = links.get(name);
-    return link != null && link.hears(member, nowMono);
-  }
-
-  /** Returns the cheapest way to a member that is reachable on a link; empty if there is none. */
-  public Optional<Hop> hopTo(Author member, Predicate<LinkName> usable, long nowMono) {
-    return up().filter(link -> link.hears(member, nowMono))
-        .map(link -> link.hopTo(member, nowMono))
-        .filter(hop -> usable.test(hop.link()))
-        .min(Comparator.comparing(Hop::cost));
-  }
-
-  /** Returns the way to a member on one link, reachable or not; empty if the link is not up. */
-  public Optional<Hop> hopTo(LinkName name, Author member, long nowMono) {
-    return Optional.ofNullable(links.get(name))
-        .filter(link -> link.up)
-        .map(link -> link.hopTo(member, nowMono));
-  }
-
-  /** Returns whether each byte on a link costs money. */
-  public boolean isMetered(LinkName name) {
-    LinkSession link = links.get(name);
-    return link != null && link.limits.metered();
-  }
-
-  /** Returns whether this node reads only the feed of a link. */
-  public boolean isFed(LinkName name) {
-    LinkSession link = links.get(name);
-    return link != null && link.limits.metered() && link.listening.isFed();
-  }
-
-  /** Returns whether a metered link has no feed, so that health arrives only every few minutes. */
-  public boolean hearsSeldom() {
-    return up().anyMatch(link -> link.listening.unfed());
-  }
-
-  /** Returns whether this node reads only the feed of any link. */
-  public boolean anyFed() {
-    return links.keySet().stream().anyMatch(this::isFed);
-  }
-
-  /**
-   * Returns how long this node may hear nothing of a peer on a link: it does not listen, or peers
-   * report seldom.
-   */
-  public long deafMillis(LinkName name) {
-    LinkSession link = links.get(name);
-    if (link != null && link.limits.onAir()) {
-      return StatusSender.STATUS_MILLIS;
-    }
-    return link == null || !link.limits.metered() ? 0 : link.listening.pauseMillis();
-  }
-
   /** Returns all links, up or not, as decisions about any-node tasks need them. */
   public List<ClaimLink> claimLinks() {
     return links.values().stream().map(link -> link.forClaims).toList();
@@ -603,37 +412,6 @@ public final class SyncEngine {
   /** Finds out on which links this node has caught up. Call before it decides about tasks. */
   public void updateCatchUp(long nowMono) {
     links.values().forEach(link -> link.catchUp.update(nowMono));
-  }
-
-  /**
-   * Returns the shortest time between two health documents on a link.
-   *
-   * @param news whether the newest one says something new
-   */
-  public long documentMillis(LinkName name, boolean news) {
-    LinkSession link = links.get(name);
-    return link == null ? 0 : link.beacon.documentMillis(news);
-  }
-
-  /** Returns whether a new ledger hash alone renews the health document on a link. */
-  public boolean documentsFollowLedger(LinkName name) {
-    LinkSession link = links.get(name);
-    return link != null && new BeaconTimes(link).documentsFollowLedger();
-  }
-
-  /** Returns the longest pause between two beacons of a reachable peer. */
-  public long pauseMillisMax() {
-    return up().filter(link -> !link.limits.radio())
-        .mapToLong(link -> link.beacon.pauseMillis())
-        .max()
-        .orElse(context.settings().beaconMillis());
-  }
-
-  /**
-   * Returns how long a member of a link that is up may be silent until it counts as unreachable.
-   */
-  public long silenceMillisMax(LinkName name) {
-    return links.get(name).silenceMillisMax();
   }
 
   /** Returns what is pending on a configured link, with its first {@code oldestMax} entries. */

@@ -1,0 +1,134 @@
+package io.echofield.swarmkit.core.sync.engine;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.sync.Hop;
+import io.echofield.swarmkit.core.sync.SyncSettings;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Tells which members are reachable over which link, and how long silence is usual there. One
+ * thread.
+ */
+public final class Reachability {
+  private final SessionTable links;
+  private final SyncSettings settings;
+
+  Reachability(SessionTable links, SyncSettings settings) {
+    this.links = links;
+    this.settings = settings;
+  }
+
+  public boolean isAnyLinkUp() {
+    return links.up().findAny().isPresent();
+  }
+
+  /** Returns whether this node sends the feed of a link. */
+  public boolean feeds(LinkName name) {
+    return links.ifUp(name).flatMap(link -> link.feeder.feed()).isPresent();
+  }
+
+  /** Returns the members that are reachable on a link, in the order of key IDs. */
+  public List<Author> heard(LinkName name, long nowMono) {
+    LinkSession link = links.get(name);
+    return link == null
+        ? List.of()
+        : link.peers.authors().stream().filter(author -> link.hears(author, nowMono)).toList();
+  }
+
+  /** Returns whether a member is reachable on any link that is up. */
+  public boolean hears(Author member, long nowMono) {
+    return links.up().anyMatch(link -> link.hears(member, nowMono));
+  }
+
+  /** Returns whether a member is reachable on a link. */
+  public boolean hears(LinkName name, Author member, long nowMono) {
+    LinkSession link = links.get(name);
+    return link != null && link.hears(member, nowMono);
+  }
+
+  /** Returns the cheapest way to a member that is reachable on a link; empty if there is none. */
+  public Optional<Hop> hopTo(Author member, Predicate<LinkName> usable, long nowMono) {
+    return links
+        .up()
+        .filter(link -> link.hears(member, nowMono))
+        .map(link -> link.hopTo(member, nowMono))
+        .filter(hop -> usable.test(hop.link()))
+        .min(Comparator.comparing(Hop::cost));
+  }
+
+  /** Returns the way to a member on one link, reachable or not; empty if the link is not up. */
+  public Optional<Hop> hopTo(LinkName name, Author member, long nowMono) {
+    return links.ifUp(name).map(link -> link.hopTo(member, nowMono));
+  }
+
+  /** Returns whether each byte on a link costs money. */
+  public boolean isMetered(LinkName name) {
+    LinkSession link = links.get(name);
+    return link != null && link.limits.metered();
+  }
+
+  /** Returns whether this node reads only the feed of a link. */
+  public boolean isFed(LinkName name) {
+    LinkSession link = links.get(name);
+    return link != null && link.limits.metered() && link.listening.isFed();
+  }
+
+  /** Returns whether a metered link has no feed, so that health arrives only every few minutes. */
+  public boolean hearsSeldom() {
+    return links.up().anyMatch(link -> link.listening.unfed());
+  }
+
+  /** Returns whether this node reads only the feed of any link. */
+  public boolean anyFed() {
+    return links.values().stream().anyMatch(link -> isFed(link.name));
+  }
+
+  /**
+   * Returns how long this node may hear nothing of a peer on a link: it does not listen, or peers
+   * report seldom.
+   */
+  public long deafMillis(LinkName name) {
+    LinkSession link = links.get(name);
+    if (link != null && link.limits.onAir()) {
+      return StatusSender.STATUS_MILLIS;
+    }
+    return link == null || !link.limits.metered() ? 0 : link.listening.pauseMillis();
+  }
+
+  /**
+   * Returns the shortest time between two health documents on a link.
+   *
+   * @param news whether the newest one says something new
+   */
+  public long documentMillis(LinkName name, boolean news) {
+    LinkSession link = links.get(name);
+    return link == null ? 0 : link.beacon.documentMillis(news);
+  }
+
+  /** Returns whether a new ledger hash alone renews the health document on a link. */
+  public boolean documentsFollowLedger(LinkName name) {
+    LinkSession link = links.get(name);
+    return link != null && new BeaconTimes(link).documentsFollowLedger();
+  }
+
+  /** Returns the longest pause between two beacons of a reachable peer. */
+  public long pauseMillisMax() {
+    return links
+        .up()
+        .filter(link -> !link.limits.radio())
+        .mapToLong(link -> link.beacon.pauseMillis())
+        .max()
+        .orElse(settings.beaconMillis());
+  }
+
+  /**
+   * Returns how long a member of a link that is up may be silent until it counts as unreachable.
+   */
+  public long silenceMillisMax(LinkName name) {
+    return links.get(name).silenceMillisMax();
+  }
+}
