@@ -29,7 +29,7 @@ final class KeepReader {
             .flatMap(List::stream)
             .map(rule -> rule.value().name())
             .toList();
-    List<String> names = rules.isEmpty() ? List.of(SettingsResolver.RULE.name()) : rules;
+    List<String> names = rules.isEmpty() ? List.of(RemediationResolver.RULE.name()) : rules;
     layer.put(SettingKey.KEEP, root.texts("keep", KEYS_MAX, text -> key(text, names)));
   }
 

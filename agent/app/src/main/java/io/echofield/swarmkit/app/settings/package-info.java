@@ -9,8 +9,9 @@
  *   <li>{@code ConfigFile}: finds the file; {@code yaml} parses it, and {@code FileReader} puts it
  *       into a second {@code Layer}, with the readers in {@code links}, {@code checks} and {@code
  *       rules} for what is more than a single value.
- *   <li>{@code SettingsResolver}: takes each setting from the options, else from the file, else its
- *       default, and checks what depends on several settings.
+ *   <li>{@code SettingsResolver}, with the resolvers of the network and of remediation: takes each
+ *       setting from the options, else from the file, else its default, and checks what depends on
+ *       several settings.
  * </ol>
  *
  * <p>{@code SettingKey} is the table of all settings. {@code StoredSettings} adds what commands

@@ -1,0 +1,78 @@
+package io.echofield.swarmkit.app.settings;
+
+import io.echofield.swarmkit.app.EffectiveSetting;
+import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.app.settings.value.Layer;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
+import io.echofield.swarmkit.app.settings.value.SourcedValue;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Takes each setting from the first source that gives it, and records the source. One thread. */
+final class SettingChoices {
+  final Layer flags;
+  final Layer file;
+  final Faults faults;
+
+  /** Receives what the user should know, although the node can start. */
+  final List<String> notices;
+
+  /** Each setting so far, in the order in which {@code config show} lists them. */
+  final Map<String, EffectiveSetting> chosen = new LinkedHashMap<>();
+
+  SettingChoices(Layer flags, Layer file, Faults faults, List<String> notices) {
+    this.flags = flags;
+    this.file = file;
+    this.faults = faults;
+    this.notices = notices;
+  }
+
+  /** Reports a fault at the place where a chosen setting was given. */
+  void refuse(SettingKey<?> key, String reason) {
+    faults.add(chosen.get(key.name()).origin(), key.name() + ": " + reason);
+  }
+
+  <T> T choose(SettingKey.Value<T> setting) {
+    return choose(setting, setting.defaultValue());
+  }
+
+  <T> T choose(SettingKey.Value<T> setting, T usual) {
+    return noted(setting, given(setting).orElse(new SourcedValue<>(usual, Origin.DEFAULT)));
+  }
+
+  <T> T choose(SettingKey<T> setting, T usual, Function<T, String> text) {
+    SourcedValue<T> value = given(setting).orElse(new SourcedValue<>(usual, Origin.DEFAULT));
+    note(setting.name(), text.apply(value.value()), value.origin());
+    return value.value();
+  }
+
+  /** A setting without a default. */
+  <T> Optional<T> ifGiven(SettingKey.Value<T> setting) {
+    return given(setting).map(value -> noted(setting, value));
+  }
+
+  <T> Optional<SourcedValue<T>> given(SettingKey<T> setting) {
+    return flags.get(setting).or(() -> file.get(setting));
+  }
+
+  <T> T noted(SettingKey.Value<T> setting, SourcedValue<T> value) {
+    note(setting.name(), setting.text(value.value()), value.origin());
+    return value.value();
+  }
+
+  void note(String key, String value, Origin origin) {
+    chosen.put(key, new EffectiveSetting(value, origin));
+  }
+
+  <T> List<T> listed(SettingKey<List<T>> setting) {
+    return file.get(setting).map(SourcedValue::value).orElse(List.of());
+  }
+
+  List<String> names(SettingKey<List<String>> key) {
+    return choose(key, List.<String>of(), names -> String.join(", ", names));
+  }
+}
