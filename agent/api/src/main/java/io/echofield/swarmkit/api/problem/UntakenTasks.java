@@ -1,11 +1,9 @@
 package io.echofield.swarmkit.api.problem;
 
 import io.echofield.swarmkit.core.alarm.Acknowledgement;
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
-import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.BlockingJobs;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -13,7 +11,6 @@ import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -26,10 +23,12 @@ final class UntakenTasks {
 
   private final NodeSnapshot snapshot;
   private final SwarmNode node;
+  private final BlockingJobs jobs;
 
   UntakenTasks(NodeSnapshot snapshot) {
     this.snapshot = snapshot;
     this.node = snapshot.node();
+    this.jobs = new BlockingJobs(node, snapshot.nowMillis());
   }
 
   List<Problem> all() {
@@ -37,18 +36,11 @@ final class UntakenTasks {
         .flatMap(code -> node.waiting(code).stream().limit(TASKS_MAX))
         .flatMap(key -> node.ledger().task(key).stream())
         .filter(task -> task.target().isEmpty() && node.ledger().governs(node.self(), task))
-        .filter(task -> isOverdue(task) && !awaitsNewMember(task))
+        .filter(task -> jobs.isOverdue(task, snapshot.info().alarms().silentAfterMillis()))
+        .filter(task -> !awaitsNewMember(task))
         .filter(task -> others().noneMatch(member -> mayTake(member, task)))
         .map(this::problem)
         .toList();
-  }
-
-  private boolean isOverdue(TaskView task) {
-    long waitMillis =
-        Math.min(BlockingJobs.WAIT_MILLIS, snapshot.info().alarms().silentAfterMillis());
-    return (task.status() == TaskStatus.OPEN || task.status() == TaskStatus.FAILED)
-        && snapshot.nowMillis() - task.updated().wallMillis() >= waitMillis
-        && new BlockingJobs(node, snapshot.nowMillis()).isReady(task);
   }
 
   /** A task for an invited machine waits like one for an absent machine. */
@@ -68,14 +60,12 @@ final class UntakenTasks {
   }
 
   private boolean mayTake(Author member, TaskView task) {
-    Optional<Card> card = node.card(member);
-    if (card.filter(known -> !known.partial()).isEmpty()) {
+    if (node.card(member).filter(known -> !known.partial()).isEmpty()) {
       return NodeSettings.namedBy(task.body().labels())
           .map(node.nameOf(member)::equals)
           .orElse(true);
     }
-    return node.board().peer(member).filter(peer -> node.hasLabelsOf(peer, task)).isPresent()
-        && card.get().actions().stream().anyMatch(one -> one.name().equals(task.body().action()));
+    return jobs.isFor(task, member);
   }
 
   private Problem problem(TaskView task) {

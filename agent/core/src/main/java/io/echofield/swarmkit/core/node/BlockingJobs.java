@@ -5,7 +5,6 @@ import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
@@ -110,13 +109,11 @@ public final class BlockingJobs {
    * @param silentAfterMillis applies in place of {@link #WAIT_MILLIS} if it is shorter
    */
   public List<StalledTask> stalled(long silentAfterMillis) {
-    long waitMillis = Math.min(WAIT_MILLIS, silentAfterMillis);
     List<TaskView> open =
         running().isEmpty()
             ? List.of()
             : Stream.concat(jobs(TaskStatus.OPEN), jobs(TaskStatus.FAILED))
-                .filter(
-                    task -> nowMillis - task.updated().wallMillis() >= waitMillis && isReady(task))
+                .filter(task -> isOverdue(task, silentAfterMillis))
                 .toList();
     List<StalledTask> stalled = new ArrayList<>();
     for (TaskView job : running()) {
@@ -125,7 +122,7 @@ public final class BlockingJobs {
       boolean blocksOrders =
           report.isPresent()
               && ahead(machine).equals(Optional.of(job))
-              && nowMillis - job.updated().wallMillis() >= waitMillis;
+              && isOld(job, silentAfterMillis);
       Stream<String> orders =
           open.stream()
               .filter(task -> blocksOrders && isFor(task, machine))
@@ -163,21 +160,38 @@ public final class BlockingJobs {
         .flatMap(reading -> ScheduleReading.LEFT_OUT.schedule(reading).stream());
   }
 
+  /**
+   * Whether a task has waited too long for nothing but a machine that starts it. See {@link
+   * #stalled} for the time.
+   */
+  public boolean isOverdue(TaskView task, long silentAfterMillis) {
+    return (task.status() == TaskStatus.OPEN || task.status() == TaskStatus.FAILED)
+        && isOld(task, silentAfterMillis)
+        && isReady(task);
+  }
+
+  private boolean isOld(TaskView task, long silentAfterMillis) {
+    return nowMillis - task.updated().wallMillis() >= Math.min(WAIT_MILLIS, silentAfterMillis);
+  }
+
   /** Whether a task waits for nothing but a free machine. */
-  public boolean isReady(TaskView task) {
+  private boolean isReady(TaskView task) {
     long notAfter = task.spec().notAfterSeconds();
-    Bytes after = task.body().after();
     return !task.settled()
         && !RepairNote.isWaiting(task)
         && (notAfter == 0 || nowMillis <= HybridTime.BASE_MILLIS + notAfter * 1_000)
-        && (after.isEmpty()
-            || node.ledger()
-                .task(new TaskId(after).key())
-                .filter(first -> first.status() == TaskStatus.DONE)
-                .isPresent());
+        && task.after().stream().allMatch(this::isDone);
   }
 
-  private boolean isFor(TaskView task, Author machine) {
+  private boolean isDone(TaskId id) {
+    return node.ledger()
+        .task(id.key())
+        .filter(task -> task.status() == TaskStatus.DONE)
+        .isPresent();
+  }
+
+  /** Whether a task names the machine, or the machine has reported its labels and action. */
+  public boolean isFor(TaskView task, Author machine) {
     return task.target()
         .map(machine::equals)
         .orElseGet(
