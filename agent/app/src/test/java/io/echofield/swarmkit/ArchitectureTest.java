@@ -311,7 +311,7 @@ class ArchitectureTest {
 
   @ParameterizedTest(name = "only {0} sees {1}")
   @CsvSource({
-    "wire link.meshtastic, com.google.protobuf..",
+    "wire link.meshtastic api.record feature, com.google.protobuf..",
     "link.meshtastic, io.echofield.swarmkit.wire.meshtastic..",
     "wire, io.echofield.swarmkit.wire.v1..",
     "link.mqtt, org.eclipse.paho..",

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -87,10 +89,32 @@ public final class NodeClient {
 
   /** The same for the tasks of any filter. */
   public void eachTask(TaskFilter filter, BiConsumer<SwarmNode, TaskView> read) {
+    each(filter, after -> askList(node -> node.ledger().page(filter, after, PAGE_TASKS)), read);
+  }
+
+  /**
+   * Like {@link #eachTask}, for the {@code Ledger.records} that are computed so far. One for which
+   * {@code applies} returns false is not listed again until its task changes.
+   */
+  public void eachRecord(ActionName action, BiPredicate<SwarmNode, TaskView> applies) {
+    TaskFilter filter = new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty());
+    each(
+        filter,
+        after -> ask(node -> node.ledger().records(filter, after, PAGE_TASKS)),
+        (node, task) -> {
+          if (!applies.test(node, task)) {
+            node.ledger().outdate(task.id().key());
+          }
+        });
+  }
+
+  private void each(
+      TaskFilter filter,
+      Function<Optional<TaskSortKey>, List<TaskSortKey>> pages,
+      BiConsumer<SwarmNode, TaskView> read) {
     List<TaskSortKey> page = List.of();
     do {
-      Optional<TaskSortKey> after = page.stream().reduce((one, next) -> next);
-      page = askList(node -> node.ledger().page(filter, after, PAGE_TASKS));
+      page = pages.apply(page.stream().reduce((one, next) -> next));
       inSlices(
           page,
           (node, slice) ->
@@ -119,6 +143,15 @@ public final class NodeClient {
   /** Returns the answer to a command, with the ID of its task. */
   public ApiAnswer command(Command command, String call) {
     return answer(NodeAnswers.await(driver.command(command)), call);
+  }
+
+  /**
+   * Runs a command and returns the ID of its task.
+   *
+   * @throws CallRefusal if the node refuses it
+   */
+  public TaskId write(Command command) {
+    return new TaskId(Bytes.ofHex(command(command, "task").orRefuse().text("id")));
   }
 
   /** As {@link #command}, for many: several share one commit. */

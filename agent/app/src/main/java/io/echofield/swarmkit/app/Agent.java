@@ -71,7 +71,7 @@ public final class Agent implements NodeHost, AutoCloseable {
   private final BrokerSlot brokerSlot = new BrokerSlot();
   private final AgentJobs jobs = new AgentJobs();
   private final boolean live;
-  private final List<FeatureModule> features = Features.modules();
+  private final List<FeatureModule> features = new ArrayList<>(Features.modules());
   private final ChangeGate gate = new ChangeGate();
   private final CallRouter api = new CallRouter(this, gate);
   private final EventListeners listeners = new EventListeners();
@@ -148,6 +148,14 @@ public final class Agent implements NodeHost, AutoCloseable {
     MountWait.await(loaded);
     Agent agent = new Agent(loaded.settings(), brokers, true);
     agent.loaded = Optional.of(loaded);
+    return start(agent, Optional.of(known));
+  }
+
+  /** Starts a node with further features, for tests. */
+  static Agent startWith(List<FeatureModule> more, Settings settings, RunningAgents known)
+      throws AgentException {
+    Agent agent = new Agent(settings, Optional.empty(), true);
+    agent.features.addAll(more);
     return start(agent, Optional.of(known));
   }
 

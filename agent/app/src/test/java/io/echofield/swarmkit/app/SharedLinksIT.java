@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
@@ -66,7 +67,8 @@ class SharedLinksIT {
     assertThat(ok(base, "task.list", Map.of()).rows("tasks"))
         .extracting(row -> row.get("summary"))
         .containsExactly("shared addresses");
-    assertThat(base.node().features().neededTasks(0)).isNotEmpty();
+    assertThat(base.node().features().records().needed(new NodeClient(base.node().driver())))
+        .isNotEmpty();
     assertThat(ok(base, "link.share", Map.of()).document()).containsEntry("urls", List.of());
   }
 

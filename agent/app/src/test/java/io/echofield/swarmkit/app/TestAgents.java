@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
+import io.echofield.swarmkit.feature.FeatureModule;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** Whole agents in this process, each as if on a machine of its own. */
 final class TestAgents {
@@ -20,6 +21,13 @@ final class TestAgents {
 
   /** The same with further flags. */
   static Agent start(Path folder, String name, AgentFlags more, String... links)
+      throws AgentException {
+    return start(folder, name, more, List.of(), links);
+  }
+
+  /** The same with features that only a test has. */
+  static Agent start(
+      Path folder, String name, AgentFlags more, List<FeatureModule> features, String... links)
       throws AgentException {
     AgentFlags flags =
         more.with(Flag.NODE_ID, name)
@@ -34,7 +42,7 @@ final class TestAgents {
             Map.of(), folder, folder.resolve("home"), "host", folder.resolve("none.yaml"));
     SettingsResult result = new SettingsLoader(here).load(flags);
     Settings settings = ((SettingsResult.Loaded) result).settings();
-    return Agent.start(settings, RunningAgents.of(here), Optional.empty());
+    return Agent.startWith(features, settings, RunningAgents.of(here));
   }
 
   /** The answer to a call that must succeed. */

@@ -2,12 +2,11 @@ package io.echofield.swarmkit.feature;
 
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.call.Call;
-import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A part of a node beside its core. A {@link FeatureModule} binds it. It lives as long as the node:
@@ -50,14 +49,9 @@ public interface Feature extends AutoCloseable {
   /** Adds fields to the successful answer of one of the core's calls, such as {@code status}. */
   default void describe(String call, Map<String, Object> answer) {}
 
-  /**
-   * Returns the finished tasks that it still needs, however old they are: no floor may forget them.
-   * Called before each floor, on the node that writes it. Any thread but the node's.
-   *
-   * @param afterArrival the floor leaves the entries that arrived after this number
-   */
-  default Set<TaskKey> neededTasks(long afterArrival) {
-    return Set.of();
+  /** Returns the types of the records that it stores in the ledger. Called once. */
+  default List<RecordType<?>> records() {
+    return List.of();
   }
 
   /** Ends its work while the node and its links still run. Also called if it never started. */

@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.feature;
 
+import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.node.AgentApi;
+import io.echofield.swarmkit.api.record.Records;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Signer;
@@ -47,6 +49,11 @@ public interface FeatureContext {
 
   /** Returns the way to the core, for queries and commands. Not in a hook's constructor. */
   NodeDriver driver();
+
+  /** Returns the replicated records, of the types in {@link Feature#records}. */
+  default Records records() {
+    return new Records(new NodeClient(driver()));
+  }
 
   /** Returns the core's calls, such as {@code overview}. Not in a hook's constructor. */
   AgentApi api();

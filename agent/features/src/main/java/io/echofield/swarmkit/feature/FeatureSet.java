@@ -3,17 +3,15 @@ package io.echofield.swarmkit.feature;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
-import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,11 +21,14 @@ public final class FeatureSet {
   private static final Logger LOG = LoggerFactory.getLogger(FeatureSet.class);
 
   private final List<Feature> features;
+  private final RecordTypes records;
   private final SortedMap<String, Call> calls = new TreeMap<>();
 
-  /** Throws {@link IllegalStateException} if two calls have the same name. */
+  /** Throws {@link IllegalStateException} if two calls or record types have the same name. */
   public FeatureSet(Collection<Feature> features) {
     this.features = List.copyOf(features);
+    this.records =
+        new RecordTypes(features.stream().flatMap(one -> one.records().stream()).toList());
     for (Feature feature : features) {
       for (Call call : feature.calls()) {
         if (calls.put(call.signature().name(), call) != null) {
@@ -66,11 +67,8 @@ public final class FeatureSet {
     features.forEach(feature -> feature.describe(call, answer));
   }
 
-  /** See {@link Feature#neededTasks}. */
-  public Set<TaskKey> neededTasks(long afterArrival) {
-    return features.stream()
-        .flatMap(feature -> feature.neededTasks(afterArrival).stream())
-        .collect(Collectors.toSet());
+  public RecordTypes records() {
+    return records;
   }
 
   /** Stops all, the last one first. */

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
@@ -37,6 +38,7 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Answers calls about tasks. Any thread but the node's own. */
@@ -48,12 +50,19 @@ public final class TaskCalls {
   private final NodeClient client;
   private final AgentInfo info;
   private final KnownActions actions;
+  private final Supplier<RecordTypes> records;
   private final AlarmIndex alarmIndex;
   private final TaskSearch search;
   private final TaskRequests requests;
 
   /** {@code actions}: those of this node. */
-  public TaskCalls(NodeClient client, AgentInfo info, KnownActions actions, AlarmIndex alarmIndex) {
+  public TaskCalls(
+      NodeClient client,
+      AgentInfo info,
+      KnownActions actions,
+      Supplier<RecordTypes> records,
+      AlarmIndex alarmIndex) {
+    this.records = records;
     this.alarmIndex = alarmIndex;
     this.client = client;
     this.info = info;
@@ -334,6 +343,6 @@ public final class TaskCalls {
   /** Returns the documents for one step of the node's thread. */
   public TaskDocuments documentsOf(SwarmNode node) {
     boolean unused = alarmIndex.follow(node); // a pause is shown without its note until then
-    return new TaskDocuments(node, alarmIndex, System.currentTimeMillis());
+    return new TaskDocuments(node, alarmIndex, records.get(), System.currentTimeMillis());
   }
 }

@@ -7,8 +7,8 @@ import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
-import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -113,7 +113,7 @@ public final class TaskChanges {
   }
 
   private static boolean isShown(TaskView task) {
-    return task.counts() && !task.body().action().equals(SettingsTasks.PART);
+    return task.counts() && !InternalTasks.isPart(task);
   }
 
   private static Row document(

@@ -6,10 +6,11 @@ import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.ReasonParts;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.SettingsTasks;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
@@ -36,12 +37,14 @@ public final class TaskDocuments {
 
   private final SwarmNode node;
   private final NodeNames names;
+  private final RecordTypes records;
   private final TaskOrder order;
   private final TaskReasons reasons;
   private final long nowMillis;
   private final EntryDocuments entries;
 
-  public TaskDocuments(SwarmNode node, AlarmIndex alarmIndex, long nowMillis) {
+  public TaskDocuments(SwarmNode node, AlarmIndex alarmIndex, RecordTypes records, long nowMillis) {
+    this.records = records;
     this.node = node;
     this.names = new NodeNames(node);
     this.order = new TaskOrder(node, nowMillis);
@@ -58,9 +61,7 @@ public final class TaskDocuments {
           .task(place.task())
           .filter(filter::fits)
           .filter(task -> !isByRemoved(task))
-          .filter(
-              task ->
-                  filter.action().isPresent() || !task.body().action().equals(SettingsTasks.PART))
+          .filter(task -> filter.action().isPresent() || !InternalTasks.isPart(task))
           .map(this::row)
           .ifPresent(rows::add);
     }
@@ -191,7 +192,9 @@ public final class TaskDocuments {
     document.put("created", Documents.time(task.create().hlc().wallMillis()));
     document.put("updated", Documents.time(task.updated().wallMillis()));
     document.put("reason", task.reason());
-    document.with("summary", new StoredTexts(names).summary(task, nowMillis));
+    document.with(
+        "summary",
+        Optional.of(task).filter(InternalTasks::has).map(any -> records.summary(node, task)));
     Reason reason = reasons.of(task);
     document.put(
         "why",

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
+import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.api.rule.PeerRepairCounts;
 import io.echofield.swarmkit.api.rule.RuleCode;
 import io.echofield.swarmkit.api.rule.RuleReasons;
@@ -200,6 +201,8 @@ class HealthReasonsTest {
             .flatMap(key -> first.core().ledger().task(key).stream())
             .findFirst()
             .orElseThrow();
-    return new TaskDocuments(first.core(), new AlarmIndex(), nowMillis()).why(task);
+    return new TaskDocuments(
+            first.core(), new AlarmIndex(), new RecordTypes(List.of()), nowMillis())
+        .why(task);
   }
 }

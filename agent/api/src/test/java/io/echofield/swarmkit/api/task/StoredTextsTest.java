@@ -4,16 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeNames;
-import io.echofield.swarmkit.core.alarm.Announcement;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** What nodes store for each other, as people read it. */
 class StoredTextsTest {
@@ -56,36 +53,5 @@ class StoredTextsTest {
     assertThat(MessageCatalog.fields(failed)).containsEntry("text", stored);
     assertThat(MessageCatalog.of(TaskCode.TASK_HELPED.reason().with("seen", "nginx_up 1"), "now"))
         .isEqualTo("it helped: nginx is up");
-  }
-
-  @ParameterizedTest
-  @EnumSource(Announcement.State.class)
-  void eachAnnouncementHasWordsOfItsOwn(Announcement.State state) {
-    assertThat(presence(Map.of("machine", VAN, "is", state.word(), "until", "1800000000")))
-        .startsWith("van ")
-        .doesNotContain("1800000000", "_");
-  }
-
-  @Test
-  void unknownOrMissingValuesStillGiveASentence() {
-    assertThat(presence(Map.of("machine", VAN, "is", "later", "until", "9".repeat(30))))
-        .isEqualTo("news about the presence of van");
-    assertThat(presence(Map.of())).isEqualTo("news about the presence of a machine");
-  }
-
-  @Test
-  void sharedSettingsAndSendersAreNamed() {
-    Map<String, String> shared =
-        Map.of("number", "3", "file", "north.yaml", "label", "site=north", "text", "00ff");
-    assertThat(texts.summary("swarm-settings", "base", shared, 0))
-        .isEqualTo("shared settings 3 from north.yaml for site=north");
-    assertThat(texts.summary("swarm-settings", "base", Map.of("number", "4"), 0))
-        .isEqualTo("no more shared settings");
-    assertThat(texts.summary("swarm-notices", "base", Map.of("sends", "yes"), 0))
-        .isEqualTo("base sends alerts");
-  }
-
-  private String presence(Map<String, String> facts) {
-    return texts.summary("swarm-presence", "base", facts, 0);
   }
 }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.alarm.AlarmTasks;
 import io.echofield.swarmkit.core.alarm.Announcement;
@@ -74,7 +75,7 @@ class TaskReasonsTest {
     while (!node.core().ledger().listNext() || !alarmIndex.follow(node.core())) {
       // continues
     }
-    return new TaskDocuments(node.core(), alarmIndex, nowMillis());
+    return new TaskDocuments(node.core(), alarmIndex, new RecordTypes(List.of()), nowMillis());
   }
 
   private Map<String, Object> why(VirtualNode node, TaskId task) {

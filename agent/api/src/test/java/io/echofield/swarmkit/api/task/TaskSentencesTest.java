@@ -3,6 +3,7 @@ package io.echofield.swarmkit.api.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.NodeNames;
+import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.ActionName;
@@ -152,6 +153,9 @@ class TaskSentencesTest {
 
   private TaskDocuments documents(VirtualNode node) {
     return new TaskDocuments(
-        node.core(), new AlarmIndex(), VirtualSwarm.WALL_START_MILLIS + swarm.nowMillis());
+        node.core(),
+        new AlarmIndex(),
+        new RecordTypes(List.of()),
+        VirtualSwarm.WALL_START_MILLIS + swarm.nowMillis());
   }
 }

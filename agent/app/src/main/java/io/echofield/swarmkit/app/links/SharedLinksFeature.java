@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.app.links;
 
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.api.Documents;
@@ -10,16 +9,18 @@ import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.api.record.MemberAnswer;
+import io.echofield.swarmkit.api.record.MemberAnswer.State;
+import io.echofield.swarmkit.api.record.RecordType;
+import io.echofield.swarmkit.api.record.StoredRecord;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.MemberRows;
@@ -28,9 +29,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
@@ -40,11 +38,6 @@ import java.util.function.Supplier;
 public final class SharedLinksFeature implements Feature {
   private static final String CALL = "link.share";
   private static final long LOOK_MILLIS = 2_000;
-
-  /** How long the command waits for the answers of reachable members. */
-  private static final long ANSWERS_MILLIS = 8_000;
-
-  private static final long POLL_MILLIS = 200;
 
   // fixed
   private final Settings settings;
@@ -56,7 +49,7 @@ public final class SharedLinksFeature implements Feature {
 
   // the timer's thread
   private long arrivals = -1;
-  private Optional<SharedAddresses> shared = Optional.empty();
+  private Optional<StoredRecord<SharedAddresses>> shared = Optional.empty();
 
   /**
    * Creates the feature.
@@ -84,7 +77,7 @@ public final class SharedLinksFeature implements Feature {
     }
   }
 
-  private Optional<SharedAddresses> read() {
+  private Optional<StoredRecord<SharedAddresses>> read() {
     client.untilTrue(node -> node.ledger().recentNext());
     return client.ask(SharedAddresses::of);
   }
@@ -97,16 +90,16 @@ public final class SharedLinksFeature implements Feature {
       shared = read();
       arrivals = now;
       // A node that cannot write still dials.
-      shared.ifPresent(
-          given -> answer(given, refuses ? SharedAddresses.REFUSED : SharedAddresses.APPLIED));
+      MemberAnswer answer = new MemberAnswer(refuses ? State.REFUSED : State.APPLIED, "");
+      shared.ifPresent(given -> answer.give(given.key(), client));
     }
     if (!refuses && (had || shared.isPresent())) {
-      List<String> urls = shared.map(SharedAddresses::urls).orElse(List.of());
+      List<String> urls = shared.map(given -> given.value().urls()).orElse(List.of());
       spares
           .orElseThrow()
           .look(
               urls.stream().filter(url -> !leadsHere(url)).toList(),
-              shared.filter(SharedAddresses::replace).isPresent());
+              shared.filter(given -> given.value().replace()).isPresent());
       if (!urls.isEmpty()) {
         timer.plan(LOOK_MILLIS);
       }
@@ -116,15 +109,6 @@ public final class SharedLinksFeature implements Feature {
   private boolean leadsHere(String url) {
     return ownLinks.get().stream()
         .anyMatch(own -> new StoredLink(url).hasKeyOf(new StoredLink(own)));
-  }
-
-  private void answer(SharedAddresses given, String answer) {
-    if (client.ask(
-        node ->
-            node.ledger().mayWrite(node.self())
-                && !answer.equals(given.answers(node).get(node.self())))) {
-      ApiAnswer unused = client.command(new Command.AddNote(given.task(), answer), CALL);
-    }
   }
 
   @Override
@@ -148,18 +132,13 @@ public final class SharedLinksFeature implements Feature {
           Exit.USAGE, "at most " + SharedAddresses.URLS_MAX + " addresses can be shared", "");
     }
     List<String> urls = typed.stream().map(this::pinned).distinct().toList();
-    Optional<SharedAddresses> present = read();
-    if (!present
-        .map(now -> now.urls().equals(urls) && now.replace() == replace)
-        .orElse(urls.isEmpty())) {
-      client.command(SharedAddresses.share(present, urls, replace), CALL).orRefuse();
+    Optional<StoredRecord<SharedAddresses>> present = read();
+    SharedAddresses wanted = new SharedAddresses(urls, replace);
+    if (!present.map(now -> now.value().equals(wanted)).orElse(urls.isEmpty())) {
+      client.write(wanted.share(present));
     }
-    Optional<SharedAddresses> now = read();
-    for (long waited = 0;
-        waited < ANSWERS_MILLIS && spares.isPresent() && awaitsAnswer(now);
-        waited += POLL_MILLIS) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
-    }
+    Optional<StoredRecord<SharedAddresses>> now = read();
+    MemberAnswer.await(() -> spares.isPresent() && awaitsAnswer(now));
     return state(now);
   }
 
@@ -188,38 +167,42 @@ public final class SharedLinksFeature implements Feature {
     return link.text();
   }
 
-  private boolean awaitsAnswer(Optional<SharedAddresses> given) {
+  private boolean awaitsAnswer(Optional<StoredRecord<SharedAddresses>> given) {
     return client.ask(
         node ->
-            members(node, given, "").stream()
+            members(node, given, State.WAITING).stream()
                 .anyMatch(one -> Contact.present(node, one).isPresent()));
   }
 
-  /** Returns the other members with this answer; the empty one is that of those without any. */
+  /** Returns the other members with this answer; those without any are waiting. */
   private static List<Author> members(
-      SwarmNode node, Optional<SharedAddresses> given, String answer) {
-    Map<Author, String> answers = given.map(one -> one.answers(node)).orElse(Map.of());
+      SwarmNode node, Optional<StoredRecord<SharedAddresses>> given, State answer) {
+    Map<Author, MemberAnswer> answers =
+        given.map(one -> MemberAnswer.to(one.key(), node)).orElse(Map.of());
     return node.roster().members().stream()
         .map(Member::author)
         .filter(member -> given.isPresent() && !member.equals(node.self()))
-        .filter(member -> answers.getOrDefault(member, "").equals(answer))
+        .filter(
+            member ->
+                answer
+                    == (answers.containsKey(member) ? answers.get(member).state() : State.WAITING))
         .toList();
   }
 
-  private Row state(Optional<SharedAddresses> given) {
+  private Row state(Optional<StoredRecord<SharedAddresses>> given) {
     return client.ask(
         node ->
             Documents.of(CALL)
-                .with("urls", given.map(SharedAddresses::urls).orElse(List.of()))
-                .with("replace", given.filter(SharedAddresses::replace).isPresent())
-                .with("applied", MemberRows.of(node, members(node, given, SharedAddresses.APPLIED)))
-                .with("refused", MemberRows.of(node, members(node, given, SharedAddresses.REFUSED)))
-                .with("waiting_for", MemberRows.of(node, members(node, given, ""))));
+                .with("urls", given.map(one -> one.value().urls()).orElse(List.of()))
+                .with("replace", given.filter(one -> one.value().replace()).isPresent())
+                .with("applied", MemberRows.of(node, members(node, given, State.APPLIED)))
+                .with("refused", MemberRows.of(node, members(node, given, State.REFUSED)))
+                .with("waiting_for", MemberRows.of(node, members(node, given, State.WAITING))));
   }
 
   @Override
-  public Set<TaskKey> neededTasks(long afterArrival) {
-    return read().map(given -> Set.of(given.task())).orElse(Set.of());
+  public List<RecordType<?>> records() {
+    return List.of(SharedAddresses.TYPE);
   }
 
   @Override

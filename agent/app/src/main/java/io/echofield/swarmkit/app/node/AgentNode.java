@@ -51,6 +51,7 @@ import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.FeatureSet;
 import io.echofield.swarmkit.feature.Timers;
 import io.echofield.swarmkit.feature.shared.ArrivingScripts;
+import io.echofield.swarmkit.feature.shared.NodeConfiguration;
 import io.echofield.swarmkit.feature.shared.SharedFile;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.remedy.ActionCatalog;
@@ -150,7 +151,7 @@ public final class AgentNode implements AutoCloseable {
             new ActionCatalog(catalog.withoutOrders().actions(), () -> this.catalog.orders()),
             live || !Plugins.areInstalled(),
             this::isArriving);
-    this.api = new AgentApi(driver, info, actions, stop);
+    this.api = new AgentApi(driver, info, actions, () -> features().records(), stop);
     this.authority = new Authority(folder.keys(), identity, driver);
     this.features = new FeatureSet(injector.getInstance(NodeComposition.FEATURES));
   }

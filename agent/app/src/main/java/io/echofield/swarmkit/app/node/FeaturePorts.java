@@ -6,6 +6,7 @@ import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.LinkSetting;
@@ -27,7 +28,6 @@ import io.echofield.swarmkit.app.settings.stored.StoredInboxes;
 import io.echofield.swarmkit.broker.LocalClient;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -56,7 +56,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -226,8 +225,8 @@ final class FeaturePorts extends AbstractModule {
       }
 
       @Override
-      public Set<TaskKey> neededTasks(long afterArrival) {
-        return node.features().neededTasks(afterArrival);
+      public RecordTypes records() {
+        return node.features().records();
       }
     };
   }

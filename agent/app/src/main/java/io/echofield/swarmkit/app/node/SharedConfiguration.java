@@ -11,6 +11,7 @@ import io.echofield.swarmkit.app.settings.shared.SharedReader;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.feature.shared.NodeConfiguration;
+import io.echofield.swarmkit.feature.shared.RolloutRemarks;
 import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.feature.shared.SplitText;
@@ -78,7 +79,7 @@ record SharedConfiguration(AgentNode node) implements NodeConfiguration {
             remarks.put(
                 text,
                 Stream.concat(
-                        Stream.of(REPAIRS).filter(any -> layers.repairs(text)),
+                        Stream.of(RolloutRemarks.REPAIRS).filter(any -> layers.repairs(text)),
                         layers.remarks(text).stream())
                     .toList()));
     return remarks;

@@ -15,7 +15,6 @@ import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -56,7 +55,7 @@ public final class AlarmIndex {
   private static final int UNFINISHED_MAX = 1_000;
 
   private final SortedMap<TaskKey, Incident> incidents = new TreeMap<>();
-  private final SortedMap<Author, Speaks> senders = new TreeMap<>();
+  private final SortedMap<Author, Boolean> senders = new TreeMap<>();
   private final SortedMap<Author, SortedMap<Announcement.Subject, Announcement>> announced =
       new TreeMap<>();
 
@@ -87,8 +86,6 @@ public final class AlarmIndex {
   private boolean partial;
 
   private OutdatedRecords outdated = new OutdatedRecords(KEPT_MILLIS);
-
-  private record Speaks(boolean sends, HybridTime at) {}
 
   /** Whether older records may be missing, because the node is still computing its older tasks. */
   public boolean isPartial() {
@@ -211,14 +208,8 @@ public final class AlarmIndex {
           key, (same, each) -> isOld(each, node.now().wallMillis()) ? null : each);
     } else if (action.equals(AlarmTasks.NOTICES)) {
       AlarmTasks.notices(task)
-          .ifPresent(any -> outdated.latest(node, task, "notices " + task.creator()));
-      AlarmTasks.notices(task)
-          .ifPresent(
-              sends ->
-                  senders.merge(
-                      task.creator(),
-                      new Speaks(sends, task.create().hlc()),
-                      (one, other) -> one.at().compareTo(other.at()) > 0 ? one : other));
+          .filter(any -> outdated.latest(node, task, "notices " + task.creator()))
+          .ifPresent(sends -> senders.put(task.creator(), sends));
     } else {
       announced(node, task);
     }
@@ -226,33 +217,29 @@ public final class AlarmIndex {
 
   /** Takes an announcement by the machine itself or by an operator. An open swarm has none. */
   private void announced(SwarmNode node, TaskView task) {
-    Optional<Author> machine =
+    Optional<Author> named =
         AlarmTasks.machine(task)
             .filter(
                 about ->
                     about.equals(task.creator())
                         || node.roster().open()
                         || node.ledger().operator(task.creator()));
-    Optional<Acknowledgement> word = AlarmTasks.known(task);
-    if (machine.isPresent() && word.isPresent()) {
-      outdated.latest(node, task, "known " + machine.get() + " " + word.get().about());
-      known
-          .computeIfAbsent(machine.get(), each -> new TreeMap<>())
-          .merge(
-              word.get().about(),
-              word.get(),
-              (one, other) -> one.at().compareTo(other.at()) > 0 ? one : other);
+    if (named.isEmpty()) {
+      return;
     }
-    Optional<Announcement> what = AlarmTasks.presence(task);
-    if (machine.isPresent() && what.isPresent()) {
-      outdated.latest(node, task, "is " + machine.get() + " " + what.get().state().subject());
-      announced
-          .computeIfAbsent(machine.get(), each -> new TreeMap<>())
-          .merge(
-              what.get().state().subject(),
-              what.get(),
-              (one, other) -> one.at().compareTo(other.at()) > 0 ? one : other);
-    }
+    Author machine = named.get();
+    AlarmTasks.known(task)
+        .filter(word -> outdated.latest(node, task, "known " + machine + " " + word.about()))
+        .ifPresent(
+            word ->
+                known.computeIfAbsent(machine, each -> new TreeMap<>()).put(word.about(), word));
+    AlarmTasks.presence(task)
+        .filter(what -> outdated.latest(node, task, "is " + machine + " " + what.state().subject()))
+        .ifPresent(
+            what ->
+                announced
+                    .computeIfAbsent(machine, each -> new TreeMap<>())
+                    .put(what.state().subject(), what));
   }
 
   /** Returns the records that still apply; call when {@link #follow} has returned true. */
@@ -330,14 +317,14 @@ public final class AlarmIndex {
   /** Returns the nodes that can send alerts, in the order of key IDs. */
   public List<Author> senders() {
     return senders.entrySet().stream()
-        .filter(each -> each.getValue().sends())
+        .filter(each -> each.getValue())
         .map(each -> each.getKey())
         .toList();
   }
 
   /** Returns whether a node has declared that it can or cannot send alerts; empty if neither. */
   Optional<Boolean> speaks(Author author) {
-    return Optional.ofNullable(senders.get(author)).map(Speaks::sends);
+    return Optional.ofNullable(senders.get(author));
   }
 
   /**

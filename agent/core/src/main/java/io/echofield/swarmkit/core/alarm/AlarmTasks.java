@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * Writes and reads the ledger's records about alerts: finished tasks, because every released
@@ -33,9 +34,9 @@ import java.util.TreeMap;
  * </ul>
  */
 public final class AlarmTasks {
-  static final ActionName NOTICES = new ActionName("swarm-notices");
-  static final ActionName ALARM = new ActionName("swarm-alarm");
-  static final ActionName PRESENCE = new ActionName("swarm-presence");
+  public static final ActionName NOTICES = new ActionName("swarm-notices");
+  public static final ActionName ALARM = new ActionName("swarm-alarm");
+  public static final ActionName PRESENCE = new ActionName("swarm-presence");
 
   /** All names of actions. */
   static final List<ActionName> ACTIONS = List.of(NOTICES, ALARM, PRESENCE);
@@ -51,6 +52,14 @@ public final class AlarmTasks {
   private static final String LASTS = "lasts";
 
   private static final String KNOWN = "known";
+
+  private static final Pattern BEFORE_ALERT =
+      Pattern.compile(
+          "^(?:(?:"
+              + LASTS
+              + "|[a-z ]{1,20}(?: [0-9a-f]{"
+              + 2 * Author.BYTES
+              + "}){1,99}); ){1,4}(?=.)");
 
   private AlarmTasks() {}
 
@@ -165,7 +174,12 @@ public final class AlarmTasks {
 
   // ------------------------------------------------------------- reading
 
-  static Optional<Boolean> notices(TaskView task) {
+  /** Returns a note on an incident without its lists of machines, if the alert's text follows. */
+  public static String plain(String note) {
+    return BEFORE_ALERT.matcher(note).replaceFirst("");
+  }
+
+  public static Optional<Boolean> notices(TaskView task) {
     return Optional.ofNullable(task.spec().parameters().get("sends")).map("yes"::equals);
   }
 
@@ -175,7 +189,7 @@ public final class AlarmTasks {
     return named.size() == 1 ? Optional.of(named.get(0)) : Optional.empty();
   }
 
-  static Optional<Announcement> presence(TaskView task) {
+  public static Optional<Announcement> presence(TaskView task) {
     SortedMap<String, String> facts = task.spec().parameters();
     return Announcement.State.of(facts.getOrDefault("is", ""))
         .map(
@@ -204,7 +218,7 @@ public final class AlarmTasks {
                     task.create().hlc()));
   }
 
-  static Optional<Incident> alarm(TaskView task) {
+  public static Optional<Incident> alarm(TaskView task) {
     SortedMap<String, String> facts = task.spec().parameters();
     Optional<Kind> kind =
         List.of(Kind.values()).stream()

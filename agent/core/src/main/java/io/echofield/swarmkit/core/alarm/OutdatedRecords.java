@@ -27,8 +27,8 @@ final class OutdatedRecords {
     this.keptMillis = keptMillis;
   }
 
-  /** Takes a record that replaces all earlier ones about the same subject. */
-  void latest(SwarmNode node, TaskView task, String subject) {
+  /** Takes a record that replaces earlier ones of its subject; returns whether it is the newest. */
+  boolean latest(SwarmNode node, TaskView task, String subject) {
     Latest next = new Latest(task.id().key(), task.create().hlc());
     Latest before = latest.putIfAbsent(subject, next);
     int order = before == null ? 0 : next.at().compareTo(before.at());
@@ -38,6 +38,7 @@ final class OutdatedRecords {
     } else if (order < 0) {
       node.ledger().outdate(next.task());
     }
+    return order >= 0;
   }
 
   /** Takes an incident. */

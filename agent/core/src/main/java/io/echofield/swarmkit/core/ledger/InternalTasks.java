@@ -4,8 +4,12 @@ import io.echofield.swarmkit.core.id.ActionName;
 import java.util.List;
 
 /**
- * The finished tasks in which nodes store alerts, absences, pauses, groups of tasks and shared
- * settings. Lists for people hide them.
+ * The actions that the protocol reserves for records: finished tasks in which nodes store values
+ * for each other. Lists for people hide them. Features declare what they mean, in a {@code
+ * RecordType}.
+ *
+ * <p>These lists are closed: stored {@link TaskRows} depend on them, and a script may have any
+ * other name, such as {@code swarm-update}. New types share the action {@link #RECORD}.
  */
 public final class InternalTasks {
   /** Names the tasks of one command for several machines. */
@@ -14,54 +18,72 @@ public final class InternalTasks {
   /** Continues a group that does not fit into one entry. */
   public static final ActionName GROUP_PART = new ActionName("swarm-group-part");
 
-  /** An operator's request to pause or resume machines. */
-  public static final ActionName PAUSE = new ActionName("swarm-pause");
-
-  /** An operator's question whether members can read encrypted messages. */
-  public static final ActionName ENCRYPT = new ActionName("swarm-encrypt");
-
-  /** How many finished tasks the swarm keeps; members answer that they know floors. */
-  public static final ActionName KEEP = new ActionName("swarm-keep");
-
-  /** The addresses that members dial while they are cut off. */
-  public static final ActionName LINKS = new ActionName("swarm-links");
-
-  private static final String NOTIFY = "swarm-notify";
-
   /**
-   * No prefix decides, because a script may be called {@code swarm-update}. Stored {@link TaskRows}
-   * depend on this list: a change needs a new {@code Ledger.MEMORY_FORMAT}.
+   * The action of typed records (Z-1). Release 3775dedd hides such a task, and its floors keep it,
+   * because it takes it for a part of settings that are still on their way.
    */
-  private static final List<String> ACTIONS =
+  public static final ActionName RECORD = SettingsTasks.PART;
+
+  /** The parameter of a typed record's first task. */
+  public static final String RECORD_TYPE = "type";
+
+  /** The parameter of all tasks of a typed record. */
+  public static final String RECORD_VALUE = "value";
+
+  /** Records by which a person asks for something. */
+  private static final List<String> ORDERS =
+      List.of("swarm-pause", "swarm-keep", "swarm-links", SettingsTasks.HEAD.text());
+
+  private static final List<String> STATES =
       List.of(
           "swarm-alarm",
           "swarm-notices",
-          NOTIFY,
           "swarm-presence",
+          "swarm-encrypt",
           GROUP.text(),
-          GROUP_PART.text(),
-          PAUSE.text(),
-          ENCRYPT.text(),
-          KEEP.text(),
-          LINKS.text(),
-          SettingsTasks.HEAD.text(),
-          SettingsTasks.PART.text());
+          RECORD.text());
+
+  /** Never listed among the {@link Ledger#records}. */
+  private static final List<String> OTHERS = List.of("swarm-notify", GROUP_PART.text());
 
   private InternalTasks() {}
 
-  /** Returns whether a task is internal. A failed one never is, because it needs a person. */
-  public static boolean has(ActionName action, TaskStatus status) {
-    return status != TaskStatus.FAILED && ACTIONS.contains(action.text());
+  /** Returns one of the actions; throws {@link IllegalArgumentException} for any other name. */
+  public static ActionName reserved(String name) {
+    ActionName action = new ActionName(name);
+    if (!has(action, TaskStatus.DONE)) {
+      throw new IllegalArgumentException("a script may have the name " + name);
+    }
+    return action;
   }
 
-  /** Returns whether tasks with this action record a state, which applies however old they are. */
-  public static boolean isRecord(ActionName action) {
-    return ACTIONS.contains(action.text())
-        && !action.text().equals(NOTIFY)
-        && !action.equals(GROUP_PART);
+  /** Returns whether a task is internal. A failed one never is, because it needs a person. */
+  public static boolean has(ActionName action, TaskStatus status) {
+    return status != TaskStatus.FAILED && (isRecord(action) || OTHERS.contains(action.text()));
   }
 
   public static boolean has(TaskView task) {
     return has(task.body().action(), task.status());
+  }
+
+  /** Returns whether tasks with this action record a state, which applies however old they are. */
+  public static boolean isRecord(ActionName action) {
+    return ORDERS.contains(action.text()) || STATES.contains(action.text());
+  }
+
+  /** Whether people must be told if the other nodes may never have seen this record (O-7). */
+  public static boolean isOrder(TaskView task) {
+    return ORDERS.contains(task.body().action().text()) || (isTyped(task.body()) && !isPart(task));
+  }
+
+  /** Whether a task is a typed record, or a part of one. */
+  public static boolean isTyped(Body.Create create) {
+    return create.action().equals(RECORD) && create.spec().parameters().containsKey(RECORD_VALUE);
+  }
+
+  /** Whether a task is a part of settings or of a typed record, which means nothing to people. */
+  public static boolean isPart(TaskView task) {
+    return task.body().action().equals(RECORD)
+        && !task.body().spec().parameters().containsKey(RECORD_TYPE);
   }
 }

@@ -12,7 +12,8 @@ public final class SettingsTasks {
 
   private SettingsTasks() {}
 
-  public static boolean has(ActionName action) {
-    return action.equals(HEAD) || action.equals(PART);
+  public static boolean has(Body.Create create) {
+    return create.action().equals(HEAD)
+        || (create.action().equals(PART) && !InternalTasks.isTyped(create));
   }
 }

@@ -176,10 +176,7 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result reopenTask(Command.ReopenTask reopen) {
-    if (node.ledger
-        .task(reopen.task())
-        .filter(t -> SettingsTasks.has(t.body().action()))
-        .isPresent()) {
+    if (node.ledger.task(reopen.task()).filter(t -> SettingsTasks.has(t.body())).isPresent()) {
       return new Reply.Refused(
           Reply.Refused.Kind.NOT_LEGAL,
           "this task only carries shared settings; to change them: echofield config share");

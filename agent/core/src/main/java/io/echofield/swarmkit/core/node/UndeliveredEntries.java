@@ -8,7 +8,6 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
-import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.StoredFloor;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -101,11 +100,7 @@ final class UndeliveredEntries {
   /** The record of something that was still to take effect is failed, so that people are told. */
   private void record(TaskView task) {
     ActionName action = task.body().action();
-    boolean order =
-        action.equals(SettingsTasks.HEAD)
-            || action.equals(InternalTasks.PAUSE)
-            || action.equals(InternalTasks.LINKS)
-            || action.equals(InternalTasks.KEEP);
+
     SortedMap<String, String> facts = new TreeMap<>();
     facts.put("action", action.text());
     facts.put("status", task.status().word());
@@ -129,7 +124,7 @@ final class UndeliveredEntries {
                 e -> e.body() instanceof Body.Result one ? Stream.of(one.text()) : Stream.empty())
             .reduce((earlier, later) -> later)
             .orElse(task.reason());
-    boolean done = task.settled() && !order;
+    boolean done = task.settled() && !InternalTasks.isOrder(task);
     TaskId unused =
         writer.recordRun(
             new Command.RecordRun(

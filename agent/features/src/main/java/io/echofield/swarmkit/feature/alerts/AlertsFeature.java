@@ -1,23 +1,16 @@
 package io.echofield.swarmkit.feature.alerts;
 
-import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
-import io.echofield.swarmkit.core.alarm.AlarmIndex;
-import io.echofield.swarmkit.core.alarm.RuleAlert;
-import io.echofield.swarmkit.core.alarm.RuleWatch;
+import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** Sends alerts and heartbeats while the node runs, and reports on them. */
 final class AlertsFeature implements Feature {
@@ -75,21 +68,9 @@ final class AlertsFeature implements Feature {
     }
   }
 
-  /** Open and recent incidents, unsent alerts, and the newest announcement on each subject. */
   @Override
-  public Set<TaskKey> neededTasks(long afterArrival) {
-    NodeClient client = new NodeClient(node.driver());
-    // A new index reads all records, and marks those that no longer apply.
-    AlarmIndex index = new AlarmIndex();
-    client.untilTrue(index::follow);
-    Set<TaskKey> needed =
-        new HashSet<>(client.<Collection<TaskKey>>ask(core -> AlarmIndex.records(core.ledger())));
-    if (!index.senders().isEmpty()) {
-      RuleWatch rules = new RuleWatch(Set.of(RuleAlert.Cause.NOTIFY), index, 0);
-      client.untilTrue(rules::catchUp);
-      needed.addAll(rules.queued(System.currentTimeMillis()));
-    }
-    return needed;
+  public List<RecordType<?>> records() {
+    return AlertRecords.TYPES;
   }
 
   @Override

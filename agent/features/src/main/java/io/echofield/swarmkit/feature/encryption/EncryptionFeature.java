@@ -8,10 +8,10 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.record.MemberPoll;
+import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.node.MemberPoll;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -20,7 +20,6 @@ import io.echofield.swarmkit.feature.OnDemandTimer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -58,8 +57,7 @@ final class EncryptionFeature implements Feature {
   }
 
   private <T> T ask(Function<MemberPoll, T> question) {
-    client.untilTrue(core -> core.ledger().recentNext());
-    return client.ask(core -> question.apply(EncryptionPoll.of(core)));
+    return EncryptionPoll.ask(client, question);
   }
 
   @Override
@@ -148,8 +146,8 @@ final class EncryptionFeature implements Feature {
   }
 
   @Override
-  public Set<TaskKey> neededTasks(long afterArrival) {
-    return Set.copyOf(ask(MemberPoll::questions));
+  public List<RecordType<?>> records() {
+    return List.of(EncryptionPoll.TYPE);
   }
 
   @Override

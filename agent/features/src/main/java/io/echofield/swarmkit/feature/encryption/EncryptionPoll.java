@@ -1,20 +1,37 @@
 package io.echofield.swarmkit.feature.encryption;
 
-import io.echofield.swarmkit.core.ledger.InternalTasks;
-import io.echofield.swarmkit.core.node.MemberPoll;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.record.MemberPoll;
+import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /** The question whether members can read encrypted messages (K-17). */
 public final class EncryptionPoll {
+  static final RecordType<Boolean> TYPE =
+      RecordType.released(
+              "swarm-encrypt",
+              RecordType.Writers.OPERATORS,
+              (task, tasks) -> Optional.of(true),
+              facts -> facts.by() + " asked who can read encrypted messages")
+          .keeping(client -> ask(client, MemberPoll::questions));
+
   private EncryptionPoll() {}
 
+  /** Reads the poll once the recent tasks are computed. Any thread but the node's. */
+  static <T> T ask(NodeClient client, Function<MemberPoll, T> question) {
+    client.untilTrue(core -> core.ledger().recentNext());
+    return client.ask(core -> question.apply(of(core)));
+  }
+
   public static MemberPoll of(SwarmNode node) {
-    return new MemberPoll(node, InternalTasks.ENCRYPT, "reads encrypted");
+    return new MemberPoll(node, TYPE, "reads encrypted");
   }
 
   public static Command question() {
-    return new Command.RecordTask(InternalTasks.ENCRYPT, new TreeMap<>());
+    return TYPE.command(Map.of());
   }
 }

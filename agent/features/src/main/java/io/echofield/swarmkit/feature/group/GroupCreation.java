@@ -91,7 +91,7 @@ final class GroupCreation {
               + " machines, one at a time; nothing was changed",
           "confirm it with --yes");
     }
-    TaskKey head = plan.write(request, new GroupWriter(client)::write).key();
+    TaskKey head = plan.write(request, client::write).key();
     for (GroupReader roll : replaced) {
       Row unused =
           runner.between(

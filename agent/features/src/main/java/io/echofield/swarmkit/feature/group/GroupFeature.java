@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.Lookup;
 import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.alarm.AlarmSettings;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
@@ -22,7 +23,6 @@ import io.echofield.swarmkit.feature.OnDemandTimer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Answers the calls about tasks that name several machines or a group, and runs this node's groups.
@@ -153,8 +153,8 @@ final class GroupFeature implements Feature {
   }
 
   @Override
-  public Set<TaskKey> neededTasks(long afterArrival) {
-    return new StoredGroups(node).needed();
+  public List<RecordType<?>> records() {
+    return List.of(GroupPlan.TYPE, GroupPlan.PART);
   }
 
   @Override

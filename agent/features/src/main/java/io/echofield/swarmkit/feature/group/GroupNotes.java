@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.group;
 
+import io.echofield.swarmkit.api.record.PartChain;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -126,12 +127,10 @@ final class GroupNotes {
   /** Returns the notes that end the newest stop, and let the roll pass these machines. */
   List<String> continuing(List<Integer> skipped) {
     List<String> notes = new ArrayList<>();
-    for (int from = 0; from < skipped.size(); from += SKIPPED_MAX) {
+    for (List<Integer> some : PartChain.slices(skipped, SKIPPED_MAX)) {
       // Only the last note continues, so that the roll never sees a part of the list.
       notes.add(
-          skipped.stream()
-              .skip(from)
-              .limit(SKIPPED_MAX)
+          some.stream()
               .map(String::valueOf)
               .collect(Collectors.joining(" ", "continued 0 without ", "")));
     }

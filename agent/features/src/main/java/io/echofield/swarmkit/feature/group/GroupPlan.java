@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.feature.group;
 
+import io.echofield.swarmkit.api.record.PartChain;
+import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -49,12 +51,23 @@ record GroupPlan(
   /** The parameter of the head with the client's request ID. */
   static final String REQUEST = "request";
 
-  private static final String PLAN = "plan";
-  private static final String MORE = "more";
   private static final String PARAMETER = "param.";
 
   /** Enough for the 16,384 peers that a node knows at most. */
-  private static final int PARTS_MAX = 300;
+  private static final PartChain CHAIN =
+      new PartChain(List.of("plan"), Body.TEXT_BYTES_MAX, "more", 300);
+
+  static final RecordType<GroupPlan> TYPE =
+      RecordType.released(
+              InternalTasks.GROUP.text(),
+              RecordType.Writers.MEMBERS,
+              GroupPlan::of,
+              facts -> "tasks for several machines" + facts.after(": ", "action"))
+          .keeping(StoredGroups::needed);
+
+  /** Only its head reads a part, and says how long it is needed. */
+  static final RecordType<Void> PART =
+      RecordType.part(InternalTasks.GROUP_PART, "a part of a list of machines");
 
   boolean isExpired() {
     long notAfter = spec.notAfterSeconds();
@@ -96,20 +109,16 @@ record GroupPlan(
    * @return the head's ID
    */
   TaskId write(Optional<String> request, Function<Command.RecordTask, TaskId> write) {
-    String text = text();
-    SortedMap<String, String> record = new TreeMap<>();
-    int size = Body.TEXT_BYTES_MAX;
-    for (int from = (text.length() - 1) / size * size; ; from -= size) {
-      record.put(PLAN, text.substring(from, Math.min(text.length(), from + size)));
-      if (from == 0) {
-        record.put("action", action.text());
-        request.ifPresent(id -> record.put(REQUEST, id));
-        return write.apply(new Command.RecordTask(InternalTasks.GROUP, record));
-      }
-      record.put(
-          MORE,
-          write.apply(new Command.RecordTask(InternalTasks.GROUP_PART, record)).key().toString());
-    }
+    Map<String, String> head =
+        CHAIN.writeRest(CHAIN.cut(text()), part -> write.apply(PART.command(part)).key());
+    head.put("action", action.text());
+    request.ifPresent(id -> head.put(REQUEST, id));
+    return write.apply(TYPE.command(head));
+  }
+
+  /** Returns the head and its parts. */
+  static List<TaskKey> tasks(TaskView head, Function<TaskKey, Optional<TaskView>> tasks) {
+    return CHAIN.follow(head, tasks).keys();
   }
 
   private String text() {
@@ -140,26 +149,12 @@ record GroupPlan(
    * @param tasks looks up a part
    */
   static Optional<GroupPlan> of(TaskView head, Function<TaskKey, Optional<TaskView>> tasks) {
-    if (!head.body().action().equals(InternalTasks.GROUP)) {
+    if (!TYPE.has(head)) {
       return Optional.empty();
     }
     try {
-      StringBuilder text = new StringBuilder();
-      Optional<TaskView> part = Optional.of(head);
-      for (int i = 0;
-          i < PARTS_MAX
-              && part.filter(one -> one.counts() && one.creator().equals(head.creator()))
-                  .isPresent();
-          i++) {
-        Map<String, String> record = part.get().body().spec().parameters();
-        text.append(record.getOrDefault(PLAN, ""));
-        if (!record.containsKey(MORE)) {
-          return Optional.of(
-              parse(head.body().spec().parameters().getOrDefault("action", ""), text.toString()));
-        }
-        part = tasks.apply(new TaskKey(Bytes.ofHex(record.get(MORE))));
-      }
-      return Optional.empty();
+      String action = head.body().spec().parameters().getOrDefault("action", "");
+      return CHAIN.follow(head, tasks).text().map(text -> parse(action, text));
     } catch (IllegalArgumentException e) {
       return Optional.empty(); // any member can write a task with this action
     }

@@ -112,17 +112,7 @@ final class GroupReader {
   /** Returns the head, its parts and the tasks of the machines. */
   List<TaskKey> tasks() {
     List<TaskKey> all = new ArrayList<>(notes.tasks());
-    all.add(key());
-    client.run(
-        node -> {
-          Optional<GroupPlan> unused =
-              GroupPlan.of(
-                  head,
-                  part -> {
-                    all.add(part);
-                    return entries.task(node, part);
-                  });
-        });
+    all.addAll(client.ask(node -> GroupPlan.tasks(head, part -> entries.task(node, part))));
     return all;
   }
 

@@ -6,9 +6,6 @@ import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.GroupTasks;
-import io.echofield.swarmkit.core.ledger.InternalTasks;
-import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.node.RuleNotification;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.sync.LinkView;
@@ -38,8 +35,6 @@ final class GroupRunner implements AutoCloseable {
   // Head signatures and silence come without an entry, so the pause doubles between these bounds.
   private static final long PAUSE_MILLIS_MIN = 200;
   private static final long PAUSE_MILLIS_MAX = 5_000;
-
-  private static final int PAGE_TASKS = 100;
 
   /** A new agent's first beacons, which name its build, may follow the result of its upgrade. */
   private static final long BUILD_MILLIS_MAX = 60_000;
@@ -115,19 +110,16 @@ final class GroupRunner implements AutoCloseable {
 
   /** Finds the unfinished groups of earlier processes. All others are never listed again. */
   void recover() {
-    TaskFilter heads =
-        new TaskFilter(Optional.empty(), Optional.of(InternalTasks.GROUP), Optional.empty());
-    Optional<TaskSortKey> last = Optional.empty();
-    while (!recovered) {
-      Optional<TaskSortKey> after = last;
-      List<TaskSortKey> page =
-          client.askList(node -> node.ledger().records(heads, after, PAGE_TASKS));
-      List<TaskKey> own = new ArrayList<>();
-      client.inSlices(page, (node, slice) -> slice.forEach(place -> sort(node, place.task(), own)));
-      own.forEach(this::recover);
-      last = page.stream().reduce((one, next) -> next);
-      recovered |= page.size() < PAGE_TASKS;
+    if (recovered) {
+      return;
     }
+    List<TaskKey> own = new ArrayList<>();
+    client.untilAllTasks(node -> node.ledger().listNext());
+    client.eachRecord(
+        GroupPlan.TYPE.action(),
+        (node, head) -> head.creator().equals(node.self()) && own.add(head.id().key()));
+    own.forEach(this::recover);
+    recovered = true;
   }
 
   private synchronized void recover(TaskKey key) {
@@ -135,14 +127,6 @@ final class GroupRunner implements AutoCloseable {
         .filter(group -> !group.isOver())
         .ifPresentOrElse(
             group -> unfinished.putIfAbsent(key, new Watched(group)), () -> forget(key));
-  }
-
-  private static void sort(SwarmNode node, TaskKey key, List<TaskKey> own) {
-    if (node.ledger().task(key).filter(head -> head.creator().equals(node.self())).isPresent()) {
-      own.add(key);
-    } else {
-      node.ledger().outdate(key);
-    }
   }
 
   private void forget(TaskKey key) {
@@ -334,7 +318,7 @@ final class GroupRunner implements AutoCloseable {
               + cause
               + ". See: echofield task show "
               + id;
-      writer.write(new RuleNotification(text, "roll").record());
+      client.write(new RuleNotification(text, "roll").record());
     }
     writer.note(group, group.notes().stopping(cause));
   }

@@ -1,11 +1,10 @@
 package io.echofield.swarmkit.feature.group;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.record.PartChain;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
@@ -19,18 +18,9 @@ import java.util.function.Predicate;
 
 /** Writes the entries of groups. Any thread but the node's own. */
 record GroupWriter(NodeClient client) {
-  /**
-   * Runs a command and returns the ID of its task.
-   *
-   * @throws CallRefusal if the node refuses it
-   */
-  @CanIgnoreReturnValue
-  TaskId write(Command command) {
-    return new TaskId(Bytes.ofHex(client.command(command, "task").orRefuse().text("id")));
-  }
 
   void note(GroupReader group, String text) {
-    write(new Command.AddNote(group.key(), text));
+    client.write(new Command.AddNote(group.key(), text));
   }
 
   /**
@@ -39,9 +29,8 @@ record GroupWriter(NodeClient client) {
    */
   void add(GroupReader group, List<GroupMember> machines) {
     List<Command> commands = new ArrayList<>();
-    for (int from = 0; from < machines.size(); from += GroupNotes.TASKS_MAX) {
-      List<Integer> indexes =
-          machines.stream().skip(from).limit(GroupNotes.TASKS_MAX).map(GroupMember::index).toList();
+    for (List<GroupMember> some : PartChain.slices(machines, GroupNotes.TASKS_MAX)) {
+      List<Integer> indexes = some.stream().map(GroupMember::index).toList();
       List<Command.AddTask> tasks =
           group.plan().after().isEmpty()
               ? indexes.stream()

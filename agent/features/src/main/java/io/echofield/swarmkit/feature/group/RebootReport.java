@@ -114,7 +114,7 @@ final class RebootReport implements ExecutionHook {
           .filter(
               task -> task.status() != TaskStatus.FAILED || task.reason().startsWith("interrupted"))
           .isPresent()) {
-        new GroupWriter(client).write(new Command.AddNote(key, BACK + words[1]));
+        client.write(new Command.AddNote(key, BACK + words[1]));
       }
     }
     Files.delete(file);

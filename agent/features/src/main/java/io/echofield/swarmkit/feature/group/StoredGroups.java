@@ -21,13 +21,13 @@ import java.util.stream.Stream;
 record StoredGroups(FeatureContext node) implements Groups {
   @Override
   public List<List<TaskKey>> all() {
-    return readers().map(GroupReader::tasks).toList();
+    return readers(new NodeClient(node.driver())).map(GroupReader::tasks).toList();
   }
 
   /** Returns what the groups need that still add tasks. */
-  Set<TaskKey> needed() {
+  static Set<TaskKey> needed(NodeClient client) {
     Set<TaskKey> needed = new HashSet<>();
-    for (GroupReader group : readers().filter(one -> !one.isOver()).toList()) {
+    for (GroupReader group : readers(client).filter(one -> !one.isOver()).toList()) {
       needed.addAll(group.tasks());
       group.plan().after().ifPresent(earlier -> needed.add(earlier.key()));
       group.earlier().ifPresent(earlier -> needed.addAll(earlier.tasks()));
@@ -35,8 +35,7 @@ record StoredGroups(FeatureContext node) implements Groups {
     return needed;
   }
 
-  private Stream<GroupReader> readers() {
-    NodeClient client = new NodeClient(node.driver());
+  private static Stream<GroupReader> readers(NodeClient client) {
     List<TaskKey> heads = new ArrayList<>();
     client.eachTask(InternalTasks.GROUP, (core, head) -> heads.add(head.id().key()));
     return heads.stream().flatMap(head -> GroupReader.of(client, head).stream());

@@ -4,14 +4,13 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
-import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,8 +76,8 @@ final class PauseFeature implements Feature {
   }
 
   @Override
-  public Set<TaskKey> neededTasks(long afterArrival) {
-    return receiver.unanswered();
+  public List<RecordType<?>> records() {
+    return List.of(PauseRequest.TYPE);
   }
 
   @Override

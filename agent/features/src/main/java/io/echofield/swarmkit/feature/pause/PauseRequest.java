@@ -1,16 +1,23 @@
 package io.echofield.swarmkit.feature.pause;
 
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.record.MemberAnswer;
+import io.echofield.swarmkit.api.record.RecordFacts;
+import io.echofield.swarmkit.api.record.RecordType;
+import io.echofield.swarmkit.api.record.StoredRecord;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.id.Utf8;
-import io.echofield.swarmkit.core.ledger.Body;
-import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -27,8 +34,14 @@ record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pa
   /** Machines in one task, so that it fits into an entry. */
   static final int MACHINES_MAX = 30;
 
-  static final String APPLIED = "applied";
-  static final String REFUSED = "refused: ";
+  /** A request is needed until all its machines have answered (G-5). */
+  static final RecordType<PauseRequest> TYPE =
+      RecordType.released(
+              "swarm-pause",
+              RecordType.Writers.OPERATORS,
+              (task, tasks) -> Optional.of(of(task)),
+              PauseRequest::summary)
+          .keeping(PauseRequest::unanswered);
 
   private static final int SERVICE_BYTES_MAX = 64;
   private static final int REASON_BYTES_MAX = 200;
@@ -43,11 +56,11 @@ record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pa
         pause.flatMap(Pause::until).map(end -> String.valueOf(end.getEpochSecond())).orElse(""));
     facts.put("reason", Utf8.clip(pause.map(Pause::reason).orElse(""), REASON_BYTES_MAX));
     facts.values().removeIf(String::isEmpty);
-    return new Command.RecordTask(InternalTasks.PAUSE, facts);
+    return TYPE.command(facts);
   }
 
   /** Reads the signed entry that created a task. */
-  static PauseRequest of(TaskView task) {
+  private static PauseRequest of(TaskView task) {
     Map<String, String> facts = task.body().spec().parameters();
     Optional<Instant> until =
         Optional.ofNullable(facts.get("until"))
@@ -63,13 +76,29 @@ record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pa
             .filter(any -> "yes".equals(facts.get("paused"))));
   }
 
-  /** Returns a machine's answer; empty if it has none. */
-  static Optional<String> answer(TaskView task, Author machine) {
-    return task.remarks().stream()
-        .filter(remark -> remark.author().equals(machine))
-        .flatMap(
-            remark ->
-                remark.body() instanceof Body.Note note ? Stream.of(note.text()) : Stream.empty())
-        .findFirst();
+  private static String summary(RecordFacts facts) {
+    return facts.by()
+        + (facts.get("paused").equals("yes") ? " paused " : " resumed ")
+        + facts.named("machines", "machines")
+        + facts.after(": ", "reason");
+  }
+
+  private static List<TaskKey> unanswered(NodeClient client) {
+    List<TaskKey> open = new ArrayList<>();
+    client.eachTask(
+        TYPE.action(),
+        (node, task) ->
+            TYPE.read(node, task)
+                .filter(request -> !awaited(node, request).isEmpty())
+                .ifPresent(request -> open.add(request.key())));
+    return open;
+  }
+
+  /** Returns the members that have not answered a request. On the node's thread. */
+  static List<Author> awaited(SwarmNode node, StoredRecord<PauseRequest> request) {
+    Set<Author> answered = MemberAnswer.to(request.key(), node).keySet();
+    return request.value().machines().stream()
+        .filter(machine -> node.ledger().mayWrite(machine) && !answered.contains(machine))
+        .toList();
   }
 }

@@ -6,28 +6,24 @@ import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.record.MemberAnswer;
+import io.echofield.swarmkit.api.record.PartChain;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
  * Asks other machines to pause or resume, and reports their answers. Any thread but the node's own.
  */
 final class PauseSender {
-  /** Reachable machines answer within some 2 s, unless the link is slow or they are too old. */
-  private static final long ANSWER_NANOS_MAX = TimeUnit.SECONDS.toNanos(8);
 
-  private static final long LOOK_MILLIS = 200;
   private static final String SENT = "sent";
 
   private final FeatureContext node;
@@ -42,24 +38,15 @@ final class PauseSender {
   List<Row> send(MachineChoice choice, Optional<String> service, Optional<Pause> pause) {
     client.run(this::requireOperator);
     List<Author> machines = client.ask(choice::among).machines();
-    List<TaskKey> requests = new ArrayList<>();
-    for (int from = 0; from < machines.size(); from += PauseRequest.MACHINES_MAX) {
-      List<Author> some = machines.stream().skip(from).limit(PauseRequest.MACHINES_MAX).toList();
-      String id =
-          client
-              .command(new PauseRequest(some, service, pause).record(), "agent.pause")
-              .orRefuse()
-              .text("id");
-      requests.add(new TaskId(Bytes.ofHex(id)).key());
+    Map<TaskKey, List<Author>> requests = new LinkedHashMap<>();
+    for (List<Author> some : PartChain.slices(machines, PauseRequest.MACHINES_MAX)) {
+      requests.put(client.write(new PauseRequest(some, service, pause).record()).key(), some);
     }
-    long end = System.nanoTime() + (node.isLive() ? ANSWER_NANOS_MAX : 0);
-    List<Row> rows = answers(requests);
-    while (rows.stream().anyMatch(row -> row.get("state").equals(SENT))
-        && System.nanoTime() - end < 0) {
-      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
-      rows = answers(requests);
-    }
-    return rows;
+    MemberAnswer.await(
+        () ->
+            node.isLive()
+                && answers(requests).stream().anyMatch(row -> row.get("state").equals(SENT)));
+    return answers(requests);
   }
 
   private void requireOperator(SwarmNode core) {
@@ -78,34 +65,30 @@ final class PauseSender {
     }
   }
 
-  private List<Row> answers(List<TaskKey> requests) {
+  private List<Row> answers(Map<TaskKey, List<Author>> requests) {
     List<Row> rows = new ArrayList<>();
-    for (TaskKey key : requests) {
-      client.run(
-          core ->
-              core.ledger()
-                  .task(key)
-                  .ifPresent(
-                      task ->
-                          PauseRequest.of(task)
-                              .machines()
-                              .forEach(machine -> rows.add(row(core, task, machine)))));
-    }
+    requests.forEach(
+        (key, machines) ->
+            client.run(
+                core -> {
+                  Map<Author, MemberAnswer> given = MemberAnswer.to(key, core);
+                  machines.forEach(
+                      one -> rows.add(row(core, one, Optional.ofNullable(given.get(one)))));
+                }));
     return rows;
   }
 
-  private static Row row(SwarmNode core, TaskView request, Author machine) {
+  private static Row row(SwarmNode core, Author machine, Optional<MemberAnswer> answer) {
     boolean isThere =
         machine.equals(core.self())
             || core.board()
                 .view(machine, System.currentTimeMillis())
                 .filter(peer -> peer.state().isThere())
                 .isPresent();
-    String[] answer =
-        PauseRequest.answer(request, machine).orElse(isThere ? SENT : "away").split(": ", 2);
+
     return new Row()
         .with("node", core.nameOf(machine))
-        .with("state", answer[0])
-        .withSaid("detail", answer.length > 1 ? answer[1] : "");
+        .with("state", answer.map(one -> one.state().word()).orElse(isThere ? SENT : "away"))
+        .withSaid("detail", answer.map(MemberAnswer::detail).orElse(""));
   }
 }

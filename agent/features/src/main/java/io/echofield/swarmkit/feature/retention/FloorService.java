@@ -171,8 +171,8 @@ final class FloorService implements AutoCloseable {
     }
 
     @Override
-    public Set<TaskKey> neededTasks(long afterArrival) {
-      return port.neededTasks(afterArrival);
+    public Set<TaskKey> neededTasks() {
+      return port.records().needed(client);
     }
 
     @Override

@@ -50,7 +50,6 @@ final class FloorSurvey {
 
   private long finishedLeft;
   private long oldLeft;
-  private long cut;
   private long readArrival;
   private Optional<TaskKey> readUnsettled = Optional.empty();
 
@@ -60,11 +59,6 @@ final class FloorSurvey {
     this.dead = new DeadTasks(node);
     this.oldLeft = node.ledger().taskCount() - keep;
     this.finishedLeft = oldLeft - node.ledger().openTasks();
-  }
-
-  /** Returns the last arrival that the floor is to cover. */
-  long cut() {
-    return cut;
   }
 
   /** Whether more tasks are to go than one floor takes. */
@@ -97,7 +91,6 @@ final class FloorSurvey {
   private void take(SwarmNode node, Entry entry) {
     boolean isCreate = entry.body() instanceof Body.Create;
     if (finishedLeft > 0 && !node.roster().isAuthority(entry.author())) {
-      cut = readArrival;
       ends.merge(entry.log(), entry.seq(), Math::max);
       entry
           .key()

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.retention;
 
+import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.FloorNotes;
@@ -39,8 +40,8 @@ public final class FloorWriter {
     /** Runs commands; one that is no longer legal is left out, any other refusal throws. */
     void write(List<Command> commands);
 
-    /** See {@link Feature#neededTasks}. */
-    Set<TaskKey> neededTasks(long afterArrival);
+    /** See {@link RecordTypes#needed}. */
+    Set<TaskKey> neededTasks();
 
     /** Returns lists of tasks that are forgotten together or not at all. */
     default List<List<TaskKey>> groups() {
@@ -128,7 +129,7 @@ public final class FloorWriter {
   private Result write(Start start) throws IOException {
     FloorSurvey survey = ask(start, node -> new FloorSurvey(node, start.keep(), tasksMax));
     untilTrue(start, survey::nextOld);
-    Set<TaskKey> needed = new HashSet<>(base.neededTasks(survey.cut()));
+    Set<TaskKey> needed = new HashSet<>(base.neededTasks());
     untilTrue(start, node -> node.ledger().listNext() && survey.nextUnsettled(node));
     needed.addAll(survey.awaited);
     needed.addAll(ask(start, node -> KeepPoll.of(node).questions()));

@@ -1,16 +1,17 @@
 package io.echofield.swarmkit.feature.retention;
 
 import io.echofield.swarmkit.api.Arguments;
-import io.echofield.swarmkit.core.ledger.InternalTasks;
-import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.node.MemberPoll;
+import io.echofield.swarmkit.api.record.MemberPoll;
+import io.echofield.swarmkit.api.record.RecordFacts;
+import io.echofield.swarmkit.api.record.RecordType;
+import io.echofield.swarmkit.api.record.RecordVersion;
+import io.echofield.swarmkit.api.record.StoredRecord;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
-import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 
 /**
  * How many finished tasks the swarm keeps. The task that says so also asks members whether they
@@ -27,16 +28,25 @@ public final class KeepPoll {
   public static final String ANSWER = "knows floors";
 
   private static final String TASKS = "tasks";
-  private static final String NUMBER = "number";
+
+  /** {@link FloorWriter} keeps the questions itself, so that no floor loses the limit. */
+  public static final RecordType<Long> TYPE =
+      RecordType.released(
+              "swarm-keep",
+              RecordType.Writers.OPERATORS,
+              (task, tasks) -> Optional.of(limit(task.body().spec().parameters())),
+              KeepPoll::summary)
+          .numbered()
+          .keeping(client -> List.of());
 
   private KeepPoll() {}
 
   public static MemberPoll of(SwarmNode node) {
-    return new MemberPoll(node, InternalTasks.KEEP, ANSWER);
+    return new MemberPoll(node, TYPE, ANSWER);
   }
 
   public static long tasks(SwarmNode node) {
-    return newest(node).map(task -> number(task, TASKS)).orElse(ALL);
+    return newest(node).map(StoredRecord::value).orElse(ALL);
   }
 
   /** Returns the number of tasks in an argument of a call; empty if it is not given. */
@@ -49,24 +59,22 @@ public final class KeepPoll {
   }
 
   public static Command question(SwarmNode node, long tasks) {
-    long number = newest(node).map(task -> number(task, NUMBER)).orElse(0L) + 1;
-    return new Command.RecordTask(
-        InternalTasks.KEEP,
-        new TreeMap<>(Map.of(TASKS, Long.toString(tasks), NUMBER, Long.toString(number))));
+    long number = RecordVersion.after(newest(node));
+    return TYPE.command(
+        Map.of(TASKS, Long.toString(tasks), RecordType.NUMBER, Long.toString(number)));
   }
 
-  /** By its number, because a clock may be wrong. */
-  private static Optional<TaskView> newest(SwarmNode node) {
-    return of(node).questions().stream()
-        .flatMap(key -> node.ledger().task(key).stream())
-        .max(
-            Comparator.comparingLong((TaskView task) -> number(task, NUMBER))
-                .thenComparing(task -> task.create().hlc())
-                .thenComparing(TaskView::id));
+  private static Optional<StoredRecord<Long>> newest(SwarmNode node) {
+    return TYPE.recent(node, MemberPoll.QUESTIONS_MAX).stream().findFirst();
   }
 
-  private static long number(TaskView task, String name) {
-    String text = task.body().spec().parameters().getOrDefault(name, "");
-    return text.matches("[0-9]{1,12}") ? Long.parseLong(text) : 0;
+  private static long limit(Map<String, String> facts) {
+    String text = facts.getOrDefault(TASKS, "");
+    return text.matches("[0-9]{1,12}") ? Long.parseLong(text) : ALL;
+  }
+
+  private static String summary(RecordFacts facts) {
+    long tasks = limit(facts.all());
+    return "the swarm keeps " + (tasks == ALL ? "all" : tasks) + " finished tasks";
   }
 }

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
@@ -185,6 +186,11 @@ final class RetentionFeature implements Feature {
     } catch (IOException e) {
       return Optional.of(RetentionProblem.ARCHIVE_FAILS.reason().with("text", FileErrors.of(e)));
     }
+  }
+
+  @Override
+  public List<RecordType<?>> records() {
+    return List.of(KeepPoll.TYPE);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.shared;
 
+import io.echofield.swarmkit.api.record.MemberAnswer;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
@@ -32,12 +33,12 @@ public final class ArrivingScripts {
 
   private static boolean mayBeUnreported(
       Rollout share, Author target, ActionName script, SwarmNode node) {
-    RolloutAnswer answer = RolloutAnswer.to(share, node).get(target);
-    if (answer == null || answer.state() == RolloutAnswer.State.WAITING) {
+    MemberAnswer answer = MemberAnswer.to(share.key(), node).get(target);
+    if (answer == null || answer.state() == MemberAnswer.State.WAITING) {
       return true;
     }
-    return answer.says(RolloutAnswer.READ_ALL)
-        && !answer.lacks(script)
+    return RolloutRemarks.hasReadAll(answer)
+        && !RolloutRemarks.lacks(answer, script)
         && node.now().wallMillis() - share.time().wallMillis() < REPORT_MILLIS;
   }
 }

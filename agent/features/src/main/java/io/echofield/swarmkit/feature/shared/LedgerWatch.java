@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.shared;
 
+import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -50,7 +51,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   }
 
   // fixed
-  private final NodeDriver driver;
+  private final NodeClient client;
   private final Job job;
   private final ScriptWait orders;
   private final AtomicBoolean planned = new AtomicBoolean();
@@ -67,7 +68,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   private boolean due;
 
   LedgerWatch(NodeDriver driver, Job job, ScriptWait orders) {
-    this.driver = driver;
+    this.client = new NodeClient(driver);
     this.job = job;
     this.orders = orders;
     thread.setKeepAliveTime(1, TimeUnit.SECONDS);
@@ -97,7 +98,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   private void look() {
     planned.set(false);
     try {
-      Start start = SharedVersions.ask(driver, this::start);
+      Start start = client.ask(this::start);
       due |= start.news();
       boolean concernsOrders = due || !start.orders().isEmpty();
       due = due && !job.run();
@@ -125,8 +126,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
 
   /** Returns whether orders still wait. */
   private boolean release(List<ScriptWait.Order> covered, boolean current) {
-    return SharedVersions.ask(
-        driver,
+    return client.ask(
         node -> {
           Ledger ledger = node.ledger();
           // Settings that arrived during the job close the gap before an order, but do not apply
@@ -165,7 +165,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   /** An entry of a removed member may show which of its other entries are accepted. */
   private static boolean matters(Entry entry, SwarmNode node) {
     return entry.body() instanceof Body.RosterItem
-        || (entry.body() instanceof Body.Create create && SettingsTasks.has(create.action()))
+        || (entry.body() instanceof Body.Create create && SettingsTasks.has(create))
         || node.roster().revoked().containsKey(entry.author());
   }
 

@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.feature.shared;
 
 import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.record.MemberAnswer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.driver.NodeDriver;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,16 +20,21 @@ final class NeededSettings {
 
   private NeededSettings() {}
 
-  static Set<TaskKey> of(NodeDriver driver) {
-    NodeClient client = new NodeClient(driver);
+  static Set<TaskKey> of(NodeClient client) {
     // A part stays until its head is known and goes: that may still be on its way.
     Set<TaskKey> needed = new HashSet<>();
-    client.eachTask(SettingsTasks.PART, (node, part) -> needed.add(part.id().key()));
+    client.eachTask(
+        SettingsTasks.PART,
+        (node, part) -> {
+          if (SettingsTasks.has(part.body())) {
+            needed.add(part.id().key());
+          }
+        });
     client.eachTask(
         SettingsTasks.HEAD,
         (node, head) ->
             Rollout.of(head).ifPresent(share -> share.tasks(node).forEach(needed::remove)));
-    for (List<Rollout> shares : SharedVersions.read(driver).byLabel().values()) {
+    for (List<Rollout> shares : SharedVersions.read(client).byLabel().values()) {
       // A machine that refuses the newest ones goes on with the last that it has applied.
       Set<Author> served = new HashSet<>();
       for (int i = 0; i < shares.size(); i++) {
@@ -43,8 +48,8 @@ final class NeededSettings {
   }
 
   private static List<Author> appliedBy(Rollout share, SwarmNode node) {
-    return RolloutAnswer.to(share, node).entrySet().stream()
-        .filter(answer -> answer.getValue().state() == RolloutAnswer.State.APPLIED)
+    return MemberAnswer.to(share.key(), node).entrySet().stream()
+        .filter(answer -> answer.getValue().state() == MemberAnswer.State.APPLIED)
         .map(Map.Entry::getKey)
         .filter(node.ledger()::mayWrite)
         .toList();

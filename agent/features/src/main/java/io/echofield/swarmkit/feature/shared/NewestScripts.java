@@ -23,7 +23,7 @@ record NewestScripts(FeatureContext context) implements ScriptTexts {
     Map<Author, Set<String>> texts = new TreeMap<>();
     machines.forEach(machine -> texts.put(machine, new TreeSet<>()));
     List<Rollout> layers =
-        SharedVersions.read(context.driver()).byLabel().values().stream()
+        SharedVersions.read(client).byLabel().values().stream()
             .map(shares -> shares.get(0))
             .sorted(Rollout.LAYERS)
             .toList();

@@ -25,9 +25,6 @@ public interface NodeConfiguration {
     }
   }
 
-  /** The first remark about a text whose rules act because of {@code accept.repairs}. */
-  String REPAIRS = "accepted repairs run";
-
   /** Returns the labels in the machine's own file. */
   SortedMap<String, String> labels();
 

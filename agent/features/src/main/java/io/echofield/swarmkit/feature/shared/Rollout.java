@@ -1,16 +1,19 @@
 package io.echofield.swarmkit.feature.shared;
 
+import io.echofield.swarmkit.api.record.PartChain;
+import io.echofield.swarmkit.api.record.RecordFacts;
+import io.echofield.swarmkit.api.record.RecordType;
+import io.echofield.swarmkit.api.record.RecordVersion;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,21 +41,29 @@ record Rollout(
     String file,
     List<TaskKey> parts,
     Optional<TaskKey> lines,
-    Optional<TaskKey> scripts) {
+    Optional<TaskKey> scripts)
+    implements RecordVersion {
+
+  /** The task that announces settings (S-1, S-2). */
+  static final RecordType<Rollout> TYPE =
+      RecordType.released(
+              SettingsTasks.HEAD.text(),
+              RecordType.Writers.OPERATORS,
+              (task, tasks) -> of(task),
+              Rollout::summary)
+          .numbered()
+          .keeping(NeededSettings::of);
+
+  /** Only its rollout reads a part, and says how long it is needed. */
+  static final RecordType<Void> PART =
+      RecordType.part(SettingsTasks.PART, "a part of the shared settings");
+
   /** Parameters that release 05d015c2 ignores. */
   static final String LINES = "lines";
 
   static final String SCRIPTS = "scripts";
 
-  static final long NUMBER_MAX = 999_999_999;
   static final Pattern LABEL = Pattern.compile("[a-z0-9][a-z0-9_.-]{0,31}=\\P{Cntrl}{1,64}");
-
-  /** The same on all nodes, also if two operators chose one number. */
-  static final Comparator<Rollout> NEWEST_FIRST =
-      Comparator.comparingLong(Rollout::number)
-          .thenComparing(Rollout::time)
-          .thenComparing(Rollout::key)
-          .reversed();
 
   /** For all, then for labels with the newest last, then for single nodes. */
   static final Comparator<Rollout> LAYERS =
@@ -67,7 +78,7 @@ record Rollout(
   static SortedMap<String, String> parameters(
       long number, String label, String file, List<TaskKey> parts) {
     SortedMap<String, String> all = new TreeMap<>();
-    all.put("number", Long.toString(number));
+    all.put(RecordType.NUMBER, Long.toString(number));
     all.put("label", label);
     all.put("file", file);
     all.put("text", parts.stream().map(key -> key.bytes().hex()).collect(Collectors.joining(" ")));
@@ -78,10 +89,10 @@ record Rollout(
   /** Reads a task; empty if its parameters are not those of {@link #parameters}. */
   static Optional<Rollout> of(TaskView task) {
     Map<String, String> given = task.body().spec().parameters();
-    String number = given.getOrDefault("number", "");
+    long number = RecordType.number(task);
     String label = given.getOrDefault("label", "");
     String parts = given.getOrDefault("text", "");
-    if (!number.matches("[1-9][0-9]{0,8}")
+    if (number == 0
         || !(label.isEmpty() || LABEL.matcher(label).matches())
         || !PARTS.matcher(parts).matches()) {
       return Optional.empty();
@@ -91,18 +102,21 @@ record Rollout(
             task.id().key(),
             task.creator(),
             task.create().hlc(),
-            Long.parseLong(number),
+            number,
             label,
             given.getOrDefault("file", ""),
-            Stream.of(parts.split(" ")).flatMap(hex -> key(hex).stream()).toList(),
-            key(given.get(LINES)),
-            key(given.get(SCRIPTS))));
+            Stream.of(parts.split(" ")).flatMap(hex -> PartChain.key(hex).stream()).toList(),
+            PartChain.key(given.getOrDefault(LINES, "")),
+            PartChain.key(given.getOrDefault(SCRIPTS, ""))));
   }
 
-  private static Optional<TaskKey> key(String hex) {
-    return Optional.ofNullable(hex)
-        .filter(text -> text.matches("[0-9a-f]{16}"))
-        .map(text -> new TaskKey(Bytes.copyOf(HexFormat.of().parseHex(text))));
+  private static String summary(RecordFacts facts) {
+    return (facts.all().containsKey("text")
+            ? "shared settings"
+                + facts.after(" ", RecordType.NUMBER)
+                + facts.after(" from ", "file")
+            : "no more shared settings")
+        + facts.after(" for ", "label");
   }
 
   boolean isStop() {
@@ -120,7 +134,9 @@ record Rollout(
   /** Returns the content; empty while a part is missing or not verified. On the node's thread. */
   Optional<Decoded<SharedContent>> content(SwarmNode node) {
     List<SortedMap<String, String>> found =
-        parts.stream().flatMap(key -> part(node, key).stream()).toList();
+        parts.stream()
+            .flatMap(key -> PartChain.part(node.ledger().task(key), author).stream())
+            .toList();
     Optional<Decoded<String>> newer = chained(node, lines);
     Optional<Decoded<String>> packed = chained(node, scripts);
     if (isStop()) {
@@ -148,34 +164,18 @@ record Rollout(
   List<TaskKey> tasks(SwarmNode node) {
     List<TaskKey> all = new ArrayList<>(parts);
     all.add(key);
-    for (Optional<TaskKey> first : List.of(lines, scripts)) {
-      Optional<TaskKey> next = first;
-      for (int i = 0; i < TextParts.CHAINED_PARTS_MAX && next.isPresent(); i++) {
-        all.add(next.get());
-        next = part(node, next.get()).flatMap(part -> key(part.get(TextParts.NEXT)));
-      }
-    }
+    Stream.concat(lines.stream(), scripts.stream())
+        .forEach(first -> all.addAll(chain(node, first).keys()));
     return all;
   }
 
   private Optional<Decoded<String>> chained(SwarmNode node, Optional<TaskKey> first) {
-    List<SortedMap<String, String>> found = new ArrayList<>();
-    Optional<TaskKey> next = first;
-    while (next.isPresent() && found.size() < TextParts.CHAINED_PARTS_MAX) {
-      Optional<SortedMap<String, String>> part = part(node, next.get());
-      if (part.isEmpty()) {
-        return Optional.empty();
-      }
-      found.add(part.get());
-      next = key(part.get().get(TextParts.NEXT));
-    }
-    return Optional.of(TextParts.joinChained(found));
+    return first.isEmpty()
+        ? Optional.of(new Decoded.Accepted<>(""))
+        : chain(node, first.get()).text().map(TextParts::joinChained);
   }
 
-  private Optional<SortedMap<String, String>> part(SwarmNode node, TaskKey key) {
-    return node.ledger()
-        .task(key)
-        .filter(task -> task.counts() && task.creator().equals(author))
-        .map(task -> task.body().spec().parameters());
+  private PartChain.Found chain(SwarmNode node, TaskKey first) {
+    return TextParts.CHAINED.follow(first, author, node.ledger()::task);
   }
 }

@@ -6,19 +6,17 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
-import io.echofield.swarmkit.core.ledger.SettingsTasks;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
-import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
-import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.setting.Wording;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Answers {@code config.share} and {@code config.shared}. Any thread but the node's own. */
@@ -38,19 +37,20 @@ final class ShareCalls {
   private static final String NODE = NodeSettings.NODE_LABEL + "=";
 
   private final FeatureContext context;
+  private final NodeClient client;
   private final NodeConfiguration configuration;
 
   ShareCalls(FeatureContext context, NodeConfiguration configuration) {
     this.context = context;
+    this.client = new NodeClient(context.driver());
     this.configuration = configuration;
   }
 
   /** Answers {@code config.shared}. */
   Map<String, Object> shared(Arguments arguments) {
-    NodeDriver driver = closedSwarm();
-    SharedVersions versions = SharedVersions.read(driver);
-    SharedReport report =
-        SharedVersions.ask(driver, node -> new SharedReport(node, context.isLive(), versions));
+    requireClosedSwarm();
+    SharedVersions versions = SharedVersions.read(client);
+    SharedReport report = client.ask(node -> new SharedReport(node, context.isLive(), versions));
     return report.document(configuration);
   }
 
@@ -60,9 +60,9 @@ final class ShareCalls {
    * text with mistakes gets an answer with {@code faults}.
    */
   synchronized Map<String, Object> share(Arguments arguments) {
-    NodeDriver driver = closedSwarm();
-    requireOperator(driver);
-    SharedVersions versions = SharedVersions.read(driver);
+    requireClosedSwarm();
+    requireOperator();
+    SharedVersions versions = SharedVersions.read(client);
     MachineChoice choice = MachineChoice.of(arguments);
     boolean byLabel = choice.labels().size() <= 1 && List.of("*").containsAll(choice.names());
     if (!choice.isEmpty() && arguments.optionalText("label").isPresent()) {
@@ -72,8 +72,7 @@ final class ShareCalls {
     }
     // Released nodes know one label for a text, so each machine gets a head of its own.
     List<String> names =
-        SharedVersions.ask(
-            driver, node -> choice.among(node).machines().stream().map(node::nameOf).toList());
+        client.ask(node -> choice.among(node).machines().stream().map(node::nameOf).toList());
     List<String> changed =
         names.stream()
             .filter(
@@ -104,9 +103,8 @@ final class ShareCalls {
       String label,
       SharedVersions versions,
       Map<Optional<SharedContent>, SortedMap<String, String>> written) {
-    NodeDriver driver = context.driver();
     List<Rollout> earlier = versions.byLabel().getOrDefault(label, List.of());
-    Draft draft = draft(arguments, earlier, driver);
+    Draft draft = draft(arguments, earlier);
     Row document = Documents.of("config.share").with("label", label).with("file", draft.file());
     draft.again().ifPresent(share -> document.put("again", share.number()));
     if (draft.content().isPresent()) {
@@ -121,28 +119,28 @@ final class ShareCalls {
     if (written.containsKey(draft.content())) {
       SortedMap<String, String> head = new TreeMap<>(written.get(draft.content()));
       head.put("label", label);
-      document.put("id", write(driver, SettingsTasks.HEAD, head).toString());
+      document.put("id", write(Rollout.TYPE, head).toString());
     } else if (!arguments.flag("check")) {
       Optional<SplitText> split =
           draft.content().map(content -> configuration.split(content.yaml()));
       List<TaskKey> keys = new ArrayList<>();
       for (SortedMap<String, String> part :
           split.map(text -> TextParts.cut(text.known())).orElse(List.of())) {
-        keys.add(write(driver, SettingsTasks.PART, part));
+        keys.add(write(Rollout.PART, part));
       }
       String name = Utf8.clip(draft.file().replaceFirst(".*/", ""), FILE_BYTES_MAX);
       SortedMap<String, String> head = Rollout.parameters(versions.nextNumber(), label, name, keys);
       split
-          .flatMap(text -> writeChained(driver, text.newer()))
+          .flatMap(text -> writeChained(text.newer()))
           .ifPresent(first -> head.put(Rollout.LINES, first.bytes().hex()));
       draft
           .content()
-          .flatMap(content -> writeScripts(driver, content, earlier))
+          .flatMap(content -> writeScripts(content, earlier))
           .ifPresent(first -> head.put(Rollout.SCRIPTS, first.bytes().hex()));
       written.put(draft.content(), head);
-      document.put("id", write(driver, SettingsTasks.HEAD, head).toString());
+      document.put("id", write(Rollout.TYPE, head).toString());
     }
-    List<String> nodes = SharedVersions.ask(driver, swarm -> SharedReport.names(swarm, label));
+    List<String> nodes = client.ask(swarm -> SharedReport.names(swarm, label));
     boolean isTop = draft.content().isEmpty() || label.startsWith(NODE);
     return document
         .with("nodes", nodes)
@@ -164,7 +162,7 @@ final class ShareCalls {
   }
 
   private boolean isKnown(String label) {
-    return !SharedVersions.ask(context.driver(), node -> SharedReport.names(node, label)).isEmpty();
+    return !client.ask(node -> SharedReport.names(node, label)).isEmpty();
   }
 
   /**
@@ -175,7 +173,7 @@ final class ShareCalls {
    */
   private record Draft(String file, Optional<SharedContent> content, Optional<Rollout> again) {}
 
-  private static Draft draft(Arguments arguments, List<Rollout> earlier, NodeDriver driver) {
+  private Draft draft(Arguments arguments, List<Rollout> earlier) {
     // Before the first text, nothing was shared.
     if (arguments.flag("stop") || (arguments.flag("previous") && earlier.size() < 2)) {
       if (earlier.isEmpty() || earlier.get(0).isStop()) {
@@ -188,7 +186,7 @@ final class ShareCalls {
       return new Draft(file, Optional.of(content), Optional.empty());
     }
     Rollout before = earlier.get(1);
-    Optional<SharedContent> content = SharedVersions.ask(driver, before::intactContent);
+    Optional<SharedContent> content = client.ask(before::intactContent);
     if (content.isEmpty()) {
       throw failure("this machine lacks the text of settings " + before.number(), "share its file");
     }
@@ -205,13 +203,13 @@ final class ShareCalls {
           configuration.fileFault(
               draft.file(), "too long: at most 32 kB, and 10 kB when compressed; remove comments"));
     } else if (bytes(String.join("", content.scripts().values())) > SharedContent.SCRIPTS_BYTES_MAX
-        || TextParts.cutChained(content.packedScripts()).size() > TextParts.CHAINED_PARTS_MAX) {
+        || TextParts.cutChained(content.packedScripts()).size() > TextParts.CHAINED.partsMax()) {
       return List.of(
           configuration.fileFault(
               draft.file(),
               "its scripts are too long: together at most 60 kB, and 30 kB when compressed; let a short script fetch the rest"));
     }
-    Set<String> offered = SharedVersions.ask(context.driver(), ShareCalls::offered);
+    Set<String> offered = client.ask(ShareCalls::offered);
     NodeConfiguration.Checked checked =
         configuration.check(
             draft.file(),
@@ -230,14 +228,13 @@ final class ShareCalls {
   }
 
   /** Returns the first part. Scripts that this node has just shared do not travel again. */
-  private static Optional<TaskKey> writeScripts(
-      NodeDriver driver, SharedContent content, List<Rollout> earlier) {
+  private Optional<TaskKey> writeScripts(SharedContent content, List<Rollout> earlier) {
     return earlier.stream()
         .limit(2)
-        .filter(share -> SharedVersions.ask(driver, node -> hasScripts(share, content, node)))
+        .filter(share -> client.ask(node -> hasScripts(share, content, node)))
         .findFirst()
         .flatMap(Rollout::scripts)
-        .or(() -> writeChained(driver, content.packedScripts()));
+        .or(() -> writeChained(content.packedScripts()));
   }
 
   private static boolean hasScripts(Rollout share, SharedContent content, SwarmNode node) {
@@ -248,16 +245,13 @@ final class ShareCalls {
             .equals(Optional.of(content.scripts()));
   }
 
-  /** Writes the last part first, so that each can name the next; returns the first. */
-  private static Optional<TaskKey> writeChained(NodeDriver driver, String text) {
-    List<SortedMap<String, String>> parts = TextParts.cutChained(text);
-    Optional<TaskKey> next = Optional.empty();
-    for (int i = parts.size() - 1; i >= 0; i--) {
-      SortedMap<String, String> part = parts.get(i);
-      next.ifPresent(key -> part.put(TextParts.NEXT, key.bytes().hex()));
-      next = Optional.of(write(driver, SettingsTasks.PART, part));
-    }
-    return next;
+  /** Returns the first part; none for an empty text. */
+  private Optional<TaskKey> writeChained(String text) {
+    Function<Map<String, String>, TaskKey> part = facts -> write(Rollout.PART, facts);
+    return Optional.of(text)
+        .filter(any -> !text.isEmpty())
+        .map(TextParts::cutChained)
+        .map(parts -> part.apply(TextParts.CHAINED.writeRest(parts, part)));
   }
 
   /** Returns the actions that members offer to tasks. */
@@ -286,22 +280,21 @@ final class ShareCalls {
     return label;
   }
 
-  private NodeDriver closedSwarm() {
+  private void requireClosedSwarm() {
     if (context.swarmTitle().isEmpty()) {
       throw new CallRefusal(
           Exit.DENIED,
           "this swarm is open, so anyone could change your machines",
           "close it first: echofield swarm create TITLE");
     }
-    return context.driver();
   }
 
-  private static void requireOperator(NodeDriver driver) {
+  private void requireOperator() {
     List<Member> operators =
-        SharedVersions.ask(driver, node -> node.roster().members()).stream()
+        client.ask(node -> node.roster().members()).stream()
             .filter(member -> member.may(Capability.OPERATOR))
             .toList();
-    Author self = SharedVersions.ask(driver, SwarmNode::self);
+    Author self = client.ask(SwarmNode::self);
     if (operators.stream().noneMatch(member -> member.author().equals(self))) {
       throw new CallRefusal(
           Exit.DENIED,
@@ -313,10 +306,8 @@ final class ShareCalls {
     }
   }
 
-  private static TaskKey write(
-      NodeDriver driver, ActionName action, SortedMap<String, String> parameters) {
-    Reply.Result result =
-        NodeAnswers.await(driver.command(new Command.RecordTask(action, parameters)));
+  private TaskKey write(RecordType<?> type, Map<String, String> parameters) {
+    Reply.Result result = NodeAnswers.await(context.driver().command(type.command(parameters)));
     if (result instanceof Reply.Refused refused) {
       throw new CallRefusal(Exit.CANNOT_CREATE, "nothing was shared: " + refused.reason(), "");
     }

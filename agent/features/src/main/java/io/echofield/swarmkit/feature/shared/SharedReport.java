@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.shared;
 
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.record.MemberAnswer;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Peer;
@@ -113,7 +114,7 @@ final class SharedReport {
     row.put("complete", read.isPresent());
     row.put("text", content.yaml());
     row.put("scripts", content.scripts());
-    Map<Author, RolloutAnswer> answers = RolloutAnswer.to(share, node);
+    Map<Author, MemberAnswer> answers = MemberAnswer.to(share.key(), node);
     row.put(
         "nodes",
         members(node)
@@ -129,14 +130,14 @@ final class SharedReport {
   }
 
   private Map<String, Object> machine(
-      Member member, Rollout share, SharedContent content, Optional<RolloutAnswer> answer) {
+      Member member, Rollout share, SharedContent content, Optional<MemberAnswer> answer) {
 
     Optional<PeerView> view = node.board().view(member.author(), nowMillis);
     String state =
         answer.map(one -> one.state().word()).orElseGet(() -> silence(view, member, share));
-    String detail = answer.map(RolloutAnswer::remarks).orElse("");
+    String detail = answer.map(RolloutRemarks::forPeople).orElse("");
     if (view.flatMap(PeerView::peer).filter(Peer::hasFirstVersion).isPresent()
-        && answer.filter(one -> one.says(RolloutAnswer.READ_ALL)).isPresent()
+        && answer.filter(RolloutRemarks::hasReadAll).isPresent()
         && PARALLEL.matcher(content.yaml()).find()) {
       detail += (detail.isEmpty() ? "" : "; ") + "its release ignores parallel";
     }
@@ -145,16 +146,16 @@ final class SharedReport {
         .with("state", state)
         .with("detail", detail)
         .with("outdated", answer.filter(one -> isOutdated(one, share)).isPresent())
-        .with("repairs", answer.filter(one -> one.says(NodeConfiguration.REPAIRS)).isPresent())
+        .with("repairs", answer.filter(RolloutRemarks::repairs).isPresent())
         .with("mode", node.card(member.author()).map(Card::remediation).orElse(""))
         .with("version", view.flatMap(PeerView::peer).map(Peer::version));
   }
 
   /** Whether a machine has applied the text without seeing its scripts and schedules. */
-  private static boolean isOutdated(RolloutAnswer answer, Rollout share) {
+  private static boolean isOutdated(MemberAnswer answer, Rollout share) {
     return share.lines().isPresent()
-        && answer.state() == RolloutAnswer.State.APPLIED
-        && !answer.says(RolloutAnswer.READ_ALL);
+        && answer.state() == MemberAnswer.State.APPLIED
+        && !RolloutRemarks.hasReadAll(answer);
   }
 
   /** Returns why a machine has not answered. */

@@ -3,13 +3,12 @@ package io.echofield.swarmkit.feature.shared;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
-import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Shares settings, and applies those of operators while a member of a closed swarm runs. */
 final class SharedSettingsFeature implements Feature {
@@ -61,8 +60,8 @@ final class SharedSettingsFeature implements Feature {
   }
 
   @Override
-  public Set<TaskKey> neededTasks(long afterArrival) {
-    return NeededSettings.of(node.driver());
+  public List<RecordType<?>> records() {
+    return List.of(Rollout.TYPE, Rollout.PART);
   }
 
   @Override

@@ -1,16 +1,15 @@
 package io.echofield.swarmkit.feature.shared;
 
 import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.record.MemberAnswer;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.core.node.event.Command;
-import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,13 +42,14 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
   // fixed
   private final FeatureContext context;
   private final NodeDriver driver;
+  private final NodeClient client;
   private final NodeConfiguration configuration;
   private final LedgerWatch watch;
 
   // the thread of the watch
   private final Map<String, String> failures = new TreeMap<>();
   private final Set<String> failedTogether = new TreeSet<>();
-  private final Map<TaskKey, String> notes = new TreeMap<>();
+  private final Map<TaskKey, MemberAnswer> given = new TreeMap<>();
   private final Set<TaskKey> logged = new TreeSet<>();
   private boolean lacksScripts;
 
@@ -67,6 +67,7 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
     this.stored = SharedFile.read(context.dataDir());
     this.inForce = stored.texts();
     this.driver = context.driver();
+    this.client = new NodeClient(driver);
     this.watch = new LedgerWatch(driver, this, orders);
     orders.onWaiting(watch::lookSoon);
   }
@@ -89,10 +90,10 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
   @Override
   public boolean run() throws IOException, InterruptedException {
     lacksScripts = false;
-    SharedVersions versions = SharedVersions.read(driver);
+    SharedVersions versions = SharedVersions.read(client);
     versions.ignored().stream().filter(share -> logged.add(share.key())).forEach(this::logIgnored);
     SortedMap<Rollout, SharedText> wanted = new TreeMap<>(Rollout.LAYERS);
-    Map<Rollout, RolloutAnswer> answers = new LinkedHashMap<>();
+    Map<Rollout, MemberAnswer> answers = new LinkedHashMap<>();
     for (List<Rollout> shares : versions.byLabel().values()) {
       if (Rollout.isFor(shares.get(0).label(), context.name().text(), configuration.labels())) {
         choose(shares, wanted, answers);
@@ -103,8 +104,8 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
         wanted.values().stream().filter(text -> !text.yaml().isEmpty()).toList();
     boolean same = texts.equals(stored.texts()) && texts.equals(inForce);
     if (!same && NodeAnswers.await(driver.acts())) {
-      RolloutAnswer waits =
-          new RolloutAnswer(RolloutAnswer.State.WAITING, "an action is still running");
+      MemberAnswer waits =
+          new MemberAnswer(MemberAnswer.State.WAITING, "an action is still running");
       // A stop that is carried out has no text in force either.
       wanted
           .values()
@@ -122,27 +123,26 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
     if (!wanted.isEmpty()) {
       Map<SharedText, List<String>> all = configuration.remarks(texts);
       wanted.forEach(
-          (share, text) -> {
-            List<String> remarks = new ArrayList<>(all.getOrDefault(text, List.of()));
-            share.lines().ifPresent(any -> remarks.add(0, RolloutAnswer.READ_ALL));
-            answers.put(
-                share, new RolloutAnswer(RolloutAnswer.State.APPLIED, String.join("; ", remarks)));
-          });
+          (share, text) ->
+              answers.put(
+                  share,
+                  RolloutRemarks.applied(
+                      share.lines().isPresent(), all.getOrDefault(text, List.of()))));
     }
     return answer(answers);
   }
 
   /** Finds the newest usable one of the texts for a label; refuses the newest if it is not. */
   private void choose(
-      List<Rollout> shares, Map<Rollout, SharedText> wanted, Map<Rollout, RolloutAnswer> refused) {
+      List<Rollout> shares, Map<Rollout, SharedText> wanted, Map<Rollout, MemberAnswer> refused) {
     for (Rollout share : shares) {
-      Optional<Decoded<SharedContent>> read = SharedVersions.ask(driver, share::content);
+      Optional<Decoded<SharedContent>> read = client.ask(share::content);
       if (read.isEmpty()) {
         lacksScripts |= share.scripts().isPresent();
         continue;
       }
       SharedContent content = read.get().fold(good -> good, reason -> SharedContent.NONE);
-      String by = SharedVersions.ask(driver, swarm -> swarm.nameOf(share.author()));
+      String by = client.ask(swarm -> swarm.nameOf(share.author()));
       SharedText text =
           new SharedText(
               share.key().toString(),
@@ -156,7 +156,7 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
         wanted.put(share, text);
         return;
       } else if (share.equals(shares.get(0))) {
-        refused.put(share, new RolloutAnswer(RolloutAnswer.State.REFUSED, fault.get()));
+        refused.put(share, new MemberAnswer(MemberAnswer.State.REFUSED, fault.get()));
       }
     }
   }
@@ -217,34 +217,25 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
 
   private void awaitCycle() throws InterruptedException {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TRIAL_SECONDS_MAX);
-    while (!SharedVersions.ask(driver, SwarmNode::hasChecked) && System.nanoTime() < end) {
+    while (!client.ask(SwarmNode::hasChecked) && System.nanoTime() < end) {
       Thread.sleep(TRIAL_LOOK_MILLIS);
     }
   }
 
   /** Writes the answers that the ledger does not have yet; returns false if it could not. */
-  private boolean answer(Map<Rollout, RolloutAnswer> answers) {
-    for (Map.Entry<Rollout, RolloutAnswer> each : answers.entrySet()) {
-      Rollout share = each.getKey();
-      String note = each.getValue().note();
-      if (!note.equals(notes.get(share.key()))
-          && SharedVersions.ask(driver, n -> lacks(n, share, note))) {
-        Command add = new Command.AddNote(share.key(), note);
-        if (NodeAnswers.await(driver.command(add)) instanceof Reply.Refused) {
-          return false;
-        }
+  private boolean answer(Map<Rollout, MemberAnswer> answers) {
+    for (Map.Entry<Rollout, MemberAnswer> each : answers.entrySet()) {
+      TaskKey share = each.getKey().key();
+      MemberAnswer answer = RolloutRemarks.fitting(each.getValue());
+      if (!answer.equals(given.get(share)) && !answer.give(share, client)) {
+        return false;
       }
-      notes.put(share.key(), note);
+      given.put(share, answer);
     }
     return true;
   }
 
-  private static boolean lacks(SwarmNode node, Rollout share, String note) {
-    RolloutAnswer last = RolloutAnswer.to(share, node).get(node.self());
-    return node.ledger().mayWrite(node.self()) && (last == null || !last.note().equals(note));
-  }
-
-  private static Reason problem(Map.Entry<Rollout, RolloutAnswer> refused) {
+  private static Reason problem(Map.Entry<Rollout, MemberAnswer> refused) {
     return SharedProblem.SHARED_SETTINGS_REFUSED
         .reason()
         .with("number", refused.getKey().number())
@@ -252,7 +243,7 @@ public final class SharedSettingsService implements LedgerWatch.Job, AutoCloseab
   }
 
   private void logIgnored(Rollout share) {
-    String by = SharedVersions.ask(driver, swarm -> swarm.nameOf(share.author()));
+    String by = client.ask(swarm -> swarm.nameOf(share.author()));
     LOG.warn("shared-settings=ignored by={} reason=\"it is not an operator\"", by);
   }
 

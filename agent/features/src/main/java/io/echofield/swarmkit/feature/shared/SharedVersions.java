@@ -1,21 +1,16 @@
 package io.echofield.swarmkit.feature.shared;
 
-import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.record.RecordVersion;
+import io.echofield.swarmkit.api.record.StoredRecord;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.ledger.SettingsTasks;
-import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.driver.NodeDriver;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -26,31 +21,26 @@ import java.util.stream.Collectors;
  * @param ignored the newest one of each member that is no operator
  */
 record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
-  /** Tasks that are read in one step of the node's thread. */
-  private static final int PAGE_TASKS = 100;
 
   private static final int RECENT_TASKS = 16;
 
   /** Enough for all parts of the largest text; a backlog must not hold up the node. */
   private static final int RECENT_STEPS_MAX = 8;
 
-  private static final TaskFilter HEADS =
-      new TaskFilter(Optional.empty(), Optional.of(SettingsTasks.HEAD), Optional.empty());
-
   /** Reads the ledger in small steps. Any thread but the node's own. */
-  static SharedVersions read(NodeDriver driver) {
-    while (!ask(driver, node -> node.ledger().listNext())) {
-      if (ask(driver, node -> node.ledger().lacksRoom())) {
-        throw new IllegalStateException("the disk has no room for the index of tasks");
-      }
-    }
-    SortedSet<Rollout> shares = new TreeSet<>(Rollout.NEWEST_FIRST);
+  static SharedVersions read(NodeClient client) {
+    SortedSet<Rollout> shares = new TreeSet<>(RecordVersion.NEWEST_FIRST);
     Map<Author, Rollout> ignored = new TreeMap<>();
-    List<TaskSortKey> page = List.of();
-    do {
-      Optional<TaskSortKey> after = page.stream().reduce((one, next) -> next);
-      page = ask(driver, node -> page(node, after, PAGE_TASKS, shares, ignored));
-    } while (page.size() == PAGE_TASKS);
+    client.eachTask(
+        Rollout.TYPE.action(),
+        (node, task) -> {
+          Rollout.TYPE.read(node, task).ifPresent(share -> shares.add(share.value()));
+          if (task.counts()
+              && !Rollout.TYPE.isWriter(node, task.creator())
+              && node.roster().member(task.creator()).isPresent()) {
+            Rollout.of(task).ifPresent(share -> ignored.putIfAbsent(share.author(), share));
+          }
+        });
     return new SharedVersions(List.copyOf(shares), List.copyOf(ignored.values()));
   }
 
@@ -61,38 +51,9 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
     while (steps < RECENT_STEPS_MAX && !node.ledger().recentNext()) {
       steps++;
     }
-    SortedSet<Rollout> shares = new TreeSet<>(Rollout.NEWEST_FIRST);
-    List<TaskSortKey> unused = page(node, Optional.empty(), RECENT_TASKS, shares, new TreeMap<>());
-    return new SharedVersions(List.copyOf(shares), List.of());
-  }
-
-  private static List<TaskSortKey> page(
-      SwarmNode node,
-      Optional<TaskSortKey> after,
-      int tasksMax,
-      Set<Rollout> shares,
-      Map<Author, Rollout> ignored) {
-    List<TaskSortKey> page = node.ledger().page(HEADS, after, tasksMax);
-    for (TaskSortKey place : page) {
-      Optional<Rollout> share =
-          node.ledger()
-              .task(place.task())
-              .filter(task -> HEADS.fits(task) && task.counts())
-              .flatMap(Rollout::of)
-              // A stolen key must leave a higher number to the operators that remain.
-              .filter(
-                  one -> one.number() < Rollout.NUMBER_MAX || node.ledger().mayWrite(one.author()));
-      if (share.isPresent() && node.ledger().operator(share.get().author())) {
-        shares.add(share.get());
-      } else if (share.isPresent() && node.roster().member(share.get().author()).isPresent()) {
-        ignored.putIfAbsent(share.get().author(), share.get());
-      }
-    }
-    return page;
-  }
-
-  static <T> T ask(NodeDriver driver, Function<SwarmNode, T> question) {
-    return NodeAnswers.await(driver.query(question));
+    return new SharedVersions(
+        Rollout.TYPE.recent(node, RECENT_TASKS).stream().map(StoredRecord::value).toList(),
+        List.of());
   }
 
   /** Returns for each label all that was shared for it, the newest first. */
@@ -110,6 +71,6 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
   }
 
   long nextNumber() {
-    return shares.isEmpty() ? 1 : Math.min(Rollout.NUMBER_MAX, shares.get(0).number() + 1);
+    return RecordVersion.after(shares.stream().findFirst());
   }
 }

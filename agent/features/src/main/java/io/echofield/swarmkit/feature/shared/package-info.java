@@ -3,7 +3,7 @@
  *
  * <p>{@code ShareCalls} writes a text into the ledger, cut by {@code TextParts}. On each machine
  * {@code SharedVersions} finds the texts there, and {@code SharedSettingsService} applies them,
- * keeps them in {@code SharedFile} and writes an {@code RolloutAnswer}. {@code SharedReport} lists
+ * keeps them in {@code SharedFile} and writes a {@code MemberAnswer}. {@code SharedReport} lists
  * the answers. {@code ScriptWait} keeps orders from overtaking their scripts.
  */
 package io.echofield.swarmkit.feature.shared;

@@ -106,11 +106,7 @@ final class MovedPuts implements Feature {
                 Optional.of(machine.author()),
                 List.of(),
                 earlier.filter(any -> sent.equals(task)).map(id -> moved.getOrDefault(id, id)));
-        TaskId id =
-            added.computeIfAbsent(
-                sent.body().salt(),
-                salt ->
-                    new TaskId(Bytes.ofHex(client.command(again, "task").orRefuse().text("id"))));
+        TaskId id = added.computeIfAbsent(sent.body().salt(), salt -> client.write(again));
         moved.put(task.id(), id);
         // The last one first, so that a repetition still finds what each task waits for.
         cancels.add(

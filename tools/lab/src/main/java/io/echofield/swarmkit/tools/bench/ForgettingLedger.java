@@ -6,7 +6,6 @@ import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskId;
-import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.feature.retention.ArchiveFolder;
 import io.echofield.swarmkit.feature.retention.KeepPoll;
 import io.echofield.swarmkit.machine.FolderRemoval;
@@ -135,7 +134,7 @@ final class ForgettingLedger implements Benchmark {
             joiner.name() + " has answered",
             WAIT_MILLIS_MAX,
             () -> base.ask("swarm.keep", Map.of()).docs("waiting_for").size() == 1);
-        Map<String, Object> question = Map.of("action", InternalTasks.KEEP.text());
+        Map<String, Object> question = Map.of("action", KeepPoll.TYPE.action().text());
         String id = base.ask("task.list", question).docs("tasks").get(0).text("id");
         load.note(new TaskId(Bytes.ofHex(id)).key(), KeepPoll.ANSWER);
       }

@@ -260,7 +260,7 @@ final class FloorsOnDiskTest {
     }
 
     @Override
-    public Set<TaskKey> neededTasks(long afterArrival) {
+    public Set<TaskKey> neededTasks() {
       return Set.of();
     }
   }

@@ -27,6 +27,7 @@ import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.feature.shared.RolloutRemarks;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.PrecautionPolicy;
@@ -224,19 +225,16 @@ public final class SharedLayers {
   }
 
   private void scriptsAndSchedules(SharedReader.Read read, SharedText text) {
-    List<String> all = new ArrayList<>();
-    read.scripts().forEach(script -> all.add("the script " + script.name()));
-    if (read.schedules() > 0) {
-      all.add("the schedules");
-    }
-    if (all.isEmpty()) {
+    List<ActionName> names = read.scripts().stream().map(ScriptList.Listed::name).toList();
+    if (names.isEmpty() && read.schedules() == 0) {
       return;
     }
-    String lack = "lacks " + String.join(", ", all) + ": ";
-    if (sharing.keeps(REMEDIATION)) {
-      said.add(lack + "it keeps its own " + REMEDIATION);
-    } else if (!sharing.scripts()) {
-      said.add(lack + "its owner can allow that with sudo echofield config accept scripts");
+    if (sharing.keeps(REMEDIATION) || !sharing.scripts()) {
+      String why =
+          sharing.keeps(REMEDIATION)
+              ? "it keeps its own " + REMEDIATION
+              : "its owner can allow that with sudo echofield config accept scripts";
+      said.add(RolloutRemarks.lacksAll(names, read.schedules() > 0, why));
     } else {
       said.addAll(scripts.add(read.scripts(), text, name -> known.containsKey(name)));
       if (read.schedules() > 0) {

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.app.OrderSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.feature.shared.RolloutRemarks;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.host.ScriptFolder;
@@ -56,7 +57,7 @@ final class SharedScripts {
         chosen.put(
             ScriptList.KEY + "." + name, new EffectiveSetting(good.value().help(), script.at()));
       } else {
-        remarks.add("the script " + name + " is left out: " + order.fold(any -> "", why -> why));
+        remarks.add(RolloutRemarks.leftOut(name, order.fold(any -> "", why -> why)));
       }
     }
     return remarks;

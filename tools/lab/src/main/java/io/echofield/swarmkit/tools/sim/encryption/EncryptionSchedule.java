@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.sim.encryption;
 
+import io.echofield.swarmkit.api.record.MemberPoll;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.RosterChange;
 import io.echofield.swarmkit.app.membership.keys.RosterComposer;
@@ -9,7 +10,6 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
-import io.echofield.swarmkit.core.node.MemberPoll;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.NodeParts;
 import io.echofield.swarmkit.core.node.event.Event;

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.sim.encryption;
 
+import io.echofield.swarmkit.api.record.MemberPoll;
 import io.echofield.swarmkit.app.membership.keys.KeyRequests;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
@@ -11,7 +12,6 @@ import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Entry;
-import io.echofield.swarmkit.core.node.MemberPoll;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.feature.encryption.EncryptionPoll;

@@ -91,7 +91,7 @@ final class VirtualBase implements FloorWriter.Base, Archive {
   }
 
   @Override
-  public Set<TaskKey> neededTasks(long afterArrival) {
+  public Set<TaskKey> neededTasks() {
     return Set.of();
   }
 

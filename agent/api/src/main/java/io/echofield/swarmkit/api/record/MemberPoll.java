@@ -1,14 +1,12 @@
-package io.echofield.swarmkit.core.node;
+package io.echofield.swarmkit.api.record;
 
-import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
-import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskSortKey;
+import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +21,7 @@ import java.util.stream.Stream;
  */
 public final class MemberPoll {
   /** The newest ones. Each side of a partition may have asked. */
-  private static final int QUESTIONS_MAX = 16;
+  public static final int QUESTIONS_MAX = 16;
 
   private static final int ENTRIES_MAX = 32_768;
 
@@ -34,23 +32,13 @@ public final class MemberPoll {
   /**
    * Reads the questions; {@code Ledger.recentNext} must have returned true.
    *
-   * @param action of the finished tasks that ask
+   * @param question the type of the records that ask
    * @param answer the text of the notes that answer
    */
-  public MemberPoll(SwarmNode node, ActionName action, String answer) {
+  public MemberPoll(SwarmNode node, RecordType<?> question, String answer) {
     this.node = node;
     this.answer = answer;
-    TaskFilter asking = new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty());
-    this.questions =
-        node.ledger().records(asking, Optional.empty(), QUESTIONS_MAX).stream()
-            .map(TaskSortKey::task)
-            .filter(
-                key ->
-                    node.ledger()
-                        .task(key)
-                        .filter(task -> task.counts() && node.ledger().operator(task.creator()))
-                        .isPresent())
-            .toList();
+    this.questions = question.recent(node, QUESTIONS_MAX).stream().map(StoredRecord::key).toList();
   }
 
   public List<TaskKey> questions() {

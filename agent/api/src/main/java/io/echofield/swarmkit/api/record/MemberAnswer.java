@@ -1,0 +1,84 @@
+package io.echofield.swarmkit.api.record;
+
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * What a member says about a record, in a note on its task.
+ *
+ * @param detail for people; may be empty
+ */
+public record MemberAnswer(State state, String detail) {
+  /** Reachable members answer within some 2 s, unless the link is slow or they are too old. */
+  private static final long AWAITED_MILLIS_MAX = 8_000;
+
+  private static final long LOOK_MILLIS = 200;
+
+  /** The first word of the note. */
+  public enum State {
+    APPLIED,
+    WAITING,
+    REFUSED;
+
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** Returns the text of the note. */
+  public String note() {
+    return state.word() + (detail.isEmpty() ? "" : ": " + detail);
+  }
+
+  private static Optional<MemberAnswer> of(Entry entry) {
+    String[] words = (entry.body() instanceof Body.Note note ? note.text() : "").split(": ", 2);
+    return Stream.of(State.values())
+        .filter(state -> state.word().equals(words[0]))
+        .findFirst()
+        .map(state -> new MemberAnswer(state, words.length > 1 ? words[1] : ""));
+  }
+
+  /**
+   * Returns the newest answer of each member. Reads the live entries, because a task's state has
+   * only the newest 64 notes of all members together. On the node's thread.
+   */
+  public static Map<Author, MemberAnswer> to(TaskKey record, SwarmNode node) {
+    Map<Author, MemberAnswer> answers = new TreeMap<>();
+    node.ledger().reader().live(record).stream()
+        .map(StoredEntry::entry)
+        .sorted(Comparator.comparing(Entry::hlc))
+        .forEach(entry -> of(entry).ifPresent(answer -> answers.put(entry.author(), answer)));
+    return answers;
+  }
+
+  /** Writes this node's answer, unless the ledger has it. Returns false if the node refused. */
+  public boolean give(TaskKey record, NodeClient client) {
+    return client.ask(
+            node ->
+                !node.ledger().mayWrite(node.self()) || equals(to(record, node).get(node.self())))
+        || !client.command(new Command.AddNote(record, note()), "answer").isError();
+  }
+
+  /** Waits some seconds at most, while a reachable member has not answered. */
+  public static void await(BooleanSupplier isMissing) {
+    long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(AWAITED_MILLIS_MAX);
+    while (System.nanoTime() - end < 0 && isMissing.getAsBoolean()) {
+      LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
+    }
+  }
+}

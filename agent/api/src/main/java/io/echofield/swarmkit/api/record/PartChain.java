@@ -1,0 +1,110 @@
+package io.echofield.swarmkit.api.record;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/**
+ * Splits a text that does not fit into one entry among the parameters of several tasks, and joins
+ * it again. Each part may name the next one.
+ *
+ * @param values the parameters of a part that have a piece of the text, in their order
+ * @param characters of each piece; the text must be ASCII
+ * @param next the parameter with the key of the next part
+ * @param partsMax readers follow no further
+ */
+public record PartChain(List<String> values, int characters, String next, int partsMax) {
+  /**
+   * What a ledger has of a chain.
+   *
+   * @param keys also that of the first missing part
+   * @param text empty while a part is missing or not verified
+   */
+  public record Found(List<TaskKey> keys, Optional<String> text) {}
+
+  /** Returns the parameters of each part: at least one, perhaps more than {@link #partsMax}. */
+  public List<SortedMap<String, String>> cut(String text) {
+    List<SortedMap<String, String>> parts = new ArrayList<>();
+    for (int i = 0; i == 0 || i * characters < text.length(); i++) {
+      if (i % values.size() == 0) {
+        parts.add(new TreeMap<>());
+      }
+      String piece = text.substring(i * characters, Math.min(text.length(), (i + 1) * characters));
+      parts.get(parts.size() - 1).put(values.get(i % values.size()), piece);
+    }
+    return parts;
+  }
+
+  /** Returns the text of parts. */
+  public String join(List<SortedMap<String, String>> parts) {
+    StringBuilder text = new StringBuilder();
+    parts.forEach(part -> values.forEach(name -> text.append(part.getOrDefault(name, ""))));
+    return text.toString();
+  }
+
+  /**
+   * Writes all parts but the first, beginning with the last, so that none is without its successor.
+   * Returns the first part, for the caller to write.
+   */
+  public Map<String, String> writeRest(
+      List<SortedMap<String, String>> parts, Function<Map<String, String>, TaskKey> write) {
+    for (int i = parts.size() - 1; i > 0; i--) {
+      parts.get(i - 1).put(next, write.apply(parts.get(i)).bytes().hex());
+    }
+    return parts.get(0);
+  }
+
+  /** Reads the chain that begins in a task. */
+  public Found follow(TaskView first, Function<TaskKey, Optional<TaskView>> tasks) {
+    TaskKey own = first.id().key();
+    return follow(
+        own, first.creator(), key -> key.equals(own) ? Optional.of(first) : tasks.apply(key));
+  }
+
+  /** Reads a chain of an author. */
+  public Found follow(TaskKey first, Author author, Function<TaskKey, Optional<TaskView>> tasks) {
+    List<TaskKey> keys = new ArrayList<>();
+    List<SortedMap<String, String>> parts = new ArrayList<>();
+    Optional<TaskKey> key = Optional.of(first);
+    while (key.isPresent() && keys.size() < partsMax) {
+      keys.add(key.get());
+      Optional<SortedMap<String, String>> part = part(tasks.apply(key.get()), author);
+      if (part.isEmpty()) {
+        return new Found(keys, Optional.empty());
+      }
+      parts.add(part.get());
+      key = key(part.get().getOrDefault(next, ""));
+    }
+    return new Found(keys, Optional.of(join(parts)));
+  }
+
+  /** Returns the parameters of a part, if it is verified and this author wrote it. */
+  public static Optional<SortedMap<String, String>> part(Optional<TaskView> task, Author author) {
+    return task.filter(one -> one.counts() && one.creator().equals(author))
+        .map(one -> one.body().spec().parameters());
+  }
+
+  /** Reads a parameter that names a part. */
+  public static Optional<TaskKey> key(String hex) {
+    return hex.matches("[0-9a-f]{16}")
+        ? Optional.of(new TaskKey(Bytes.ofHex(hex)))
+        : Optional.empty();
+  }
+
+  /** Splits a list whose pieces stand for themselves, such as the machines of a request. */
+  public static <T> List<List<T>> slices(List<T> all, int max) {
+    List<List<T>> slices = new ArrayList<>();
+    for (int from = 0; from < all.size(); from += max) {
+      slices.add(all.subList(from, Math.min(all.size(), from + max)));
+    }
+    return slices;
+  }
+}

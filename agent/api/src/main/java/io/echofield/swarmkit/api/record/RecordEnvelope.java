@@ -1,0 +1,123 @@
+package io.echofield.swarmkit.api.record;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Writes and reads the tasks of all types of {@link RecordType#of} (Z-1 to Z-3). */
+final class RecordEnvelope {
+  static final int VALUE_BYTES_MAX = 32_768;
+  static final int SUBJECT_BYTES_MAX = 128;
+
+  private static final String SUBJECT = "subject";
+
+  /** Enough for {@link #VALUE_BYTES_MAX} in base64. */
+  private static final PartChain CHAIN =
+      new PartChain(List.of(InternalTasks.RECORD_VALUE), Body.TEXT_BYTES_MAX, "next", 86);
+
+  private RecordEnvelope() {}
+
+  /** Writes the parts of a value with {@code write}, and returns the parameters of its head. */
+  static Map<String, String> head(
+      String type,
+      String subject,
+      long number,
+      MessageLite value,
+      Function<Map<String, String>, TaskKey> write) {
+    String letters = Base64.getUrlEncoder().withoutPadding().encodeToString(value.toByteArray());
+    Map<String, String> head = CHAIN.writeRest(CHAIN.cut(letters), write);
+    head.put(InternalTasks.RECORD_TYPE, type);
+    head.put(SUBJECT, subject);
+    head.put(RecordType.NUMBER, Long.toString(number));
+    return head;
+  }
+
+  /** Returns the name of a head's type; empty for any other task. */
+  static String type(TaskView task) {
+    return ofHead(task, InternalTasks.RECORD_TYPE);
+  }
+
+  static String subject(TaskView task) {
+    return ofHead(task, SUBJECT);
+  }
+
+  private static String ofHead(TaskView task, String parameter) {
+    return InternalTasks.isTyped(task.body())
+        ? task.body().spec().parameters().getOrDefault(parameter, "")
+        : "";
+  }
+
+  static <T> Optional<T> value(
+      TaskView head, Function<TaskKey, Optional<TaskView>> tasks, Parser<T> parser) {
+    Optional<String> letters = CHAIN.follow(head, tasks).text();
+    try {
+      return letters.isEmpty()
+          ? Optional.empty()
+          : Optional.of(parser.parseFrom(Base64.getUrlDecoder().decode(letters.get())));
+    } catch (IllegalArgumentException | InvalidProtocolBufferException e) {
+      return Optional.empty(); // any member can write such a task
+    }
+  }
+
+  /** Returns {@code TYPE SUBJECT: WORDS}; {@code words}: empty if the value cannot be read. */
+  static String summary(TaskView task, Optional<String> words) {
+    return type(task).isEmpty()
+        ? "a part of a record"
+        : (type(task) + " " + subject(task)).strip()
+            + ": "
+            + words.orElse("a record that this node cannot read");
+  }
+
+  /**
+   * Returns the tasks that a floor must keep. A record that this node cannot read stays until its
+   * author replaces it, since other nodes may know its type.
+   *
+   * @param wanted what the known types need
+   */
+  static Set<TaskKey> needed(NodeClient client, List<RecordType<?>> known, Set<TaskKey> wanted) {
+    // A part stays until its head is known and goes: that may still be on its way.
+    Set<TaskKey> needed = new HashSet<>();
+    List<StoredRecord<Head>> heads = new ArrayList<>();
+    client.eachTask(
+        InternalTasks.RECORD,
+        (node, task) -> {
+          if (!task.counts() || !InternalTasks.isTyped(task.body())) {
+            return;
+          }
+          needed.add(task.id().key());
+          if (!type(task).isEmpty()) {
+            PartChain.Found parts = CHAIN.follow(task, node.ledger()::task);
+            boolean isRead = known.stream().anyMatch(type -> type.read(node, task).isPresent());
+            Head head = new Head(type(task), parts.keys(), parts.text().isPresent(), isRead);
+            heads.add(RecordType.stored(node, task, RecordType.number(task), head));
+          }
+        });
+    heads.sort(RecordVersion.NEWEST_FIRST);
+    Set<List<Object>> replaced = new HashSet<>();
+    for (StoredRecord<Head> head : heads) {
+      List<Object> place = List.of(head.value().type(), head.subject(), head.author());
+      if (!wanted.contains(head.key()) && (head.value().isRead() || replaced.contains(place))) {
+        head.value().tasks().forEach(needed::remove);
+      }
+      if (head.value().isComplete()) {
+        replaced.add(place);
+      }
+    }
+    return needed;
+  }
+
+  private record Head(String type, List<TaskKey> tasks, boolean isComplete, boolean isRead) {}
+}

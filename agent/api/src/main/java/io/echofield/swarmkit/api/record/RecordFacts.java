@@ -1,0 +1,47 @@
+package io.echofield.swarmkit.api.record;
+
+import io.echofield.swarmkit.api.NodeNames;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The parameters of a released type's record, for its summary. Any node may have written them, so
+ * each value may be missing or unknown.
+ *
+ * @param by the name of the author
+ */
+public record RecordFacts(Map<String, String> all, String by, NodeNames names) {
+  private static final Pattern KEY = Pattern.compile("\\b[0-9a-f]{" + 2 * Author.BYTES + "}\\b");
+
+  static RecordFacts of(SwarmNode node, TaskView task) {
+    NodeNames names = new NodeNames(node);
+    return new RecordFacts(task.spec().parameters(), names.of(task.creator()), names);
+  }
+
+  /** Returns a value, or an empty text. */
+  public String get(String name) {
+    return all.getOrDefault(name, "");
+  }
+
+  /** Returns words and a value; nothing if the value is missing. */
+  public String after(String words, String name) {
+    return all.containsKey(name) ? words + all.get(name) : "";
+  }
+
+  /** Returns a value with names in place of keys. */
+  public String named(String name, String ifMissing) {
+    return withNames(all.getOrDefault(name, ifMissing), names);
+  }
+
+  /** Returns a text with names in place of keys. */
+  public static String withNames(String text, NodeNames names) {
+    return KEY.matcher(text)
+        .replaceAll(
+            key -> Matcher.quoteReplacement(names.of(new Author(Bytes.ofHex(key.group())))));
+  }
+}

@@ -1,0 +1,181 @@
+package io.echofield.swarmkit.api.record;
+
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.TaskFilter;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * All that a node knows about one type of record. A feature creates it with {@link #of}, and lists
+ * it in {@code Feature.records}. Only the signed entry that created a record's task is read, so
+ * nothing that happens to the task later changes the record.
+ *
+ * @param name empty for a released type, which has an action of its own
+ * @param hasNumbers whether the highest number wins; otherwise each record stands for itself
+ * @param summary returns its line in {@code task list --all}
+ * @param retention empty: the records in {@link Records#current} are needed
+ */
+public record RecordType<T>(
+    ActionName action,
+    String name,
+    Writers writers,
+    boolean hasNumbers,
+    Reader<T> reader,
+    BiFunction<SwarmNode, TaskView, String> summary,
+    Optional<Retention> retention) {
+
+  /** The parameter with {@link RecordVersion#number}. */
+  public static final String NUMBER = "number";
+
+  /** Who may write a type. Readers ignore the records of all others. */
+  public enum Writers {
+    /** A subject has one value, which any operator replaces. An open swarm has no operators. */
+    OPERATORS,
+    /** Each member has its own value for a subject, until it is removed from the swarm. */
+    MEMBERS
+  }
+
+  /** Decodes a record. */
+  public interface Reader<T> {
+    /** Returns empty if the task is malformed, or if {@code tasks} lacks one of its parts. */
+    Optional<T> read(TaskView task, Function<TaskKey, Optional<TaskView>> tasks);
+  }
+
+  /** Says how long records are needed. */
+  public interface Retention {
+    /** Returns the tasks that no floor may forget now. Any thread but the node's. */
+    Collection<TaskKey> needed(NodeClient client);
+  }
+
+  /**
+   * Declares a type whose values are protobuf messages. The newest value of a subject wins, and
+   * stays in the ledger however old it is.
+   *
+   * @param name up to 32 letters a-z, digits and hyphens; it is stored, so it can never change
+   * @param words describes a value to people, in a few words
+   */
+  public static <T extends MessageLite> RecordType<T> of(
+      String name, Parser<T> parser, Writers writers, Function<T, String> words) {
+    if (!ActionName.isLegal(name)) {
+      throw new IllegalArgumentException(
+          "a record type's name has 1 to 32 letters a-z, digits and hyphens, but was " + name);
+    }
+    Reader<T> reader = (task, tasks) -> RecordEnvelope.value(task, tasks, parser);
+    return new RecordType<>(
+        InternalTasks.RECORD,
+        name,
+        writers,
+        true,
+        reader,
+        (node, task) ->
+            RecordEnvelope.summary(task, reader.read(task, node.ledger()::task).map(words)),
+        Optional.empty());
+  }
+
+  /** Declares a type that has one of the actions of {@link InternalTasks}, and its own format. */
+  public static <T> RecordType<T> released(
+      String action, Writers writers, Reader<T> reader, Function<RecordFacts, String> summary) {
+    return new RecordType<>(
+        InternalTasks.reserved(action),
+        "",
+        writers,
+        false,
+        reader,
+        (node, task) -> summary.apply(RecordFacts.of(node, task)),
+        Optional.empty());
+  }
+
+  /** Declares the further parts of a released type, which reads them and says which are needed. */
+  public static RecordType<Void> part(ActionName action, String summary) {
+    return RecordType.<Void>released(
+            action.text(), Writers.MEMBERS, (task, tasks) -> Optional.empty(), facts -> summary)
+        .keeping(client -> List.of());
+  }
+
+  /** Returns this type with a {@link #NUMBER} in each record. */
+  public RecordType<T> numbered() {
+    return new RecordType<>(action, name, writers, true, reader, summary, retention);
+  }
+
+  /** Returns this type with its own rule for what a floor must keep. */
+  public RecordType<T> keeping(Retention rule) {
+    return new RecordType<>(action, name, writers, hasNumbers, reader, summary, Optional.of(rule));
+  }
+
+  /** Whether a task has this type, whoever wrote it. */
+  public boolean has(TaskView task) {
+    return name.isEmpty()
+        ? task.body().action().equals(action) && !InternalTasks.isTyped(task.body())
+        : RecordEnvelope.type(task).equals(name);
+  }
+
+  /** Whether an author may write this type, or might when it was removed. */
+  public boolean isWriter(SwarmNode node, Author author) {
+    return writers == Writers.MEMBERS || node.ledger().operator(author);
+  }
+
+  /** Returns the record in a task, if it is valid and complete. On the node's thread. */
+  public Optional<StoredRecord<T>> read(SwarmNode node, TaskView task) {
+    Author author = task.creator();
+    long number = hasNumbers ? number(task) : 0;
+    // A stolen key must leave a higher number to the operators that remain.
+    boolean isLast = number == RecordVersion.NUMBER_MAX && !node.ledger().mayWrite(author);
+    if (!has(task)
+        || !task.counts()
+        || !isWriter(node, author)
+        || (hasNumbers && number == 0)
+        || isLast) {
+      return Optional.empty();
+    }
+    return reader.read(task, node.ledger()::task).map(value -> stored(node, task, number, value));
+  }
+
+  static <T> StoredRecord<T> stored(SwarmNode node, TaskView task, long number, T value) {
+    return new StoredRecord<>(
+        task.id().key(),
+        task.creator(),
+        node.nameOf(task.creator()),
+        task.create().hlc(),
+        number,
+        RecordEnvelope.subject(task),
+        value);
+  }
+
+  /** Returns the {@link #NUMBER} of a task; 0 if it has no legal one. */
+  public static long number(TaskView task) {
+    String text = task.body().spec().parameters().getOrDefault(NUMBER, "");
+    return text.matches("[1-9][0-9]{0,8}") ? Long.parseLong(text) : 0;
+  }
+
+  /**
+   * Returns the records among the latest tasks of a released type, the winner first. On the node's
+   * thread, after {@code Ledger.recentNext}.
+   */
+  public List<StoredRecord<T>> recent(SwarmNode node, int tasksMax) {
+    TaskFilter filter = new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty());
+    return node.ledger().records(filter, Optional.empty(), tasksMax).stream()
+        .flatMap(place -> node.ledger().task(place.task()).stream())
+        .flatMap(task -> read(node, task).stream())
+        .sorted(RecordVersion.NEWEST_FIRST)
+        .toList();
+  }
+
+  /** Returns the command that writes one task of this type. */
+  public Command.RecordTask command(Map<String, String> parameters) {
+    return new Command.RecordTask(action, new TreeMap<>(parameters));
+  }
+}

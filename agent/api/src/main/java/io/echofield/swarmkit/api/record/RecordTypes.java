@@ -1,0 +1,46 @@
+package io.echofield.swarmkit.api.record;
+
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The types that the features of a node declare. */
+public record RecordTypes(List<RecordType<?>> all) {
+  /** Throws {@link IllegalStateException} if a type is declared twice. */
+  public RecordTypes {
+    Set<String> names = new HashSet<>();
+    for (RecordType<?> type : all) {
+      if (!names.add(type.action() + " " + type.name())) {
+        throw new IllegalStateException(
+            "two features declare " + type.action() + " " + type.name());
+      }
+    }
+  }
+
+  /** Returns what an internal task says to people. On the node's thread. */
+  public String summary(SwarmNode node, TaskView task) {
+    return all.stream()
+        .filter(type -> type.has(task))
+        .findFirst()
+        .map(type -> type.summary().apply(node, task))
+        .orElseGet(() -> RecordEnvelope.summary(task, Optional.empty()));
+  }
+
+  /** Returns the finished tasks that no floor may forget. Any thread but the node's. */
+  public Set<TaskKey> needed(NodeClient client) {
+    Set<TaskKey> needed = new HashSet<>();
+    for (RecordType<?> type : all) {
+      type.retention()
+          .ifPresentOrElse(
+              rule -> needed.addAll(rule.needed(client)),
+              () -> new Records(client).current(type).forEach(one -> needed.add(one.key())));
+    }
+    needed.addAll(RecordEnvelope.needed(client, all, needed));
+    return needed;
+  }
+}

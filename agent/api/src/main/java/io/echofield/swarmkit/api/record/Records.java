@@ -1,0 +1,100 @@
+package io.echofield.swarmkit.api.record;
+
+import com.google.protobuf.MessageLite;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.id.Utf8;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** Reads and writes the records of this node's ledger. Any thread but the node's own. */
+public record Records(NodeClient client) {
+  /**
+   * Returns the newest record of each subject; if each member has its own, the newest of each
+   * member. They are sorted by subject, then by the name of the author.
+   */
+  public <T> List<StoredRecord<T>> current(RecordType<T> type) {
+    boolean ofEach = type.writers() == RecordType.Writers.MEMBERS;
+    List<StoredRecord<T>> all = new ArrayList<>();
+    client.untilAllTasks(node -> node.ledger().listNext());
+    client.eachRecord(
+        type.action(),
+        (node, task) -> {
+          type.read(node, task)
+              .filter(one -> !ofEach || node.ledger().mayWrite(one.author()))
+              .ifPresent(all::add);
+          return !InternalTasks.isPart(task);
+        });
+    all.sort(RecordVersion.NEWEST_FIRST);
+    List<StoredRecord<T>> current = new ArrayList<>();
+    List<TaskKey> replaced = new ArrayList<>();
+    Map<String, Set<Author>> authors = new HashMap<>();
+    for (StoredRecord<T> one : all) {
+      Set<Author> newer = authors.computeIfAbsent(one.subject(), subject -> new HashSet<>());
+      if (!newer.add(one.author())) {
+        replaced.add(one.key());
+      } else if (ofEach || newer.size() == 1) {
+        current.add(one);
+      }
+    }
+    // So the cost of the next call does not grow with the past.
+    client.inSlices(replaced, (node, slice) -> slice.forEach(node.ledger()::outdate));
+    current.sort(
+        Comparator.<StoredRecord<T>, String>comparing(StoredRecord::subject)
+            .thenComparing(StoredRecord::by));
+    return current;
+  }
+
+  /**
+   * Stores a value durably, unless the subject has it already. All members get it, also those that
+   * are away now.
+   *
+   * @param subject up to 128 bytes; may be empty
+   * @param value up to 32 kB
+   * @throws CallRefusal if this node may not write the type, or cannot write
+   */
+  public <T extends MessageLite> void write(RecordType<T> type, String subject, T value) {
+    Author self = client.ask(SwarmNode::self);
+    if (!client.ask(node -> node.ledger().mayWrite(self) && type.isWriter(node, self))) {
+      throw new CallRefusal(
+          Exit.DENIED,
+          "only "
+              + type.writers().name().toLowerCase(Locale.ROOT)
+              + " of a closed swarm can write "
+              + type.name(),
+          "see who they are: echofield swarm members");
+    } else if (!Utf8.clip(subject, RecordEnvelope.SUBJECT_BYTES_MAX).equals(subject)
+        || value.getSerializedSize() > RecordEnvelope.VALUE_BYTES_MAX) {
+      throw new CallRefusal(
+          Exit.USAGE,
+          "too long: " + type.name() + " has at most 32 kB, and its subject 128 bytes",
+          "");
+    }
+    Optional<StoredRecord<T>> present =
+        current(type).stream()
+            .filter(one -> one.subject().equals(subject))
+            .filter(
+                one -> type.writers() == RecordType.Writers.OPERATORS || one.author().equals(self))
+            .findFirst();
+    if (present.filter(one -> one.value().equals(value)).isEmpty()) {
+      Function<Map<String, String>, TaskKey> task =
+          facts -> client.write(type.command(facts)).key();
+      TaskKey unused =
+          task.apply(
+              RecordEnvelope.head(type.name(), subject, RecordVersion.after(present), value, task));
+    }
+  }
+}

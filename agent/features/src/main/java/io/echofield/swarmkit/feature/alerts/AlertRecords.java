@@ -1,0 +1,106 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.api.record.RecordFacts;
+import io.echofield.swarmkit.api.record.RecordType;
+import io.echofield.swarmkit.core.alarm.AlarmIndex;
+import io.echofield.swarmkit.core.alarm.AlarmTasks;
+import io.echofield.swarmkit.core.alarm.RuleAlert;
+import io.echofield.swarmkit.core.alarm.RuleWatch;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.RuleNotification;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Declares the records about alerts. Their codecs and their index are in the core, because the
+ * simulator runs the decisions that depend on them.
+ */
+final class AlertRecords {
+  /** One walk of the index finds what all of them need. */
+  static final List<RecordType<?>> TYPES =
+      List.of(
+          type(
+                  AlarmTasks.ALARM,
+                  AlarmTasks::alarm,
+                  facts -> facts.all().getOrDefault("alarm", "an alert was sent"))
+              .keeping(AlertRecords::needed),
+          type(
+              AlarmTasks.NOTICES,
+              AlarmTasks::notices,
+              facts ->
+                  facts.by()
+                      + (facts.get("sends").equals("yes") ? " sends alerts" : " sends no alerts")),
+          type(
+              AlarmTasks.PRESENCE,
+              AlarmTasks::presence,
+              facts -> presence(facts) + facts.after(": ", "reason")),
+          type(
+              RuleNotification.ACTION,
+              RuleNotification::of,
+              facts -> "alert of a rule" + facts.after(": ", "text")));
+
+  private AlertRecords() {}
+
+  private static <T> RecordType<T> type(
+      ActionName action,
+      Function<TaskView, Optional<T>> codec,
+      Function<RecordFacts, String> summary) {
+    return RecordType.released(
+            action.text(), RecordType.Writers.MEMBERS, (task, tasks) -> codec.apply(task), summary)
+        .keeping(client -> List.of());
+  }
+
+  /** Open and recent incidents, unsent alerts, and the newest announcement on each subject. */
+  private static Set<TaskKey> needed(NodeClient client) {
+    // A new index reads all records, and marks those that no longer apply.
+    AlarmIndex index = new AlarmIndex();
+    client.untilTrue(index::follow);
+    Set<TaskKey> needed =
+        new HashSet<>(client.<Collection<TaskKey>>ask(core -> AlarmIndex.records(core.ledger())));
+    if (!index.senders().isEmpty()) {
+      RuleWatch rules = new RuleWatch(Set.of(RuleAlert.Cause.NOTIFY), index, 0);
+      client.untilTrue(rules::catchUp);
+      needed.addAll(rules.queued(System.currentTimeMillis()));
+    }
+    return needed;
+  }
+
+  private static String presence(RecordFacts facts) {
+    String machine = facts.named("machine", "a machine");
+    String seconds = facts.get("until");
+    String until =
+        seconds.matches("[0-9]{1,11}")
+            ? " until "
+                + ReturnTimeFormat.text(
+                    Instant.ofEpochSecond(Long.parseLong(seconds)),
+                    Instant.now(),
+                    ZoneId.systemDefault())
+            : "";
+    return switch (facts.get("is")) {
+      case "always" -> machine + " is expected to be always on";
+      case "sometimes" -> machine + " comes and goes";
+      case "away" -> machine + " is away" + until;
+      case "here" -> machine + " is not away any more";
+      case "off" -> machine + " switches itself off" + until;
+      case "restart" -> machine + " restarts";
+      case "stays" -> machine + " keeps running";
+      case "paused" -> machine + " was paused" + until;
+      case "paused_swarm" -> machine + " paused the swarm" + until;
+      case "known" ->
+          "a problem of "
+              + machine
+              + (until.isEmpty() ? " needs a person again" : " is known" + until);
+      default -> "news about the presence of " + machine;
+    };
+  }
+}

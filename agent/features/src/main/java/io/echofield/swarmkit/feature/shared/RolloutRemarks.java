@@ -1,0 +1,85 @@
+package io.echofield.swarmkit.feature.shared;
+
+import io.echofield.swarmkit.api.record.MemberAnswer;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Utf8;
+import io.echofield.swarmkit.core.ledger.Body;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Writes and reads the detail of a machine's answer to shared settings. Released nodes decide by
+ * the phrases that are made here, so their words never change (S-4). Pure.
+ */
+public final class RolloutRemarks {
+  /** The first remark about a text whose rules act because of {@code accept.repairs}. */
+  public static final String REPAIRS = "accepted repairs run";
+
+  /** Begins the detail if there are scripts or schedules, which earlier releases never see. */
+  private static final String READ_ALL = "scripts and schedules read";
+
+  private static final String LACKS = "lacks ";
+  private static final String SCRIPT = "the script ";
+  private static final String SEPARATOR = "; ";
+  private static final String MORE = "..; echofield config check there has the rest";
+
+  private RolloutRemarks() {}
+
+  /** Returns the remark that a machine takes none of the scripts and schedules of a text. */
+  public static String lacksAll(List<ActionName> scripts, boolean schedules, String why) {
+    List<String> all = new ArrayList<>(scripts.stream().map(name -> SCRIPT + name).toList());
+    if (schedules) {
+      all.add("the schedules");
+    }
+    return LACKS + String.join(", ", all) + ": " + why;
+  }
+
+  /** Returns the remark that a machine does not take one script. */
+  public static String leftOut(ActionName script, String why) {
+    return SCRIPT + script + " is left out: " + why;
+  }
+
+  /** Returns the answer of a machine that runs with a text. */
+  static MemberAnswer applied(boolean hasLines, List<String> remarks) {
+    Stream<String> marks = hasLines ? Stream.of(READ_ALL) : Stream.empty();
+    return new MemberAnswer(
+        MemberAnswer.State.APPLIED,
+        Stream.concat(marks, remarks.stream()).collect(Collectors.joining(SEPARATOR)));
+  }
+
+  /** Returns an answer that fits into a note. */
+  static MemberAnswer fitting(MemberAnswer answer) {
+    int room = Body.TEXT_BYTES_MAX - (answer.state().word() + ": ").length();
+    return Utf8.clip(answer.detail(), room).equals(answer.detail())
+        ? answer
+        : new MemberAnswer(answer.state(), Utf8.clip(answer.detail(), room - MORE.length()) + MORE);
+  }
+
+  /** Whether the machine's version has seen the scripts and schedules. */
+  static boolean hasReadAll(MemberAnswer answer) {
+    return phrases(answer).anyMatch(READ_ALL::equals);
+  }
+
+  static boolean repairs(MemberAnswer answer) {
+    return phrases(answer).anyMatch(REPAIRS::equals);
+  }
+
+  /** Whether the machine says that it has taken none of the scripts, or not this one. */
+  static boolean lacks(MemberAnswer answer, ActionName script) {
+    return phrases(answer)
+        .anyMatch(one -> one.startsWith(LACKS + SCRIPT) || one.startsWith(leftOut(script, "")));
+  }
+
+  /** Returns the detail without the phrases that are only for programs. */
+  static String forPeople(MemberAnswer answer) {
+    return phrases(answer)
+        .filter(one -> !one.equals(READ_ALL) && !one.equals(REPAIRS))
+        .collect(Collectors.joining(SEPARATOR));
+  }
+
+  private static Stream<String> phrases(MemberAnswer answer) {
+    return Stream.of(answer.detail().split(SEPARATOR));
+  }
+}
