@@ -49,7 +49,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The supported classes keep every member that a compiled program may use. The members are in
- * {@code supported-classes.txt}, with those of all types in their signatures.
+ * {@code supported-classes.txt}, with those of the types in their signatures. A new member of such
+ * a type stays internal until somebody adds its line by hand.
  */
 class SupportedClassesTest {
   private static final Path MODULE = Path.of(System.getProperty("basedir", "."));
@@ -149,27 +150,57 @@ class SupportedClassesTest {
         .toList();
   }
 
-  /** One line for each member of the named classes and of the types in their signatures. */
-  private static SortedSet<String> members() {
+  @Test
+  void aNewMemberIsPromisedOnlyIfItsClassIsNamedOrProgramsMustImplementIt() throws IOException {
+    List<String> fresh = List.of("app.Agent: api.AgentCalls api()", "app.RunningAgent: long pid()");
+    Set<String> listed = new HashSet<>(Files.readAllLines(FILE));
+    assertThat(listed).containsAll(fresh);
+    fresh.forEach(listed::remove);
+    listed.removeIf(line -> line.contains(": abstract "));
+
+    assertThat(members(listed))
+        .contains(fresh.get(0))
+        .doesNotContain(fresh.get(1))
+        .anyMatch(line -> line.contains("LinkEvents: abstract "));
+  }
+
+  private static SortedSet<String> members() throws IOException {
+    return members(new HashSet<>(Files.readAllLines(FILE)));
+  }
+
+  /**
+   * One line for each promised member of the named classes and of the types in their signatures.
+   */
+  private static SortedSet<String> members(Set<String> listed) {
     SortedSet<String> lines = new TreeSet<>();
     Deque<Class<?>> waiting = new ArrayDeque<>(NAMED);
     Set<Class<?>> seen = new HashSet<>(INTERNAL);
     while (!waiting.isEmpty()) {
       Class<?> type = waiting.remove();
       if (seen.add(type)) {
+        // A type that is not listed yet came with a promised member, which is useless without it.
+        boolean whole = NAMED.contains(type.getNestHost()) || !isListed(type, listed);
         Stream.of(type.getDeclaredClasses())
             .filter(nested -> Modifier.isPublic(nested.getModifiers()))
+            .filter(nested -> whole || isListed(nested, listed))
             .forEach(waiting::add);
         for (String member : signatures(type).toList()) {
           List<Class<?>> used = projectTypes(member);
-          if (used.stream().noneMatch(INTERNAL::contains)) {
+          String line = shortened(type.getName() + ": " + member);
+          boolean promised = whole || listed.contains(line) || line.contains(": abstract ");
+          if (promised && used.stream().noneMatch(INTERNAL::contains)) {
             waiting.addAll(used);
-            lines.add(shortened(type.getName() + ": " + member));
+            lines.add(line);
           }
         }
       }
     }
     return lines;
+  }
+
+  private static boolean isListed(Class<?> type, Set<String> listed) {
+    return listed.contains(
+        shortened(type.getName() + (type.isInterface() ? ": interface" : ": class")));
   }
 
   private static Stream<String> signatures(Class<?> type) {
