@@ -2,7 +2,6 @@ package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.core.time.WallTime;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 
 /** Builds the parts that all JSON documents of the API have in common. */
@@ -19,8 +18,8 @@ public final class Documents {
 
   /** Returns the document of a call with the fields of a record. */
   public static Row of(String call, Record content) {
-    Row document = of(call);
-    document.putAll(JsonRecords.write(content));
+    Row document = of(call).with(content);
+    document.source = Optional.of(content);
     return document;
   }
 
@@ -32,13 +31,6 @@ public final class Documents {
   /** Returns {@code true} for a field that is left out if it is false. */
   public static Optional<Boolean> unlessFalse(boolean flag) {
     return flag ? Optional.of(true) : Optional.empty();
-  }
-
-  /** Adds the state, reason and next step of a link of a node that is not running. */
-  public static void putStopped(Map<String, Object> link) {
-    link.put("state", "down");
-    link.put("reason", "no agent runs");
-    link.put("next", "echofield agent run");
   }
 
   public static String time(long wallMillis) {
@@ -55,20 +47,5 @@ public final class Documents {
     return WallTime.isPossible(wallMillis)
         ? Optional.of(Math.max(0, (nowMillis - wallMillis) / 1_000))
         : Optional.empty();
-  }
-
-  /** Adds {@code since}, unless the clock was not set then. */
-  public static void putSince(Map<String, Object> document, long wallMillis) {
-    if (WallTime.isPossible(wallMillis)) {
-      document.put("since", time(wallMillis));
-    }
-  }
-
-  /** Adds an age in seconds, unless the clock was not set at that time. */
-  public static void putAge(
-      Map<String, Object> row, String field, long wallMillis, long nowMillis) {
-    if (WallTime.isPossible(wallMillis)) {
-      row.put(field, Math.max(0, (nowMillis - wallMillis) / 1_000));
-    }
   }
 }

@@ -7,6 +7,19 @@ import java.util.Optional;
 public final class Row extends LinkedHashMap<String, Object> {
   private static final long serialVersionUID = 1L;
 
+  transient Optional<Record> source = Optional.empty();
+
+  /** Returns the record from which {@link Documents#of(String, Record)} wrote this document. */
+  public Optional<Record> source() {
+    return source;
+  }
+
+  /** Adds the fields of a record. One that is there already keeps its place, with the new value. */
+  public Row with(Record fields) {
+    putAll(JsonRecords.write(fields));
+    return this;
+  }
+
   /** Adds a field. An {@link Optional} adds its value, or nothing. */
   public Row with(String name, Object value) {
     Optional<?> given = value instanceof Optional<?> maybe ? maybe : Optional.of(value);

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature;
 
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.call.Call;
+import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.List;
@@ -46,7 +47,20 @@ public interface Feature extends AutoCloseable {
     return Optional.empty();
   }
 
-  /** Adds fields to the successful answer of one of the core's calls, such as {@code status}. */
+  /**
+   * Returns a record with the fields that it adds to an answer of the core, such as {@link
+   * NodeStatus}. It does not see what other features add, and no two may add the same field.
+   */
+  default Optional<Record> addition(Record answer) {
+    return Optional.empty();
+  }
+
+  /** Returns a step that the owner should take some time, which {@code status} lists. */
+  default Optional<NodeStatus.Suggestion> suggestion() {
+    return Optional.empty();
+  }
+
+  /** Adds fields to the successful answer of one of the core's calls about tasks. */
   default void describe(String call, Map<String, Object> answer) {}
 
   /** Returns the types of the records that it stores in the ledger. Called once. */

@@ -1,11 +1,16 @@
 package io.echofield.swarmkit.feature;
 
 import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -60,6 +65,28 @@ public final class FeatureSet {
     return features.stream()
         .flatMap(feature -> feature.answer(call, arguments).stream())
         .findFirst();
+  }
+
+  /**
+   * See {@link Feature#addition}. Throws {@link IllegalStateException} if two add the same field.
+   */
+  public Row additions(Record answer) {
+    Row all = new Row();
+    for (Feature feature : features) {
+      Row fields = feature.addition(answer).map(JsonRecords::write).orElseGet(Row::new);
+      if (!Collections.disjoint(all.keySet(), fields.keySet())) {
+        throw new IllegalStateException("two features add one of " + fields.keySet());
+      }
+      all.putAll(fields);
+    }
+    return all;
+  }
+
+  /** Returns the suggestions of all features, in the order of their commands. */
+  public Stream<NodeStatus.Suggestion> suggestions() {
+    return features.stream()
+        .flatMap(feature -> feature.suggestion().stream())
+        .sorted(Comparator.comparing(NodeStatus.Suggestion::type));
   }
 
   /** See {@link Feature#describe}. */

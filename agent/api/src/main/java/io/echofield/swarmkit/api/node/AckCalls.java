@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api.node;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Lookup;
@@ -9,7 +10,6 @@ import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.problem.FleetHistory;
 import io.echofield.swarmkit.api.problem.NodeSnapshot;
 import io.echofield.swarmkit.api.problem.Problem;
@@ -45,7 +45,7 @@ final class AckCalls {
   }
 
   /** The records to write, and the answer after that. */
-  private record Plan(List<Command> records, ApiAnswer answer) {}
+  private record Plan(List<Command> records, Acknowledged answer) {}
 
   /** One thing that is wrong with one machine. */
   private record Mark(Problem part, Problem.Machine machine, String about) {
@@ -109,7 +109,7 @@ final class AckCalls {
     return over;
   }
 
-  ApiAnswer ack(Arguments arguments) {
+  Acknowledged ack(Arguments arguments) {
     boolean undo = arguments.flag("undo");
     // The ledger has whole seconds.
     long until = undo ? 0 : arguments.time("until").plusMillis(999).getEpochSecond() * 1_000;
@@ -120,10 +120,7 @@ final class AckCalls {
     }
     Plan plan = problems.with((snapshot, all) -> plan(snapshot, all, arguments, until));
     for (Command record : plan.records()) {
-      ApiAnswer written = client.command(record, "ack");
-      if (written.isError()) {
-        return written;
-      }
+      client.command(record, "ack").orRefuse();
     }
     return plan.answer();
   }
@@ -154,23 +151,22 @@ final class AckCalls {
       }
     }
     if (records.isEmpty()) {
-      return new Plan(records, nothing(snapshot, machines, about, List.copyOf(left), untilMillis));
+      throw nothing(snapshot, machines, about, List.copyOf(left), untilMillis);
     }
-    Row document = Documents.of("ack");
-    if (machines.size() == 1) {
-      document.put("node", machines.get(0).name());
-    } else {
-      document.put("nodes", machines.stream().map(Problem.Machine::name).toList());
-    }
-    if (untilMillis > 0) {
-      document.put("until", Documents.time(untilMillis));
-      String named = about.map(" "::concat).orElse("");
-      document.put("undo", "echofield ack " + typed(machines) + named + " --undo");
-    }
-    document.put("left_out", List.copyOf(left));
-    document.put(
-        "problems", Problems.rows(chosen.stream().distinct().toList(), snapshot.nowMillis()));
-    return new Plan(records, document.ok());
+    List<String> names = machines.stream().map(Problem.Machine::name).toList();
+    Optional<String> until =
+        untilMillis > 0 ? Optional.of(Documents.time(untilMillis)) : Optional.empty();
+    String undo =
+        "echofield ack " + typed(machines) + about.map(" "::concat).orElse("") + " --undo";
+    return new Plan(
+        records,
+        new Acknowledged(
+            names.size() == 1 ? Optional.of(names.get(0)) : Optional.empty(),
+            names.size() == 1 ? Optional.empty() : Optional.of(names),
+            until,
+            until.map(any -> undo),
+            List.copyOf(left),
+            Problems.rows(chosen.stream().distinct().toList(), snapshot.nowMillis())));
   }
 
   /** Returns the marks that are known; with {@code orOpen} also those that need a person. */
@@ -212,19 +208,19 @@ final class AckCalls {
                 snapshot.machine(new Lookup(snapshot.node()).node(typed, snapshot.info().node())));
   }
 
-  private static ApiAnswer nothing(
+  private static CallRefusal nothing(
       NodeSnapshot snapshot,
       List<Problem.Machine> machines,
       Optional<String> about,
       List<String> others,
       long untilMillis) {
     if (!snapshot.info().live()) {
-      return ApiAnswer.error(
+      return new CallRefusal(
           Exit.UNAVAILABLE,
           snapshot.self().name() + " is not running, so it does not know what is wrong now",
           "start it: echofield agent run");
     }
-    return ApiAnswer.error(
+    return new CallRefusal(
         Exit.FAILED,
         MessageCatalog.names(machines.stream().map(Problem.Machine::name).toList())
             + (machines.size() == 1 ? " has" : " have")

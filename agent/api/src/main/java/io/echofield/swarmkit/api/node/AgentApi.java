@@ -118,7 +118,7 @@ public final class AgentApi implements DeclaredCalls {
                 .supported(
                     "`headline`, `problems`, `nodes` and `links` of the swarm, as this node sees it")
                 .forReaders(),
-            this::overview),
+            a -> Documents.of("overview", overviewNow(a.flag("quick"))).ok()),
         answering(
             CallSignature.of("node.list")
                 .supported("`nodes`, each with node, state and reason")
@@ -151,16 +151,19 @@ public final class AgentApi implements DeclaredCalls {
                 .supported(
                     "`links`, each with name, state, reason and the number of pending entries")
                 .forReaders(),
-            a -> nodes(docs -> docs.links().list())),
+            a -> nodes(docs -> Documents.of("link.list", new LinkList(docs.links().rows())).ok())),
         answering(
             CallSignature.of("link.show", text("link")),
-            a -> links(docs -> docs.show(a.optionalText("link")))),
+            a -> links(docs -> Documents.of("link.show", docs.show(a.optionalText("link"))).ok())),
         answering(
             CallSignature.of("outbox.list").forReaders(),
-            a -> nodes(docs -> docs.links().outboxes())),
+            a -> nodes(docs -> Documents.of("outbox.list", docs.links().outboxes()).ok())),
         answering(
             CallSignature.of("outbox.show", text("link")),
-            a -> links(docs -> docs.outbox(a.optionalText("link")))));
+            a ->
+                links(
+                    docs ->
+                        Documents.of("outbox.show", docs.outbox(a.optionalText("link"))).ok())));
   }
 
   private List<Call> aboutHealth() {
@@ -180,7 +183,7 @@ public final class AgentApi implements DeclaredCalls {
                 .forMachines()
                 .changing("change which problems are known")
                 .forLogins(),
-            known::ack));
+            a -> Documents.of("ack", known.ack(a)).ok()));
   }
 
   private List<Call> aboutLedger() {
@@ -350,15 +353,25 @@ public final class AgentApi implements DeclaredCalls {
   }
 
   /**
-   * Answers {@code overview}. Folds changed tasks in small steps first; with {@code quick} in one
-   * step at most, so that the counts of tasks may be missing.
+   * Returns the answer of {@code overview}, without what features add; empty while the store is
+   * down.
+   *
+   * @param quick fold changed tasks in one step at most, so that the counts of tasks may be missing
    */
-  private ApiAnswer overview(Arguments arguments) {
-    if (!arguments.flag("quick")) {
+  public Optional<Overview> overview(boolean quick) {
+    try {
+      return Optional.of(overviewNow(quick));
+    } catch (StoreRefusedException e) {
+      return Optional.empty();
+    }
+  }
+
+  private Overview overviewNow(boolean quick) {
+    if (!quick) {
       client.untilTrue(towardsHash(false));
       readTasks();
     }
-    return problemsNow((snapshot, all) -> OverviewDocument.of(snapshot, all).ok());
+    return problemsNow(OverviewDocument::of);
   }
 
   private ApiAnswer healthShow(Arguments arguments) {
@@ -366,7 +379,9 @@ public final class AgentApi implements DeclaredCalls {
         node -> {
           Optional<String> name =
               arguments.optionalText("node").filter(n -> !n.equals(info.node().text()));
-          return documents(node).health(name.map(n -> new Lookup(node).node(n, info.node())));
+          return name.isEmpty()
+              ? documents(node).health()
+              : documents(node).health(new Lookup(node).node(name.get(), info.node()));
         });
   }
 
@@ -388,7 +403,7 @@ public final class AgentApi implements DeclaredCalls {
             slice.stream()
                 .flatMap(place -> node.ledger().task(place.task()).stream())
                 .forEach(task -> elsewhere.add(task, node.self())));
-    return ask(node -> documents(node).why(elsewhere));
+    return nodes(docs -> Documents.of("why.health", docs.why(elsewhere)).ok());
   }
 
   private ApiAnswer nodeList() {

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.api.node;
 
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
-import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.node.HealthExplanation.Trouble;
 import io.echofield.swarmkit.api.rule.PeerRepairCounts;
 import io.echofield.swarmkit.api.rule.RuleReasons;
 import io.echofield.swarmkit.core.heal.Episode;
@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -44,11 +45,11 @@ final class HealthReasons {
     this.progress = new RuleReasons(node, nowMillis);
   }
 
-  /** Adds the problems, faults and repairs to a document. */
-  void put(Map<String, Object> document) {
-    document.put("troubles", troubles().values().stream().map(this::row).toList());
-    document.put("faults", node.faults());
-    document.put("week", MessageCatalog.of(progress.week()));
+  /** Answers {@code why.health} for this node, which has that name and state. */
+  HealthExplanation explain(String name, String state) {
+    List<Trouble> troubles = troubles().values().stream().map(this::row).toList();
+    return new HealthExplanation(
+        name, state, troubles, node.faults(), MessageCatalog.of(progress.week()));
   }
 
   /** Returns the unwell readings, and those on which a rule is about to act. */
@@ -80,26 +81,28 @@ final class HealthReasons {
         .toList();
   }
 
-  private Row row(Reading reading) {
-    Row row = ReadingDocuments.row(reading, node.found());
-    return OF_REPAIRS.containsKey(reading.name())
-        ? row.with("reason", OF_REPAIRS.get(reading.name()))
-        : row.with("rules", watchers(reading).stream().map(this::rule).toList())
-            .with("elsewhere", elsewhere.lines(reading.name(), node, nowMillis));
+  private Trouble row(Reading reading) {
+    if (OF_REPAIRS.containsKey(reading.name())) {
+      return new Trouble(
+          ReadingRow.of(reading, OF_REPAIRS), Optional.empty(), Optional.empty(), Optional.empty());
+    }
+    return new Trouble(
+        ReadingRow.of(reading, node.found().reasons()),
+        Optional.of(watchers(reading).stream().map(this::rule).toList()),
+        Optional.of(elsewhere.lines(reading.name(), node, nowMillis)),
+        Optional.empty());
   }
 
-  private Row rule(Episode episode) {
+  private HealthExplanation.Watcher rule(Episode episode) {
     Reason reason = progress.of(episode);
-    Row rule =
-        new Row()
-            .with("rule", episode.rule().text())
-            .with("phase", episode.phase().word())
-            .with("task", episode.task().map(Object::toString))
-            .with("text", ReasonParts.brief(reason));
-    ReasonParts.put(rule, reason);
-    return rule.with("tried", progress.tried(episode).stream().map(MessageCatalog::of).toList())
-        .with("often", progress.often(episode).map(ReasonParts::brief))
-        .with("next", MessageCatalog.of(reason, MessageCatalog.COMMAND))
-        .withSaid("next", MessageCatalog.of(reason, "next"));
+    return new HealthExplanation.Watcher(
+        episode.rule().text(),
+        episode.phase().word(),
+        episode.task().map(Object::toString),
+        ReasonParts.brief(reason),
+        ReasonParts.of(reason),
+        progress.tried(episode).stream().map(MessageCatalog::of).toList(),
+        progress.often(episode).map(ReasonParts::brief),
+        ReasonParts.part(reason, "next").orElse(MessageCatalog.of(reason, MessageCatalog.COMMAND)));
   }
 }

@@ -1,10 +1,7 @@
 package io.echofield.swarmkit.api.node;
 
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
-import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.NodeNames;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.task.EntryDocuments;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
@@ -14,12 +11,9 @@ import io.echofield.swarmkit.link.Airtime;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.RadioState;
-import io.echofield.swarmkit.link.SetAside;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -31,25 +25,26 @@ final class LinkDocuments {
   private final SwarmNode node;
   private final LinkRows rows;
   private final List<Link> links;
+  private final EntryDocuments entries;
 
   LinkDocuments(SwarmNode node, LinkRows rows, List<Link> links) {
     this.node = node;
     this.rows = rows;
     this.links = links;
+    this.entries = new EntryDocuments(node, new NodeNames(node));
   }
 
   /** Answers {@code link.show}: a link with its limits and the frames that it refused for good. */
-  ApiAnswer show(Optional<String> name) {
+  LinkDetails show(Optional<String> name) {
     Link link = link(name);
-    return Documents.of("link.show")
-        .with("link", rows.row(link.name()))
-        .with("frame_bytes_max", link.limits().frameBytesMax())
-        .with("retained", link.limits().retained())
-        .with("limits_known", wasUp(link.status()))
-        .with("airtime", link.airtime().map(LinkDocuments::airtime))
-        .with("radio", link.radio().map(LinkDocuments::radio))
-        .with("set_aside", setAside(link))
-        .ok();
+    return new LinkDetails(
+        rows.row(link.name()),
+        link.limits().frameBytesMax(),
+        link.limits().retained(),
+        Optional.of(wasUp(link.status())),
+        link.airtime().map(LinkDocuments::airtime),
+        link.radio().map(LinkDocuments::radio),
+        LinkDetails.Refused.of(link));
   }
 
   /**
@@ -61,30 +56,30 @@ final class LinkDocuments {
         || status.sentFrames() + status.receivedFrames() > 0;
   }
 
-  private static Map<String, Object> airtime(Airtime used) {
-    return new Row()
-        .with("rate_bps", used.bitsPerSecond())
-        .with("budget_pct", rounded(used.budgetPercent()))
-        .with("hour_bytes", used.lastHourBytes())
-        .with("hour_seconds", rounded(used.seconds(used.lastHourBytes())))
-        .with("hour_budget_pct", rounded(used.usedPercent()))
-        .with("all_bytes", used.allBytes())
-        .with("all_seconds", rounded(used.seconds(used.allBytes())));
+  private static LinkDetails.AirtimeUse airtime(Airtime used) {
+    return new LinkDetails.AirtimeUse(
+        used.bitsPerSecond(),
+        rounded(used.budgetPercent()),
+        used.lastHourBytes(),
+        rounded(used.seconds(used.lastHourBytes())),
+        rounded(used.usedPercent()),
+        used.allBytes(),
+        rounded(used.seconds(used.allBytes())));
   }
 
-  private static Map<String, Object> radio(RadioState radio) {
-    return new Row()
-        .with("device", radio.device())
-        .with("air", radio.air())
-        .with("channel_index", radio.channelIndex())
-        .withSaid("remove_channel", radio.removal())
-        .with("busy_pct", rounded(radio.busyPercent()))
-        .with("sent_pct", rounded(radio.sentPercent()))
-        .with("allowed_pct", rounded(radio.allowedPercent()))
-        .with("share_pct", rounded(radio.sharePercent()))
-        .with("frames_per_hour", Math.max(1, Math.round(radio.framesPerHour())))
-        .with("skipped_bytes", radio.skippedBytes())
-        .with("broken_reports", radio.brokenReports());
+  private static LinkDetails.Radio radio(RadioState radio) {
+    return new LinkDetails.Radio(
+        radio.device(),
+        radio.air(),
+        radio.channelIndex(),
+        Documents.unlessEmpty(radio.removal()),
+        rounded(radio.busyPercent()),
+        rounded(radio.sentPercent()),
+        rounded(radio.allowedPercent()),
+        rounded(radio.sharePercent()),
+        Math.max(1, Math.round(radio.framesPerHour())),
+        radio.skippedBytes(),
+        radio.brokenReports());
   }
 
   private static BigDecimal rounded(double value) {
@@ -92,33 +87,27 @@ final class LinkDocuments {
   }
 
   /** Answers {@code outbox.show}: the pending entries of a link, oldest first, and the reason. */
-  ApiAnswer outbox(Optional<String> name) {
+  OutboxDetails outbox(Optional<String> name) {
     Link link = link(name);
     PendingEntries pending = node.pending(link.name(), ENTRIES_MAX);
-    List<Row> peers = new ArrayList<>();
-    pending
-        .lacking()
-        .forEach(
-            (peer, count) ->
-                peers.add(new Row().with("node", node.nameOf(peer)).with("not_shown", count)));
-    EntryDocuments documents = new EntryDocuments(node, new NodeNames(node));
-    List<Row> entries = new ArrayList<>();
-    for (StoredEntry stored : pending.oldest()) {
-      Row entry =
-          JsonRecords.write(documents.entry(stored))
-              .with("bytes", stored.entry().canonical().size());
-      entries.add(entry.with("task", stored.entry().key().map(Object::toString)));
-    }
-    return Documents.of("outbox.show")
-        .with("link", link.name().text())
-        .with("pending", pending.count())
-        .with("bytes", pending.bytes())
-        .with("complete", pending.complete())
-        .withSaid("reason", pending.count() > 0 ? reason(link, pending) : "")
-        .with("peers", peers)
-        .with("entries", entries)
-        .with("set_aside", setAside(link))
-        .ok();
+    return new OutboxDetails(
+        link.name().text(),
+        pending.count(),
+        pending.bytes(),
+        pending.complete(),
+        pending.count() > 0 ? Optional.of(reason(link, pending)) : Optional.empty(),
+        pending.lacking().entrySet().stream()
+            .map(peer -> new OutboxDetails.Lacking(node.nameOf(peer.getKey()), peer.getValue()))
+            .toList(),
+        pending.oldest().stream().map(this::entry).toList(),
+        LinkDetails.Refused.of(link));
+  }
+
+  private OutboxDetails.Pending entry(StoredEntry stored) {
+    return new OutboxDetails.Pending(
+        entries.entry(stored),
+        stored.entry().canonical().size(),
+        stored.entry().key().map(Object::toString));
   }
 
   private static String reason(Link link, PendingEntries pending) {
@@ -129,20 +118,6 @@ final class LinkDocuments {
     return pending.lacking().isEmpty()
         ? "no other node is reachable on this link"
         : "sent, but not confirmed by any node yet";
-  }
-
-  private static List<Object> setAside(Link link) {
-    List<Object> rows = new ArrayList<>();
-    for (SetAside aside : link.setAside()) {
-      rows.add(
-          new Row()
-              .with("what", aside.what())
-              .with("frames", aside.frames())
-              .with("bytes", aside.bytes())
-              .with("reason", aside.reason())
-              .with("next", aside.next()));
-    }
-    return rows;
   }
 
   /** Returns the link of this name, or the only link. */

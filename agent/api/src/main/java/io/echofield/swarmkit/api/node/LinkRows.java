@@ -1,9 +1,7 @@
 package io.echofield.swarmkit.api.node;
 
 import io.echofield.swarmkit.api.AgentInfo;
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.problem.NodeSnapshot;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -11,10 +9,8 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.link.DataUse;
 import io.echofield.swarmkit.link.LinkStatus;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /** All links of a node, as rows of JSON documents. Called on the node's thread. */
@@ -31,32 +27,28 @@ final class LinkRows {
     this.nowMillis = snapshot.nowMillis();
   }
 
-  /** Answers {@code link.list}. */
-  ApiAnswer list() {
-    return Documents.of("link.list").with("links", rows()).ok();
+  /** Answers {@code outbox.list}: how many entries are pending on each link. */
+  OutboxList outboxes() {
+    return new OutboxList(links().stream().map(this::outbox).toList());
   }
 
-  /** Answers {@code outbox.list}: how many entries are pending on each link. */
-  ApiAnswer outboxes() {
-
-    List<Object> rows = new ArrayList<>();
-    for (LinkView view : links()) {
-      Row row = new Row().with("name", view.name().text());
-      // The core reports a link as up only once frames arrive on it. A mounted stick is up before.
-      row.put("up", status(view).map(s -> s.state() == LinkStatus.State.UP).orElse(view.up()));
-      row.put("owed", view.pending());
-      row.put("pending", view.pending());
-      row.put("cursor", view.cursor());
-      row.put("resync", view.resync());
-      if (view.pending() > 0) {
-        node.ledger().reader().arrivals(view.cursor(), 1).stream()
-            .findFirst()
-            .map(first -> first.entry().hlc().wallMillis())
-            .ifPresent(added -> Documents.putAge(row, "oldest_s", added, nowMillis));
-      }
-      rows.add(row);
-    }
-    return Documents.of("outbox.list").with("links", rows).ok();
+  private OutboxList.Outbox outbox(LinkView view) {
+    // The core reports a link as up only once frames arrive on it. A mounted stick is up before.
+    boolean up = status(view).map(s -> s.state() == LinkStatus.State.UP).orElse(view.up());
+    Optional<Long> oldest =
+        view.pending() == 0
+            ? Optional.empty()
+            : node.ledger().reader().arrivals(view.cursor(), 1).stream()
+                .findFirst()
+                .flatMap(first -> Documents.age(first.entry().hlc().wallMillis(), nowMillis));
+    return new OutboxList.Outbox(
+        view.name().text(),
+        up,
+        view.pending(),
+        view.pending(),
+        view.cursor(),
+        view.resync(),
+        oldest);
   }
 
   /** Returns the most entries that are pending on a link of {@link #rows}. */
@@ -66,25 +58,23 @@ final class LinkRows {
         : links().stream().mapToLong(LinkView::pending).max().orElse(0);
   }
 
-  List<Object> rows() {
-    return links().stream().<Object>map(this::row).toList();
+  List<LinkRow> rows() {
+    return links().stream().map(this::row).toList();
   }
 
   /** Like {@link #rows}, with the removed links on which entries are still pending. */
-  List<Object> rowsWithRemoved() {
+  List<LinkRow> rowsWithRemoved() {
     return node.links().stream()
         .filter(view -> has(view) || view.pending() > 0)
-        .<Object>map(this::row)
+        .map(this::row)
         .toList();
   }
 
-  /** Returns the row of one link; it has only a name if the node has no such link. */
-  Map<String, Object> row(LinkName link) {
-    return links().stream()
-        .filter(view -> view.name().equals(link))
-        .findFirst()
-        .map(this::row)
-        .orElseGet(() -> Map.of("name", link.text()));
+  /** Returns the row of one link, also if the core has not used it yet. */
+  LinkRow row(LinkName link) {
+    LinkView unused = new LinkView(link, false, 0, 0, false, List.of());
+    return row(
+        links().stream().filter(view -> view.name().equals(link)).findFirst().orElse(unused));
   }
 
   /**
@@ -103,15 +93,22 @@ final class LinkRows {
     return statuses.stream().filter(s -> s.name().equals(view.name())).findFirst();
   }
 
-  private Map<String, Object> row(LinkView view) {
-    Row row = new Row().with("name", view.name().text());
-    status(view).ifPresentOrElse(status -> putStatus(row, status), () -> putDown(row, view));
-    row.put("owed", view.pending());
-    row.put("pending", view.pending());
-    row.put("resync", view.resync());
-    info.dataUse().use(view.name()).ifPresent(use -> row.put("traffic", traffic(use)));
-    row.put("listeners", view.peers().stream().filter(this::isThere).map(node::nameOf).toList());
-    return row;
+  private LinkRow row(LinkView view) {
+    Optional<LinkStatus> status = status(view);
+    boolean starts = info.live() && has(view);
+    return new LinkRow(
+        view.name().text(),
+        status.map(LinkStatus::kind),
+        status.map(LinkStatus::address),
+        status.map(s -> s.state().name().toLowerCase(Locale.ROOT)).orElse(LinkRow.DOWN),
+        status.map(LinkStatus::reason).orElse(starts ? "not started yet" : LinkRow.NO_AGENT),
+        status.map(LinkStatus::next).orElse(starts ? "" : LinkRow.START),
+        status.map(LinkRows::activity),
+        view.pending(),
+        view.pending(),
+        view.resync(),
+        info.dataUse().use(view.name()).map(LinkRows::traffic),
+        view.peers().stream().filter(this::isThere).map(node::nameOf).toList());
   }
 
   /** A peer that has not reported its health yet counts: its messages arrive. */
@@ -119,43 +116,26 @@ final class LinkRows {
     return node.board().view(peer, nowMillis).map(view -> view.state().isThere()).orElse(true);
   }
 
-  private static void putStatus(Map<String, Object> row, LinkStatus status) {
-    row.put("kind", status.kind());
-    row.put("address", status.address());
-    row.put("state", status.state().name().toLowerCase(Locale.ROOT));
-    row.put("reason", status.reason());
-    row.put("next", status.next());
-    row.put("since", Documents.time(status.sinceWallMillis()));
-    row.put("sent_frames", status.sentFrames());
-    row.put("sent_bytes", status.sentBytes());
-    row.put("received_frames", status.receivedFrames());
-    row.put("received_bytes", status.receivedBytes());
-    row.put("refused_frames", status.refusedFrames());
-    if (status.found()) {
-      row.put("found", true);
-    }
+  private static LinkRow.Activity activity(LinkStatus status) {
+    return new LinkRow.Activity(
+        Documents.time(status.sinceWallMillis()),
+        status.sentFrames(),
+        status.sentBytes(),
+        status.receivedFrames(),
+        status.receivedBytes(),
+        status.refusedFrames(),
+        Documents.unlessFalse(status.found()));
   }
 
-  /** What the link moved on the wire, in bytes. */
-  private static Map<String, Object> traffic(DataUse use) {
-    Row row = new Row().with("today", use.todayBytes()).with("month", use.monthBytes());
-    use.paceMonthBytes().ifPresent(bytes -> row.put("month_at_this_pace", bytes));
-    row.put("metered", use.tariff().isPresent());
-    use.leftBytes()
-        .ifPresent(
-            left -> {
-              row.put("budget", use.tariff().orElseThrow().monthBytesMax());
-              row.put("left", left);
-              row.put("slower", use.slower());
-            });
-    return row;
-  }
-
-  private void putDown(Map<String, Object> row, LinkView view) {
-    Documents.putStopped(row);
-    if (info.live() && has(view)) {
-      row.put("reason", "not started yet");
-      row.put("next", "");
-    }
+  private static LinkRow.Traffic traffic(DataUse use) {
+    Optional<Long> left = use.leftBytes().stream().boxed().findFirst();
+    return new LinkRow.Traffic(
+        use.todayBytes(),
+        use.monthBytes(),
+        use.paceMonthBytes().stream().boxed().findFirst(),
+        use.tariff().isPresent(),
+        left.map(any -> use.tariff().orElseThrow().monthBytesMax()),
+        left,
+        left.map(any -> use.slower()));
   }
 }

@@ -6,11 +6,11 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.problem.NodeSnapshot;
 import io.echofield.swarmkit.api.problem.Phrase;
 import io.echofield.swarmkit.api.problem.Presence;
 import io.echofield.swarmkit.api.problem.Problem;
+import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.api.problem.Problems;
 import io.echofield.swarmkit.api.rule.PeerRepairCounts;
 import io.echofield.swarmkit.api.rule.RuleReasons;
@@ -21,17 +21,17 @@ import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.node.ContinuityView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.ReadOnly;
 import io.echofield.swarmkit.core.text.Texts;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A node, its peers and its health as JSON documents. Called on the node's thread. */
 final class NodeDocuments {
@@ -42,6 +42,11 @@ final class NodeDocuments {
   private static final int FORKS_MAX = 64;
 
   private static final String STARTING = "starting";
+  private static final String OPEN_SWARM =
+      "open swarm: any node on a link can write, so each node runs only its own tasks";
+
+  /** The released answer about a peer begins with the reason. It reads as a {@link NodeHealth}. */
+  private record PeerHealth(Optional<String> reason, NodeHealth health) {}
 
   private final NodeSnapshot snapshot;
   private final SwarmNode node;
@@ -65,110 +70,107 @@ final class NodeDocuments {
    * @param withRemoved whether to list removed links on which entries are pending
    */
   ApiAnswer status(boolean withRemoved, List<Problem> problems) {
-    Row document = Documents.of("status");
-    document.put("node", info.node().text());
-    document.put("key", node.self().toString());
-    document.put("running", info.live());
-    document.put("state", state());
-    node.report().ifPresent(report -> document.put("score", report.score()));
-    document.put("swarm", swarm());
-    document.put("session", node.session());
-    document.put("continuity", continuity(node.continuity(nowMillis)));
-    document.put("data_dir", info.dataDir().toString());
-    document.withSaid("broker", info.broker().get());
-    document.put("uptime_s", node.uptimeSeconds());
-    document.put("ledger", node.ledger().recentHash().map(NodeDocuments::brief).orElse(NO_HASH));
-    document.put("tasks_open", node.ledger().openTasks());
-    document.put("double_runs", node.ledger().doubleRuns());
-    document.put("forks", forks());
-    document.put("outbox", links().pending());
-    document.put("peers", peerRows());
-    document.put("links", withRemoved ? links().rowsWithRemoved() : links().rows());
-    document.put("deferred", node.deferred());
-    document.put("speakers", senders());
-    document.put("speakers_unreachable", unreachableSpeakers());
-    document.put("problems", withCommands(problems));
-    return new ApiAnswer(healthy() ? Exit.OK : Exit.DEGRADED, document);
+    NodeStatus status =
+        new NodeStatus(
+            info.node().text(),
+            node.self().toString(),
+            info.live(),
+            state(),
+            node.report().map(HealthReport::score),
+            swarm(),
+            node.session(),
+            continuity(node.continuity(nowMillis)),
+            info.dataDir().toString(),
+            Documents.unlessEmpty(info.broker().get()),
+            Optional.of(node.uptimeSeconds()),
+            ledger().orElse(NO_HASH),
+            node.ledger().openTasks(),
+            node.ledger().doubleRuns(),
+            forks(),
+            links().pending(),
+            snapshot.peers().stream().map(this::row).toList(),
+            withRemoved ? links().rowsWithRemoved() : links().rows(),
+            node.deferred(),
+            senders(),
+            withCommands(problems));
+    return judged("status", status, healthy());
   }
 
   ApiAnswer nodes() {
-    Row document = Documents.of("node.list").with("nodes", nodeRows());
     List<Problem> clashes = Problems.sameNames(snapshot);
-    if (!clashes.isEmpty()) {
-      document.put("problems", withCommands(clashes));
-    }
-    return new ApiAnswer(healthy() ? Exit.OK : Exit.DEGRADED, document);
+    NodeList list =
+        new NodeList(
+            nodeRows().toList(),
+            clashes.isEmpty() ? Optional.empty() : Optional.of(withCommands(clashes)));
+    return judged("node.list", list, healthy());
   }
 
-  /** In these answers {@code next} is all that a person must do, so it ends with the command. */
-  private List<Map<String, Object>> withCommands(List<Problem> problems) {
-    List<Map<String, Object>> rows = Problems.rows(problems, nowMillis);
-    for (Map<String, Object> row : rows) {
-      String next = row.getOrDefault("next", "").toString();
-      Object command = row.get("command");
-      String start = next.isEmpty() ? "" : next.replaceFirst("[.:]$", "") + ": ";
-      row.put("next", command == null ? next : start + command);
-    }
-    return rows;
+  private static ApiAnswer judged(String call, Record content, boolean healthy) {
+    return new ApiAnswer(healthy ? Exit.OK : Exit.DEGRADED, Documents.of(call, content));
   }
 
-  private static Row continuity(ContinuityView view) {
-    return new Row()
-        .with("state", view.shown().map(shown -> shown.kind().word()).orElse("whole"))
-        .with("since", view.shown().map(shown -> Documents.time(shown.sinceWallMillis())))
-        .with("epoch", Texts.format("%08x", view.epoch()))
-        .with("detail", view.shown().map(shown -> shown.detail()));
+  private List<ProblemRow.WithCommand> withCommands(List<Problem> problems) {
+    return Problems.rows(problems, nowMillis).stream().map(ProblemRow.WithCommand::of).toList();
+  }
+
+  private static NodeStatus.Continuity continuity(ContinuityView view) {
+    return new NodeStatus.Continuity(
+        view.shown().map(shown -> shown.kind().word()).orElse("whole"),
+        view.shown().map(shown -> Documents.time(shown.sinceWallMillis())),
+        Texts.format("%08x", view.epoch()),
+        view.shown().map(shown -> shown.detail()));
   }
 
   /** Returns this node, then its peers. */
-  List<Object> nodeRows() {
-    List<Object> rows = new ArrayList<>(List.of(self()));
-    rows.addAll(peerRows());
-    return rows;
+  Stream<NodeRow> nodeRows() {
+    return Stream.concat(Stream.of(self()), snapshot.peers().stream().map(this::row));
   }
 
-  /** Returns the health of this node with all readings, or the last report of a peer. */
-  ApiAnswer health(Optional<Author> peer) {
-    Map<String, Object> document = Documents.of("health.show");
+  /** Answers {@code health.show} for this node, with all readings. */
+  ApiAnswer health() {
     Optional<HealthReport> report = node.report();
-    String state = state();
-    if (peer.isPresent()) {
-      Optional<PeerView> view = node.board().view(peer.get(), nowMillis);
-      report = view.flatMap(PeerView::peer).flatMap(Peer::report);
-      state = view.map(v -> v.state().word()).orElse("silent");
-      view.ifPresent(v -> document.put("reason", reason(v)));
-    }
-    document.put("node", peer.map(node::nameOf).orElse(info.node().text()));
-    document.put("state", state);
-    report.ifPresent(r -> putReport(document, r, peer.isEmpty()));
-    if (peer.isEmpty()) {
-      node.readOnly()
-          .map(ReadOnly::reason)
-          .or(() -> new RuleReasons(node, nowMillis).common().map(ReasonParts::brief))
-          .ifPresent(why -> document.put("reason", why));
-      document.put("faults", node.faults());
-    }
-    boolean ok = state.equals(HealthState.OK.word()) || state.equals(STARTING);
-    return new ApiAnswer(ok ? Exit.OK : Exit.DEGRADED, document);
+    NodeHealth health =
+        new NodeHealth(
+            info.node().text(),
+            state(),
+            report.map(HealthReport::score),
+            report.map(NodeDocuments::time),
+            report.map(own -> NodeHealth.Readings.own(own.readings(), node.found())),
+            report.map(HealthReport::uptimeSeconds),
+            node.readOnly()
+                .map(ReadOnly::reason)
+                .or(() -> new RuleReasons(node, nowMillis).common().map(ReasonParts::brief)),
+            Optional.of(node.faults()));
+    return judged(
+        "health.show", health, List.of(HealthState.OK.word(), STARTING).contains(state()));
+  }
+
+  /** Answers {@code health.show} with the last report of a peer. */
+  ApiAnswer health(Author peer) {
+    Optional<PeerView> view = node.board().view(peer, nowMillis);
+    Optional<HealthReport> report = view.flatMap(PeerView::peer).flatMap(Peer::report);
+    PeerState state = view.map(PeerView::state).orElse(PeerState.SILENT);
+    NodeHealth health =
+        new NodeHealth(
+            node.nameOf(peer),
+            state.word(),
+            report.map(HealthReport::score),
+            report.map(NodeDocuments::time),
+            report.map(HealthReport::readings).map(NodeHealth.Readings::ofPeer),
+            report.map(HealthReport::uptimeSeconds),
+            Optional.empty(),
+            Optional.empty());
+    return judged(
+        "health.show", new PeerHealth(view.map(this::reason), health), state == PeerState.OK);
+  }
+
+  private static String time(HealthReport report) {
+    return Documents.time(report.time().wallMillis());
   }
 
   /** Answers {@code why.health}: why this node is unwell. */
-  ApiAnswer why(PeerRepairCounts elsewhere) {
-    Row document =
-        Documents.of("why.health").with("node", info.node().text()).with("state", state());
-    new HealthReasons(node, nowMillis, elsewhere).put(document);
-    return document.ok();
-  }
-
-  private void putReport(Map<String, Object> document, HealthReport report, boolean own) {
-    document.put("score", report.score());
-    document.put("time", Documents.time(report.time().wallMillis()));
-    if (own) {
-      ReadingDocuments.put(document, report.readings(), node.found());
-    } else {
-      ReadingDocuments.put(document, report.readings());
-    }
-    document.put("uptime_s", report.uptimeSeconds());
+  HealthExplanation why(PeerRepairCounts elsewhere) {
+    return new HealthReasons(node, nowMillis, elsewhere).explain(info.node().text(), state());
   }
 
   String state() {
@@ -190,14 +192,8 @@ final class NodeDocuments {
         && !node.continuity(nowMillis).elsewhere();
   }
 
-  /** Returns the names of the reachable nodes that send messages to people. */
-  List<String> senders() {
-    return senders(true);
-  }
-
-  /** Returns the other senders, which still report this node when it is missing. */
-  List<String> unreachableSpeakers() {
-    return senders(false);
+  Senders senders() {
+    return new Senders(senders(true), senders(false));
   }
 
   private List<String> senders(boolean reachable) {
@@ -212,59 +208,61 @@ final class NodeDocuments {
         .toList();
   }
 
-  private Map<String, Object> swarm() {
-    Row swarm = new Row().with("name", info.swarm()).with("open", node.roster().open());
-    swarm.put("roster_version", node.roster().version());
-    if (node.roster().open()) {
-      swarm.put(
-          "notice",
-          "open swarm: any node on a link can write, so each node runs only its own tasks");
-      swarm.put("next", "echofield swarm create NAME");
-    }
-    return swarm;
+  private NodeStatus.Swarm swarm() {
+    boolean open = node.roster().open();
+    return new NodeStatus.Swarm(
+        info.swarm(),
+        open,
+        node.roster().version(),
+        Documents.unlessEmpty(open ? OPEN_SWARM : ""),
+        Documents.unlessEmpty(open ? "echofield swarm create NAME" : ""));
   }
 
-  private Row self() {
-    Row row = new Row();
-    row.put("node", info.node().text());
-    row.put("key", node.self().toString());
-    row.put("state", state());
-    row.put("reason", "this node");
-    snapshot
-        .memory()
-        .of(node.self())
-        .filter(spell -> !spell.state().equals(HealthState.OK.word()))
-        .ifPresent(spell -> Documents.putSince(row, spell.sinceMillis()));
-    node.report().ifPresent(report -> row.put("score", report.score()));
-    node.ledger().recentHash().ifPresent(hash -> row.put("ledger", brief(hash)));
-    if (node.ledger().listNext()) {
-      row.put("tasks_open", node.ledger().openTasks());
-    }
-    row.put("uptime_s", node.uptimeSeconds());
-    row.put("age_s", 0L);
-    row.withSaid("version", node.version());
-    node.card(node.self()).ifPresent(card -> putCard(row, card));
-    new Presence(snapshot.alarmIndex(), nowMillis).put(row, node.self());
-    return row.with("self", true);
+  private NodeRow self() {
+    Optional<String> since =
+        snapshot
+            .memory()
+            .of(node.self())
+            .filter(spell -> !spell.state().equals(HealthState.OK.word()))
+            .flatMap(spell -> Documents.knownTime(spell.sinceMillis()));
+    NodeRow.Reported reported =
+        reported(
+            node.report(),
+            ledger(),
+            node.ledger().listNext() ? Optional.of(node.ledger().openTasks()) : Optional.empty(),
+            Optional.of(node.uptimeSeconds()));
+    return new NodeRow(
+        info.node().text(),
+        node.self().toString(),
+        state(),
+        "this node",
+        since,
+        reported,
+        Optional.of(0L),
+        Documents.unlessEmpty(node.version()),
+        Optional.empty(),
+        Optional.empty(),
+        profile(node.card(node.self())),
+        new Presence(snapshot.alarmIndex(), nowMillis).ofSelf(node.self()),
+        true);
   }
 
-  private List<Object> peerRows() {
-    return snapshot.peers().stream().<Object>map(this::row).toList();
-  }
-
-  private Row row(PeerView view) {
-    Row row = new Row();
-    row.put("node", snapshot.label(view));
-    row.put("key", view.author().map(Author::toString).orElse(""));
-    row.put("state", view.state().word());
-    row.put("reason", reason(view));
-    Documents.putSince(row, view.sinceWallMillis());
-    view.peer().ifPresent(peer -> putPeer(row, peer));
-    view.via().ifPresent(reporter -> row.put("via", node.nameOf(reporter)));
-    snapshot.memory().links().of(view).ifPresent(link -> row.put("link", link.text()));
-    view.peer().map(Peer::author).flatMap(node::card).ifPresent(card -> putCard(row, card));
-    new Presence(snapshot.alarmIndex(), nowMillis).put(row, view);
-    return row.with("self", false);
+  private NodeRow row(PeerView view) {
+    Optional<Peer> peer = view.peer();
+    return new NodeRow(
+        snapshot.label(view),
+        view.author().map(Author::toString).orElse(""),
+        view.state().word(),
+        reason(view),
+        Documents.knownTime(view.sinceWallMillis()),
+        reported(peer.flatMap(Peer::report)),
+        peer.flatMap(known -> Documents.age(known.heardWallMillis(), nowMillis)),
+        peer.map(Peer::version).flatMap(Documents::unlessEmpty),
+        view.via().map(node::nameOf),
+        snapshot.memory().links().of(view).map(LinkName::text),
+        profile(peer.map(Peer::author).flatMap(node::card)),
+        new Presence(snapshot.alarmIndex(), nowMillis).of(view),
+        false);
   }
 
   /** A node that does not run receives nothing, so the silence of others says nothing. */
@@ -273,39 +271,44 @@ final class NodeDocuments {
     return unknown ? MessageCatalog.of(Phrase.NO_NEWS.reason()) : view.reason();
   }
 
-  private void putPeer(Row row, Peer peer) {
-    peer.report()
-        .ifPresent(
-            report -> {
-              row.put("score", report.score());
-              row.put("ledger", HexFormat.of().toHexDigits(report.ledgerPrefix()).substring(0, 8));
-              row.put("tasks_open", report.tasksOpen());
-              row.put("uptime_s", report.uptimeSeconds());
-            });
-    Documents.putAge(row, "age_s", peer.heardWallMillis(), nowMillis);
-    row.withSaid("version", peer.version());
+  private static NodeRow.Reported reported(Optional<HealthReport> report) {
+    return reported(
+        report,
+        report.map(known -> HexFormat.of().toHexDigits(known.ledgerPrefix()).substring(0, 8)),
+        report.map(HealthReport::tasksOpen),
+        report.map(HealthReport::uptimeSeconds));
   }
 
-  /** Adds what a node reports in its card, which rarely changes. */
-  private static void putCard(Row row, Card card) {
-    row.with("labels", Optional.of(card.labels()).filter(labels -> !labels.isEmpty()))
-        .withSaid("page", card.page())
-        .withSaid("remediation", card.remediation());
+  /** The other values are in the report too, but this node knows newer ones of itself. */
+  private static NodeRow.Reported reported(
+      Optional<HealthReport> report,
+      Optional<String> ledger,
+      Optional<Long> tasksOpen,
+      Optional<Long> uptime) {
+    return new NodeRow.Reported(report.map(HealthReport::score), ledger, tasksOpen, uptime);
+  }
+
+  private static NodeRow.Profile profile(Optional<Card> card) {
+    return new NodeRow.Profile(
+        card.<Map<String, String>>map(Card::labels).filter(labels -> !labels.isEmpty()),
+        card.map(Card::page).flatMap(Documents::unlessEmpty),
+        card.map(Card::remediation).flatMap(Documents::unlessEmpty));
   }
 
   /** Returns the first {@link #FORKS_MAX} logs in which two entries have the same number. */
-  private List<Object> forks() {
-    List<Object> forks = new ArrayList<>();
-    for (LogState log : node.ledger().logs().values()) {
-      if (log.forked() && forks.size() < FORKS_MAX) {
-        Row row = new Row().with("node", node.nameOf(log.log().author()));
-        forks.add(row.with("log", log.log().toString()).with("entries", log.branched()));
-      }
-    }
-    return forks;
+  private List<NodeStatus.Fork> forks() {
+    return node.ledger().logs().values().stream()
+        .filter(LogState::forked)
+        .limit(FORKS_MAX)
+        .map(
+            log ->
+                new NodeStatus.Fork(
+                    node.nameOf(log.log().author()), log.log().toString(), log.branched()))
+        .toList();
   }
 
-  private static String brief(Bytes hash) {
-    return hash.hex().substring(0, 8);
+  /** Returns the beginning of the ledger hash, once it has been computed. */
+  private Optional<String> ledger() {
+    return node.ledger().recentHash().map(hash -> hash.hex().substring(0, 8));
   }
 }

@@ -2,10 +2,8 @@ package io.echofield.swarmkit.api.node;
 
 import io.echofield.swarmkit.api.AgentInfo;
 import io.echofield.swarmkit.api.Documents;
-import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.problem.NodeSnapshot;
 import io.echofield.swarmkit.api.problem.Phrase;
 import io.echofield.swarmkit.api.problem.Presence;
@@ -21,6 +19,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Answers {@code overview}: the state of all machines as this node sees them, in one sentence; what
@@ -32,7 +31,7 @@ final class OverviewDocument {
 
   private OverviewDocument() {}
 
-  static Row of(NodeSnapshot snapshot, List<Problem> problems) {
+  static Overview of(NodeSnapshot snapshot, List<Problem> problems) {
     SwarmNode node = snapshot.node();
     AgentInfo info = snapshot.info();
     long nowMillis = snapshot.nowMillis();
@@ -40,51 +39,46 @@ final class OverviewDocument {
     Map<String, Long> counts = counts(documents.state(), snapshot.peers());
     Presence presence = new Presence(snapshot.alarmIndex(), nowMillis);
     List<PeerView> away = snapshot.peers().stream().filter(presence::isAway).toList();
-    Row document = Documents.of("overview");
-    document.put("node", info.node().text());
-    document.put("key", node.self().toString());
-    document.put("swarm", info.swarm());
-    document.put("open", node.roster().open());
-    document.put("version", node.version());
-    document.put("running", info.live());
-    document.put("time", Documents.time(nowMillis));
     long needs = problems.stream().filter(Problem::needsPerson).count();
     Reason summary =
         summary(problems, counts.get("ok"), snapshot.peers().size() + 1, ageMillis(snapshot));
     if (summary.is(Phrase.NOTHING_NEEDS_YOU) && lacksOperator(snapshot)) {
       summary = new Reason(Phrase.NO_OPERATOR, summary.fields());
     }
-    document.put("headline", headline(needs, summary.with("node", info.node().text())));
-    document.put("counts", counts);
-    document.put("needs", needs);
-    document.put("problems", Problems.rows(problems, nowMillis));
-    if (!away.isEmpty()) {
-      document.put("away", presence.away(away));
-    }
-    // By name, this one among them, so that each machine keeps its place.
-    List<Object> nodes = documents.nodeRows();
-    nodes.sort(Comparator.comparing(row -> String.valueOf(((Map<?, ?>) row).get("node"))));
-    document.put("nodes", nodes);
-    document.put("links", documents.links().rows());
-    if (node.ledger().listNext()) { // up to date, so counting costs nothing
-      document.put("tasks", JsonRecords.write(TaskCounts.of(node, true, nowMillis)));
-    }
-    document.put("owed", documents.links().pending());
-    document.put("pending", documents.links().pending());
-    document.put("speakers", documents.senders());
-    document.put("speakers_unreachable", documents.unreachableSpeakers());
-    return document;
+    long pending = documents.links().pending();
+    return new Overview(
+        info.node().text(),
+        node.self().toString(),
+        info.swarm(),
+        node.roster().open(),
+        node.version(),
+        info.live(),
+        Documents.time(nowMillis),
+        headline(needs, summary.with("node", info.node().text())),
+        counts,
+        needs,
+        Problems.rows(problems, nowMillis),
+        away.isEmpty() ? Optional.empty() : Optional.of(presence.away(away)),
+        // By name, so that each machine keeps its place.
+        documents.nodeRows().sorted(Comparator.comparing(NodeRow::node)).toList(),
+        documents.links().rows(),
+        // Only if the index is up to date, so that counting costs nothing.
+        node.ledger().listNext()
+            ? Optional.of(TaskCounts.of(node, true, nowMillis))
+            : Optional.empty(),
+        pending,
+        pending,
+        documents.senders());
   }
 
-  private static Map<String, Object> headline(long needs, Reason summary) {
+  private static Overview.Headline headline(long needs, Reason summary) {
     Reason needed = Phrase.NEEDS_YOU.reason().with("count", needs);
-
-    return new Row()
-        .with("code", summary.code().word())
-        .with("needs", needs == 0 ? "" : MessageCatalog.of(needed))
-        .with("text", MessageCatalog.of(summary))
-        .with("short_needs", needs == 0 ? "" : MessageCatalog.of(needed, "short"))
-        .with("short_text", ReasonParts.brief(summary));
+    return new Overview.Headline(
+        summary.code().word(),
+        needs == 0 ? "" : MessageCatalog.of(needed),
+        MessageCatalog.of(summary),
+        needs == 0 ? "" : MessageCatalog.of(needed, "short"),
+        ReasonParts.brief(summary));
   }
 
   /** Whether this member of a closed swarm reaches no machine that can give it orders. */

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.api.problem;
 
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.JsonRecords.Inlined;
 import io.echofield.swarmkit.api.MessageCatalog;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.alarm.Announcement;
 import io.echofield.swarmkit.core.health.Peer;
@@ -11,7 +11,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
@@ -22,6 +22,18 @@ public record Presence(AlarmIndex alarmIndex, long nowMillis) {
 
   /** More announced absences than this are only counted. */
   private static final int NAMED_MAX = 3;
+
+  /**
+   * The part of a machine's row that says whether it is expected to be away.
+   *
+   * @param lateSince when it should have been back
+   */
+  public record Absence(
+      Optional<String> awayUntil, Optional<Boolean> comesAndGoes, Optional<String> lateSince)
+      implements Inlined {}
+
+  /** The machines that are away, and a sentence about them. */
+  public record Away(List<String> nodes, String text) {}
 
   private OptionalLong awayUntil(Author machine) {
     return alarmIndex.away(machine).stream()
@@ -54,22 +66,28 @@ public record Presence(AlarmIndex alarmIndex, long nowMillis) {
     return !view.state().isThere() && lateSince(view).isEmpty() && (longGone || expected);
   }
 
-  /** As {@link #put(Map, Author)}, also {@code late_since}. */
-  public void put(Map<String, Object> row, PeerView view) {
-    view.author().ifPresent(machine -> put(row, machine));
-    lateSince(view).ifPresent(since -> row.put("late_since", Documents.time(since)));
+  public Absence of(PeerView view) {
+    return of(view.author(), lateSince(view));
   }
 
-  /** Adds {@code away_until} and {@code comes_and_goes} to a machine's row, each if it is so. */
-  public void put(Map<String, Object> row, Author machine) {
-    awayUntil(machine).ifPresent(until -> row.put("away_until", Documents.time(until)));
-    if (alarmIndex.comesAndGoes(machine)) {
-      row.put("comes_and_goes", true);
-    }
+  /** Returns what this node has announced about itself. */
+  public Absence ofSelf(Author self) {
+    return of(Optional.of(self), OptionalLong.empty());
+  }
+
+  private Absence of(Optional<Author> machine, OptionalLong lateSince) {
+    return new Absence(
+        machine.map(this::awayUntil).flatMap(Presence::time),
+        Documents.unlessFalse(machine.filter(alarmIndex::comesAndGoes).isPresent()),
+        time(lateSince));
+  }
+
+  private static Optional<String> time(OptionalLong wallMillis) {
+    return wallMillis.stream().mapToObj(Documents::time).findFirst();
   }
 
   /** Returns the row that names the machines of which {@link #isAway} is true. */
-  public Map<String, Object> away(List<PeerView> away) {
+  public Away away(List<PeerView> away) {
     List<Reason> said = new ArrayList<>();
     List<PeerView> others = new ArrayList<>();
     for (PeerView view : away) {
@@ -94,8 +112,8 @@ public record Presence(AlarmIndex alarmIndex, long nowMillis) {
               .with("count", others.size())
               .withSpan("span", nowMillis - newest));
     }
-    return new Row()
-        .with("nodes", away.stream().map(PeerView::label).toList())
-        .with("text", said.stream().map(MessageCatalog::of).collect(Collectors.joining(" ")));
+    return new Away(
+        away.stream().map(PeerView::label).toList(),
+        said.stream().map(MessageCatalog::of).collect(Collectors.joining(" ")));
   }
 }

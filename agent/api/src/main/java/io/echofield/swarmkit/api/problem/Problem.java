@@ -3,12 +3,10 @@ package io.echofield.swarmkit.api.problem;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.alarm.Acknowledgement;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.text.Reason;
-import io.echofield.swarmkit.core.time.WallTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -178,42 +176,42 @@ public final class Problem {
     return machines.stream().map(Machine::name).toList();
   }
 
+  /** Returns what tells it from most other problems. */
+  String id() {
+    return reason.code().word() + "/" + machines.get(0).typed() + "/" + about();
+  }
+
   /** Returns its row in {@code problems}. */
-  Row row(long nowMillis) {
-    Row row = new Row();
-    row.put("id", reason.code().word() + "/" + machines.get(0).typed() + "/" + about());
-    row.put("code", reason.code().word());
-    row.put("about", about());
-    row.put("state", state);
-    row.put("nodes", names());
-    row.put("who", who().word());
-    if (WallTime.isPossible(sinceMillis)) {
-      row.put("since", Documents.time(sinceMillis));
-      Documents.putAge(row, "age_s", sinceMillis, nowMillis);
-    }
-    row.put("fields", MessageCatalog.fields(reason));
-    row.put("details", details.stream().map(detail -> detail.code().word()).toList());
-    row.put("what", MessageCatalog.of(reason));
+  ProblemRow row(String id, long nowMillis) {
     String why =
         Stream.concat(
                 Stream.of(MessageCatalog.of(reason, "why")),
                 details.stream().map(MessageCatalog::of))
             .collect(Collectors.joining(" "));
-    row.withSaid("why", why.strip());
     boolean heals =
         who == Responsible.NOBODY && ((ProblemKind) reason.code()).who() != Responsible.NOBODY;
-    if (!heals) {
-      ReasonParts.put(row, "next", advice);
-      ReasonParts.put(row, MessageCatalog.COMMAND, advice);
-      row.withSaid("type_on", advice.text("type_on"));
-    }
-    row.put("by_itself", !needsPerson());
-    row.withSaid("stuck", stuck);
-    if (needsPerson()) {
-      row.put("ack", "echofield ack " + machines.get(0).typed() + " " + about());
-    }
-    known.ifPresent(said -> row.put("known_until", MessageCatalog.fields(said).get("until")));
-    known.ifPresent(said -> row.put("known", MessageCatalog.of(said)));
-    return row;
+    Optional<Reason> step = heals ? Optional.empty() : Optional.of(advice);
+    String ack = "echofield ack " + machines.get(0).typed() + " " + about();
+    return new ProblemRow(
+        id,
+        reason.code().word(),
+        about(),
+        state,
+        names(),
+        who().word(),
+        Documents.knownTime(sinceMillis),
+        Documents.age(sinceMillis, nowMillis),
+        MessageCatalog.fields(reason),
+        details.stream().map(detail -> detail.code().word()).toList(),
+        MessageCatalog.of(reason),
+        Documents.unlessEmpty(why.strip()),
+        step.flatMap(one -> ReasonParts.part(one, "next")),
+        step.flatMap(one -> ReasonParts.part(one, MessageCatalog.COMMAND)),
+        step.flatMap(one -> Documents.unlessEmpty(one.text("type_on"))),
+        !needsPerson(),
+        Documents.unlessEmpty(stuck),
+        needsPerson() ? Optional.of(ack) : Optional.empty(),
+        known.map(said -> MessageCatalog.fields(said).get("until").toString()),
+        known.map(MessageCatalog::of));
   }
 }

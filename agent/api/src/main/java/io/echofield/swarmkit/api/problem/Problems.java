@@ -159,14 +159,12 @@ public final class Problems {
   }
 
   /** Returns the rows of {@code problems}, each with an ID of its own. */
-  public static List<Map<String, Object>> rows(List<Problem> problems, long nowMillis) {
-    Map<Object, Integer> times = new LinkedHashMap<>();
-    List<Map<String, Object>> rows = new ArrayList<>();
+  public static List<ProblemRow> rows(List<Problem> problems, long nowMillis) {
+    Map<String, Integer> times = new LinkedHashMap<>();
+    List<ProblemRow> rows = new ArrayList<>();
     for (Problem problem : problems) {
-      Map<String, Object> row = problem.row(nowMillis);
-      int time = times.merge(row.get("id"), 1, Integer::sum);
-      row.put("id", row.get("id") + (time == 1 ? "" : "/" + time));
-      rows.add(row);
+      int time = times.merge(problem.id(), 1, Integer::sum);
+      rows.add(problem.row(problem.id() + (time == 1 ? "" : "/" + time), nowMillis));
     }
     return rows;
   }

@@ -148,7 +148,7 @@ public final class TaskDocuments {
             + doubleRun(task).map(MessageCatalog::of).map(" "::concat).orElse(""));
     ReasonParts.put(document, reason);
     document.put("added", new TaskSentences(names).next(task.create()));
-    Documents.putSince(document, task.updated().wallMillis());
+    document.with("since", Documents.knownTime(task.updated().wallMillis()));
     Optional<LeaseView> lease = node.lease(task.id().key());
     if (lease.isPresent()) {
       document.put("holder", names.of(lease.get().holder()));

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
 import io.echofield.swarmkit.api.record.RecordTypes;
@@ -26,7 +27,6 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,9 +96,8 @@ class HealthReasonsTest {
     first.core().ledger().reader().tasks(Optional.empty(), 100).stream()
         .flatMap(key -> first.core().ledger().task(key).stream())
         .forEach(task -> elsewhere.add(task, first.author()));
-    Map<String, Object> document = new LinkedHashMap<>();
-    new HealthReasons(first.core(), nowMillis(), elsewhere).put(document);
-    return document;
+    return JsonRecords.write(
+        new HealthReasons(first.core(), nowMillis(), elsewhere).explain("first", "ok"));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.AgentInfo;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.problem.FleetHistory;
 import io.echofield.swarmkit.api.problem.NodeSnapshot;
 import io.echofield.swarmkit.api.problem.Problems;
@@ -90,6 +91,7 @@ class LostBaseTest {
       swarm.run(1);
     }
     NodeSnapshot snapshot = NodeSnapshot.of(van.core(), info, List.of(), memory, van.wallMillis());
-    return OverviewDocument.of(snapshot, Problems.of(snapshot, List.of())).ok();
+    return Documents.of("overview", OverviewDocument.of(snapshot, Problems.of(snapshot, List.of())))
+        .ok();
   }
 }

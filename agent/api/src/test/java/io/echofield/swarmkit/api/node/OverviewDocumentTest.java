@@ -11,7 +11,6 @@ import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,8 +42,8 @@ class OverviewDocumentTest {
     NodeSnapshot snapshot =
         NodeSnapshot.of(van.core(), info, List.of(), new FleetHistory(), van.wallMillis());
 
-    Map<?, ?> headline = (Map<?, ?>) OverviewDocument.of(snapshot, List.of()).get("headline");
+    Overview.Headline headline = OverviewDocument.of(snapshot, List.of()).headline();
 
-    assertThat(headline.get("code")).isEqualTo(code);
+    assertThat(headline.code()).isEqualTo(code);
   }
 }

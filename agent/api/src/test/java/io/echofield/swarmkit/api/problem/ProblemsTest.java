@@ -5,6 +5,7 @@ import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import io.echofield.swarmkit.api.AgentInfo;
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.core.alarm.Acknowledgement;
 import io.echofield.swarmkit.core.alarm.AlarmSettings;
@@ -136,7 +137,9 @@ class ProblemsTest {
       swarm.run(1);
     }
     NodeSnapshot snapshot = NodeSnapshot.of(base.core(), info, links(), memory, base.wallMillis());
-    return Problems.rows(Problems.of(snapshot, outside), base.wallMillis());
+    return Problems.rows(Problems.of(snapshot, outside), base.wallMillis()).stream()
+        .<Map<String, Object>>map(JsonRecords::write)
+        .toList();
   }
 
   private List<String> brief() {

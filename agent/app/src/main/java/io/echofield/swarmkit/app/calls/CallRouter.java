@@ -18,14 +18,11 @@ import io.echofield.swarmkit.api.call.DeclaredCalls;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.folder.NodeFolders;
-import io.echofield.swarmkit.app.membership.calls.OwnerAdvice;
-import io.echofield.swarmkit.app.membership.calls.SoleDuties;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.driver.StoreRefusedException;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -40,9 +37,6 @@ import java.util.stream.Stream;
  * node and its features. Any thread.
  */
 public final class CallRouter implements DeclaredCalls {
-  /** The calls whose answers have commands to type. */
-  private static final Set<String> NAME_THE_NODE = Set.of("status", "overview", "ack");
-
   /** The calls that only read one task. */
   private static final Set<String> OF_ONE_TASK = Set.of("task.show", "task.history", "why.task");
 
@@ -158,16 +152,11 @@ public final class CallRouter implements DeclaredCalls {
     if (answer.isError()) {
       return answer;
     }
-    Map<String, Object> document = new LinkedHashMap<>(answer.document());
-    switch (call) {
-      case "status" -> addSwarm(node, document);
-      case "overview" -> addIntervals(node, document);
-      case "health.show" -> addLimits(node, document);
-      default -> {}
+    if (answer.document() instanceof Row document) {
+      document.source().ifPresent(core -> AnswerAdditions.add(agent, node, core, document));
     }
-    node.features().describe(call, document);
-    ApiAnswer complete = new ApiAnswer(answer.exit(), document);
-    return NAME_THE_NODE.contains(call) ? forThisNode(complete) : complete;
+    node.features().describe(call, answer.document());
+    return answer;
   }
 
   private static Optional<ApiAnswer> askFeatures(
@@ -182,29 +171,6 @@ public final class CallRouter implements DeclaredCalls {
       return Optional.of(ApiAnswer.error(Exit.USAGE, e.getMessage(), ""));
     } catch (StoreRefusedException e) {
       return Optional.of(NodeClient.refused(e));
-    }
-  }
-
-  /** Adds what the node knows as a member of its swarm to its status. */
-  private static void addSwarm(AgentNode node, Map<String, Object> status) {
-    status.put("closed", node.closed().isPresent());
-    node.closed().ifPresent(swarm -> status.put("title", swarm.title()));
-    status.put("next_steps", OwnerAdvice.of(node));
-    node.closed().ifPresent(swarm -> status.put("only_here", SoleDuties.of(node, status)));
-  }
-
-  /** Adds the intervals from which a reader sees how old the data may be. */
-  private static void addIntervals(AgentNode node, Map<String, Object> overview) {
-    overview.put("interval_s", Math.max(1, node.settings().syncIntervalMillis() / 1_000));
-    overview.put("max_age_s", node.settings().maxAgeMillis() / 1_000);
-    node.closed().ifPresent(swarm -> overview.put("title", swarm.title()));
-  }
-
-  /** Adds the limits to this node's readings; those of other nodes are unknown. */
-  private static void addLimits(AgentNode node, Map<String, Object> health) {
-    if (node.settings().nodeId().text().equals(health.get("node"))
-        && health.containsKey("faults")) {
-      health.putAll(ReadingLimits.in(health, node.settings().checks()));
     }
   }
 
@@ -234,27 +200,6 @@ public final class CallRouter implements DeclaredCalls {
           return null;
         });
     return Documents.of("link.remove").with("name", name);
-  }
-
-  /** Adds this node's name to the commands of problems, if several nodes run on this machine. */
-  private ApiAnswer forThisNode(ApiAnswer answer) {
-    if (!agent.isOneOfSeveral()) {
-      return answer;
-    }
-    String name = " -n " + agent.name();
-    answer.document().computeIfPresent("undo", (field, undo) -> undo + name);
-    List<Map<String, Object>> problems = answer.rows("problems");
-    for (Map<String, Object> row : problems) {
-      String command = String.valueOf(row.get("command"));
-      row.computeIfPresent("ack", (field, ack) -> ack + name);
-      if (command.startsWith("echofield ") && !row.containsKey("type_on")) {
-        row.put("command", command + name);
-        row.computeIfPresent(
-            "next", (field, next) -> next.toString().endsWith(command) ? next + name : next);
-      }
-    }
-    answer.document().put("problems", problems);
-    return answer;
   }
 
   @Override

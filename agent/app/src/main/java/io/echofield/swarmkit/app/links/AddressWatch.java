@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.links;
 
-import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.node.LinkList;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.machine.KernelFiles;
@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -87,18 +86,17 @@ public final class AddressWatch implements Feature {
   }
 
   @Override
-  public void describe(String call, Map<String, Object> answer) {
-    List<String> now = call.equals("link.list") ? addresses.get() : List.of();
+  public Optional<Record> addition(Record answer) {
+    List<String> now = answer instanceof LinkList ? addresses.get() : List.of();
     try {
-      if (!now.isEmpty()) {
-        look(file, now, System.currentTimeMillis())
-            .ifPresent(
-                lost ->
-                    answer.put(
-                        "address_changed", new Row().with("before", lost).with("now", now.get(0))));
-      }
+      return now.isEmpty()
+          ? Optional.empty()
+          : look(file, now, System.currentTimeMillis())
+              .map(
+                  lost ->
+                      new AddressFields(Optional.of(new AddressFields.Change(lost, now.get(0)))));
     } catch (IOException e) {
-      // The timer reports it.
+      return Optional.empty(); // the timer reports it
     }
   }
 }

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.nearby;
 
-import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.node.LinkList;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.links.Contact;
@@ -22,7 +22,6 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -234,16 +233,13 @@ public final class NearbyFeature implements Feature {
   }
 
   @Override
-  public void describe(String call, Map<String, Object> answer) {
-    if (call.equals("link.list")) {
-      answer.put(
-          "nearby",
-          new Row()
-              .with("cut_off", cutOff)
-              .with("networks", socket.map(Broadcasts::networks).orElse(List.of()))
-              .with("heard", heard)
-              .with("fault", fault));
+  public Optional<Record> addition(Record answer) {
+    if (!(answer instanceof LinkList)) {
+      return Optional.empty();
     }
+    List<String> networks = socket.map(Broadcasts::networks).orElse(List.of());
+    return Optional.of(
+        new NearbyFields(Optional.of(new NearbyFields.Search(cutOff, networks, heard, fault))));
   }
 
   /** Keeps the links, which belong to the node, but adds none after its return. */

@@ -2,6 +2,9 @@ package io.echofield.swarmkit.feature.alerts;
 
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.node.LinkDetails;
+import io.echofield.swarmkit.api.node.NodeStatus;
+import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.text.Reason;
@@ -9,7 +12,6 @@ import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Sends alerts and heartbeats while the node runs, and reports on them. */
@@ -57,15 +59,18 @@ final class AlertsFeature implements Feature {
   }
 
   @Override
-  public void describe(String call, Map<String, Object> answer) {
-    if (call.equals("status") || call.equals("overview")) {
-      calls.addTo(answer);
-    } else if (call.equals("link.show")) {
-      LinkName link = new LinkName(((Map<?, ?>) answer.get("link")).get("name").toString());
+  public Optional<Record> addition(Record answer) {
+    if (answer instanceof NodeStatus status) {
+      return Optional.of(calls.destinations(status.senders()));
+    } else if (answer instanceof Overview overview) {
+      return Optional.of(calls.destinations(overview.senders()));
+    } else if (answer instanceof LinkDetails details) {
+      LinkName link = new LinkName(details.link().name());
       long usual = node.setting(AlertsModule.SILENT_AFTER);
       long millis = node.driver().query(core -> core.patienceMillis(link, usual)).join();
-      answer.put("silent_after_s", millis / 1_000);
+      return Optional.of(new AlertFields(Optional.empty(), Optional.of(millis / 1_000)));
     }
+    return Optional.empty();
   }
 
   @Override

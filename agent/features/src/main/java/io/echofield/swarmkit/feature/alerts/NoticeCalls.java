@@ -4,7 +4,8 @@ import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.node.Overview;
+import io.echofield.swarmkit.api.node.Senders;
 import io.echofield.swarmkit.feature.DashboardAddress;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.notice.Notice;
@@ -39,15 +40,15 @@ final class NoticeCalls {
     rows.forEach(row -> advise(row, "notices.to"));
     Optional<Map<String, Object>> alive = heartbeat.get().map(HeartbeatService::row);
     alive.ifPresent(row -> advise(row, "notices.alive"));
-    Map<String, Object> overview = node.api().call("overview", Map.of()).document();
+    Senders senders =
+        node.api().overview(false).map(Overview::senders).orElse(new Senders(List.of(), List.of()));
     return Documents.of("notices.list")
         .with("node", node.name().text())
         .with("running", node.isLive())
         .with("destinations", rows)
         .with("alive", alive)
         .with("waiting", NoticeReport.waiting(rows))
-        .with("speakers", senders(overview))
-        .with("speakers_unreachable", unreachable(overview))
+        .with(senders)
         .withSaid("command", node.isLive() ? "" : "echofield agent run")
         .with("silent_after_s", node.setting(AlertsModule.SILENT_AFTER) / 1_000);
   }
@@ -83,24 +84,16 @@ final class NoticeCalls {
         .with("alive", alive);
   }
 
-  /** Adds where notices go to a {@code status} or {@code overview}. */
-  void addTo(Map<String, Object> document) {
+  /** Returns where notices go, for {@code status} and {@code overview}. */
+  AlertFields destinations(Senders senders) {
     List<Map<String, Object>> rows = dispatcher.rows();
-
-    List<String> senders = senders(document).isEmpty() ? unreachable(document) : senders(document);
-    Row notices = new Row().with("text", NoticeReport.text(rows, senders));
-    if (rows.isEmpty() && senders.isEmpty()) {
-      notices.put("next", "echofield notices");
-    }
-    notices.put("to", rows.stream().map(row -> row.get("to")).toList());
-    document.put("notices", notices.with("waiting", NoticeReport.waiting(rows)));
-  }
-
-  private static List<String> senders(Map<String, Object> answer) {
-    return new Arguments(answer).list("speakers");
-  }
-
-  private static List<String> unreachable(Map<String, Object> answer) {
-    return new Arguments(answer).list("speakers_unreachable");
+    boolean nobody = rows.isEmpty() && senders.nearest().isEmpty();
+    AlertFields.Destinations notices =
+        new AlertFields.Destinations(
+            NoticeReport.text(rows, senders.nearest()),
+            Documents.unlessEmpty(nobody ? "echofield notices" : ""),
+            rows.stream().map(row -> row.get("to").toString()).toList(),
+            NoticeReport.waiting(rows));
+    return new AlertFields(Optional.of(notices), Optional.empty());
   }
 }

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.node.LinkRow;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.io.IOException;
@@ -117,7 +118,9 @@ final class SyncCalls {
         (name, place) -> {
           Row row = new Row().with("name", name.text()).with("kind", "inbox");
           row.put("address", place.toString());
-          Documents.putStopped(row);
+          row.with("state", LinkRow.DOWN)
+              .with("reason", LinkRow.NO_AGENT)
+              .with("next", LinkRow.START);
           links.stream().filter(link -> name.text().equals(link.get("name"))).forEach(row::putAll);
           rows.add(row);
         });

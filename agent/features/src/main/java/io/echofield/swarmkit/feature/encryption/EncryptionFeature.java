@@ -8,6 +8,8 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.node.LinkDetails;
+import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.record.MemberPoll;
 import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.id.Author;
@@ -20,8 +22,8 @@ import io.echofield.swarmkit.feature.OnDemandTimer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Answers {@code swarm.encrypt} and the question of an operator, and adds to {@code status} and
@@ -105,18 +107,10 @@ final class EncryptionFeature implements Feature {
   }
 
   @Override
-  public void describe(String call, Map<String, Object> answer) {
-    if (call.equals("status")) {
-      answer.put("encrypted", encryption.isOn());
-      if (!encryption.isOn()
-          && node.swarmTitle().isPresent()
-          && encryption.isHere()
-          && answer.get("next_steps") instanceof List<?> steps) {
-        Row step =
-            new Row().with("what", client.ask(EncryptionFeature::advice)).with("type", COMMAND);
-        answer.put("next_steps", Stream.concat(steps.stream(), Stream.of(step)).toList());
-      }
-    } else if (call.equals("link.show") && answer.get("link") instanceof Map<?, ?> link) {
+  public Optional<Record> addition(Record answer) {
+    if (answer instanceof NodeStatus) {
+      return Optional.of(new EncryptionFields(encryption.isOn(), Optional.empty()));
+    } else if (answer instanceof LinkDetails details) {
       List<String> visible = new ArrayList<>();
       visible.add(
           encryption.isOn()
@@ -125,10 +119,17 @@ final class EncryptionFeature implements Feature {
       if (encryption.isOn()) {
         visible.add("what members left here before encryption, until they use this link again");
       }
-      visible.addAll(encryption.documents(new LinkName(String.valueOf(link.get("name")))));
-      answer.put("encrypted", encryption.isOn());
-      answer.put("visible", visible);
+      visible.addAll(encryption.documents(new LinkName(details.link().name())));
+      return Optional.of(new EncryptionFields(encryption.isOn(), Optional.of(visible)));
     }
+    return Optional.empty();
+  }
+
+  @Override
+  public Optional<NodeStatus.Suggestion> suggestion() {
+    return !encryption.isOn() && node.swarmTitle().isPresent() && encryption.isHere()
+        ? Optional.of(new NodeStatus.Suggestion(client.ask(EncryptionFeature::advice), COMMAND))
+        : Optional.empty();
   }
 
   /** Does not wait for the index: until that is built, the question may seem to be missing. */

@@ -3,8 +3,12 @@ package io.echofield.swarmkit.feature.events;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.node.NodeRow;
+import io.echofield.swarmkit.api.node.Overview;
+import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.api.task.TaskChanges;
 import io.echofield.swarmkit.driver.NodeDriver;
 import java.time.Instant;
@@ -33,15 +37,18 @@ public final class EventFeed {
   /** Further changes of tasks come with the next call. */
   private static final int TASKS_MAX = 5_000;
 
-  private static final List<String> OF_PROBLEM =
-      List.of("code", "about", "state", "who", "since", "what", "why", "next", "command");
+  /** What tells one machine from another. */
+  private record Machine(String node, String key) {}
+
+  /** One machine's share of a problem. */
+  private record Affected(String node, ProblemRow problem) {}
 
   private final AgentCalls calls;
   private final Supplier<NodeDriver> driver;
   private final TaskChanges tasks;
   private NodeDriver followed;
-  private Map<List<Object>, Object> states = Map.of();
-  private Map<Object, Row> problems = Map.of();
+  private Map<Machine, String> states = Map.of();
+  private Map<String, Affected> problems = Map.of();
 
   /**
    * Reports what happens from now on.
@@ -88,46 +95,44 @@ public final class EventFeed {
   }
 
   private void lookAtFleet(List<Map<String, Object>> events) {
-    ApiAnswer overview = calls.call("overview", Map.of());
-    if (!overview.isError()) {
-      states = states(overview.rows("nodes"), events);
-      problems = problems(overview.rows("problems"), events);
+    ApiAnswer answer = calls.call("overview", Map.of());
+    if (!answer.isError()) {
+      Overview overview = JsonRecords.read(Overview.class, answer.document());
+      states = states(overview.nodes(), events);
+      problems = problems(overview.problems(), events);
     }
   }
 
-  private Map<List<Object>, Object> states(
-      List<Map<String, Object>> nodes, List<Map<String, Object>> events) {
-    Map<List<Object>, Object> now = new LinkedHashMap<>();
-    for (Map<String, Object> node : nodes) {
-      List<Object> key = List.of(node.get("node"), node.get("key"));
-      now.put(key, node.get("state"));
-      if (!node.get("state").equals(states.get(key))) {
-        Row event = copy(node, List.of("node", "state", "reason"), event("machine"));
-        events.add(event.with("before", Optional.ofNullable(states.get(key))));
+  private Map<Machine, String> states(List<NodeRow> nodes, List<Map<String, Object>> events) {
+    Map<Machine, String> now = new LinkedHashMap<>();
+    for (NodeRow node : nodes) {
+      Machine machine = new Machine(node.node(), node.key());
+      now.put(machine, node.state());
+      if (!node.state().equals(states.get(machine))) {
+        Row event = event("machine").with("node", node.node()).with("state", node.state());
+        events.add(
+            event
+                .with("reason", node.reason())
+                .with("before", Optional.ofNullable(states.get(machine))));
       }
     }
-    Set<Object> names = now.keySet().stream().map(key -> key.get(0)).collect(Collectors.toSet());
+    Set<String> names = nodes.stream().map(NodeRow::node).collect(Collectors.toSet());
     states.forEach(
-        (key, before) -> {
-          if (!names.contains(key.get(0))) {
-            events.add(
-                event("machine")
-                    .with("node", key.get(0))
-                    .with("state", "removed")
-                    .with("before", before));
+        (machine, before) -> {
+          if (!names.contains(machine.node())) {
+            Row event = event("machine").with("node", machine.node()).with("state", "removed");
+            events.add(event.with("before", before));
           }
         });
     return now;
   }
 
   /** A problem of several machines counts for each: they begin and end one by one. */
-  private Map<Object, Row> problems(
-      List<Map<String, Object>> rows, List<Map<String, Object>> events) {
-    Map<Object, Row> now = new LinkedHashMap<>();
-    for (Map<String, Object> row : rows) {
-      for (Object node : (List<?>) row.get("nodes")) {
-        String id = row.get("code") + "/" + node + "/" + row.get("about");
-        now.putIfAbsent(id, copy(row, OF_PROBLEM, new Row().with("id", id).with("node", node)));
+  private Map<String, Affected> problems(List<ProblemRow> rows, List<Map<String, Object>> events) {
+    Map<String, Affected> now = new LinkedHashMap<>();
+    for (ProblemRow row : rows) {
+      for (String node : row.nodes()) {
+        now.putIfAbsent(row.code() + "/" + node + "/" + row.about(), new Affected(node, row));
       }
     }
     Stream.concat(missing(problems, now, "problem-ended"), missing(now, problems, "problem-began"))
@@ -135,14 +140,26 @@ public final class EventFeed {
     return now;
   }
 
-  private static Stream<Row> missing(Map<Object, Row> of, Map<Object, Row> in, String kind) {
-    return of.values().stream()
-        .filter(problem -> !in.containsKey(problem.get("id")))
-        .map(problem -> copy(problem, List.copyOf(problem.keySet()), event(kind)));
+  private static Stream<Row> missing(
+      Map<String, Affected> of, Map<String, Affected> in, String kind) {
+    return of.keySet().stream()
+        .filter(id -> !in.containsKey(id))
+        .map(id -> with(event(kind), id, of.get(id)));
   }
 
-  private static Row copy(Map<String, Object> from, List<String> fields, Row to) {
-    fields.forEach(name -> to.with(name, Optional.ofNullable(from.get(name))));
-    return to;
+  private static Row with(Row event, String id, Affected affected) {
+    ProblemRow row = affected.problem();
+    return event
+        .with("id", id)
+        .with("node", affected.node())
+        .with("code", row.code())
+        .with("about", row.about())
+        .with("state", row.state())
+        .with("who", row.who())
+        .with("since", row.since())
+        .with("what", row.what())
+        .with("why", row.why())
+        .with("next", row.next())
+        .with("command", row.command());
   }
 }

@@ -1,8 +1,7 @@
 package io.echofield.swarmkit.feature.events;
 
-import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.node.AgentApi;
+import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.api.problem.FleetHistory;
 import io.echofield.swarmkit.driver.NodeDriver;
 import java.io.IOException;
@@ -29,6 +28,11 @@ final class EventLogger {
   private static final int STATES_FOR_A_SKIP = 100;
 
   private static final int SKIPS_MAX = 4;
+
+  /** What this feature adds to {@code overview}. */
+  record Repairs(Counts repairs) {
+    record Counts(long begun, long helped, long failed, long rehearsed) {}
+  }
 
   // fixed
   private final AgentApi api;
@@ -92,10 +96,9 @@ final class EventLogger {
       undescribed |= changed.isPresent();
       List<FleetEvent> found = new ArrayList<>();
       if (undescribed) {
-        ApiAnswer overview = api.call("overview", Map.of("quick", true));
-        undescribed = overview.isError();
-        found.addAll(
-            undescribed ? List.of() : difference.next(overview, System.currentTimeMillis()));
+        Optional<Overview> overview = api.overview(true);
+        undescribed = overview.isEmpty();
+        overview.ifPresent(now -> found.addAll(difference.next(now, System.currentTimeMillis())));
       }
       found.addAll(repairs.next());
       add(found);
@@ -164,7 +167,7 @@ final class EventLogger {
   }
 
   /** Returns how many repairs started on all machines in the last day, and their outcomes. */
-  synchronized Map<String, Object> repairs() {
+  synchronized Repairs repairs() {
     long from = System.currentTimeMillis() - TimeUnit.DAYS.toMillis(1);
 
     long rehearsed = repairs(from, RepairEventFinder.REHEARSED);
@@ -172,11 +175,8 @@ final class EventLogger {
     long helped = repairs(from, "done");
     long failed = repairs(from, "failed");
     // Those that somebody approved have no event of their own at their start.
-    return new Row()
-        .with("begun", Math.max(begun, helped + failed))
-        .with("helped", helped)
-        .with("failed", failed)
-        .with("rehearsed", rehearsed);
+    return new Repairs(
+        new Repairs.Counts(Math.max(begun, helped + failed), helped, failed, rehearsed));
   }
 
   private long repairs(long fromMillis, String state) {

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.time.Duration;
@@ -63,9 +64,7 @@ final class EventsFeature implements Feature {
   }
 
   @Override
-  public void describe(String call, Map<String, Object> answer) {
-    if (call.equals("overview")) {
-      logger.ifPresent(log -> answer.put("repairs", log.repairs()));
-    }
+  public Optional<Record> addition(Record answer) {
+    return logger.filter(any -> answer instanceof Overview).map(EventLogger::repairs);
   }
 }

@@ -1,12 +1,14 @@
 package io.echofield.swarmkit.feature.events;
 
-import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.node.LinkRow;
+import io.echofield.swarmkit.api.node.NodeRow;
+import io.echofield.swarmkit.api.node.Overview;
+import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.core.alarm.Acknowledgement;
 import io.echofield.swarmkit.core.time.Spans;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -15,7 +17,6 @@ import java.util.TreeSet;
 
 /** Finds what changed between two answers of {@code overview}. One thread. */
 final class OverviewDiff {
-  private static final Set<String> GONE = Set.of("offline", "silent");
   private static final Set<String> UNWELL = Set.of("degraded", "critical");
 
   /**
@@ -32,13 +33,13 @@ final class OverviewDiff {
   private boolean first = true;
 
   /** Returns the events since the last answer. */
-  List<FleetEvent> next(ApiAnswer overview, long nowMillis) {
+  List<FleetEvent> next(Overview overview, long nowMillis) {
     List<FleetEvent> found = new ArrayList<>();
-    Set<Object> reported = new LinkedHashSet<>();
-    for (Map<String, Object> row : overview.rows("nodes")) {
-      machine(row, overview.rows("problems"), reported, nowMillis).ifPresent(found::add);
+    Set<String> reported = new LinkedHashSet<>();
+    for (NodeRow row : overview.nodes()) {
+      machine(row, overview.problems(), reported, nowMillis).ifPresent(found::add);
     }
-    for (Map<String, Object> row : overview.rows("links")) {
+    for (LinkRow row : overview.links()) {
       link(row, nowMillis).ifPresent(found::add);
     }
     first = false;
@@ -46,21 +47,21 @@ final class OverviewDiff {
   }
 
   private Optional<FleetEvent> machine(
-      Map<String, Object> row, List<Map<String, Object>> problems, Set<Object> reported, long now) {
-    String name = String.valueOf(row.get("node"));
-    String state = String.valueOf(row.get("state"));
-    String key = row.get("key") + " " + (String.valueOf(row.get("key")).isEmpty() ? name : "");
+      NodeRow row, List<ProblemRow> problems, Set<String> reported, long now) {
+    String name = row.node();
+    String state = row.state();
+    String key = row.key() + " " + (row.key().isEmpty() ? name : "");
     Seen before = machines.get(key);
     // A broken connection may return immediately.
     if (state.equals("suspect") || state.equals("starting")) {
       return Optional.empty();
     }
-    boolean isThere = !GONE.contains(state);
+    boolean isThere = !NodeRow.isGone(state);
     boolean same = before != null && before.state().equals(state);
     if (!same) {
       machines.put(key, new Seen(state, now, isThere || (before != null && before.seen())));
     }
-    boolean begins = before == null && Boolean.TRUE.equals(row.get("self"));
+    boolean begins = before == null && row.self();
     if (same || first || begins) {
       return Optional.empty();
     } else if (before == null && !isThere) {
@@ -92,15 +93,15 @@ final class OverviewDiff {
       String name,
       String state,
       Seen before,
-      List<Map<String, Object>> problems,
-      Set<Object> reported,
+      List<ProblemRow> problems,
+      Set<String> reported,
       long now) {
-    Optional<Map<String, Object>> problem =
+    Optional<ProblemRow> problem =
         problems.stream()
-            .filter(each -> each.get("nodes") instanceof List<?> nodes && nodes.contains(name))
+            .filter(each -> each.nodes().contains(name))
             .filter(each -> isCause(each, state))
             .findFirst();
-    if (GONE.contains(state) && !before.seen()) {
+    if (NodeRow.isGone(state) && !before.seen()) {
       return Optional.empty();
     } else if (problem.isEmpty()) {
       // A shutdown notice comes before a restart of the agent too.
@@ -110,26 +111,24 @@ final class OverviewDiff {
               : name + " is " + state + ".";
       return Optional.of(FleetEvent.of(now, state, List.of(name), text, false));
     }
-    Object what = problem.get().get("what");
-    List<String> nodes =
-        ((List<?>) problem.get().get("nodes")).stream().map(String::valueOf).toList();
+    String what = problem.get().what();
     return reported.add(what)
-        ? Optional.of(FleetEvent.of(now, state, nodes, what.toString(), false))
+        ? Optional.of(FleetEvent.of(now, state, problem.get().nodes(), what, false))
         : Optional.empty();
   }
 
   /** Whether a problem explains a machine's state. It may have others too. */
-  private static boolean isCause(Map<String, Object> problem, String state) {
-    return GONE.contains(state)
-        ? Acknowledgement.MISSING.equals(problem.get("about"))
-        : problem.get("fields") instanceof Map<?, ?> fields && fields.containsKey("reading");
+  private static boolean isCause(ProblemRow problem, String state) {
+    return NodeRow.isGone(state)
+        ? Acknowledgement.MISSING.equals(problem.about())
+        : problem.fields().containsKey("reading");
   }
 
-  private Optional<FleetEvent> link(Map<String, Object> row, long now) {
-    String name = String.valueOf(row.get("name"));
-    String state = String.valueOf(row.get("state"));
+  private Optional<FleetEvent> link(LinkRow row, long now) {
+    String name = row.name();
+    String state = row.state();
     Seen before = links.get(name);
-    boolean isUp = state.equals("up");
+    boolean isUp = row.isUp();
     if (before != null && before.state().equals("up") == isUp) {
       return Optional.empty();
     }
@@ -141,7 +140,7 @@ final class OverviewDiff {
         isUp
             ? "The link %s is up again after %s."
                 .formatted(name, Spans.about(now - before.sinceMillis()))
-            : "The link %s went down: %s.".formatted(name, row.get("reason"));
+            : "The link %s went down: %s.".formatted(name, row.reason());
     return Optional.of(FleetEvent.of(now, isUp ? "up" : "down", List.of(), text, isUp));
   }
 }

@@ -1,14 +1,13 @@
 package io.echofield.swarmkit.feature.history;
 
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.node.HealthExplanation;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.setting.Wording;
 import java.io.IOException;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -78,19 +77,12 @@ final class HistoryCalls {
   }
 
   /** Adds to an answer of {@code why.health} since when each reading has been unwell. */
-  void addSince(Map<String, Object> answer) {
-    Map<String, String> since;
+  Optional<Record> withSince(HealthExplanation answer) {
     try {
-      since = report(history).lasting(TimeUnit.DAYS.toMillis(1));
+      return Optional.of(answer.since(report(history).lasting(TimeUnit.DAYS.toMillis(1))));
     } catch (IOException e) {
-      return; // the reasons are useful without a time
+      return Optional.empty(); // the reasons are useful without a time
     }
-    List<Map<String, Object>> troubles = new ApiAnswer(Exit.OK, answer).rows("troubles");
-    for (Map<String, Object> row : troubles) {
-      Optional.ofNullable(since.get(String.valueOf(row.get("name"))))
-          .ifPresent(from -> row.put("since", from));
-    }
-    answer.put("troubles", troubles);
   }
 
   private static CallRefusal unknown(

@@ -6,10 +6,11 @@ import static io.echofield.swarmkit.api.call.CallSignature.Argument.text;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.api.node.HealthExplanation;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 
 /** Answers calls about past health, and exchanges it with peers while the node runs. */
 final class HistoryFeature implements Feature {
@@ -54,10 +55,8 @@ final class HistoryFeature implements Feature {
   }
 
   @Override
-  public void describe(String call, Map<String, Object> answer) {
-    if (call.equals("why.health")) {
-      calls.addSince(answer);
-    }
+  public Optional<Record> addition(Record answer) {
+    return answer instanceof HealthExplanation why ? calls.withSince(why) : Optional.empty();
   }
 
   @Override

@@ -109,7 +109,7 @@ final class HomeAssistant implements AutoCloseable {
 
   private ProblemSensor problems(String root) {
     return new ProblemSensor(
-        prefix, root, context.name().text(), () -> context.api().call("overview", Map.of()));
+        prefix, root, context.name().text(), () -> context.api().overview(false));
   }
 
   private List<String> status() {

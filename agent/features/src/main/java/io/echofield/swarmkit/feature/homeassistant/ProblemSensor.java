@@ -1,13 +1,15 @@
 package io.echofield.swarmkit.feature.homeassistant;
 
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.node.Overview;
+import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.feature.homeassistant.HomeDevices.Announcement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
@@ -23,13 +25,10 @@ public final class ProblemSensor {
   /** Home Assistant records no attributes above 16 kB. */
   static final int PROBLEMS_MAX = 20;
 
-  private static final List<String> FIELDS =
-      List.of("code", "nodes", "state", "who", "since", "what", "next", "command", "known_until");
-
   private final String node;
   private final String id;
   private final String beginning;
-  private final Supplier<ApiAnswer> overview;
+  private final Supplier<Optional<Overview>> overview;
 
   /** Empty until the device was announced on this connection. */
   private Bytes sent = Bytes.EMPTY;
@@ -43,7 +42,8 @@ public final class ProblemSensor {
    * @param prefix Home Assistant's discovery prefix
    * @param root the beginning of the swarm's topics
    */
-  public ProblemSensor(String prefix, String root, String node, Supplier<ApiAnswer> overview) {
+  public ProblemSensor(
+      String prefix, String root, String node, Supplier<Optional<Overview>> overview) {
     this.node = node;
     this.id = "echofield-problems_" + root.replaceAll("[^a-zA-Z0-9-]", "-") + "_" + node;
     this.beginning = prefix + "/device/" + id;
@@ -66,14 +66,14 @@ public final class ProblemSensor {
     if (!sent.isEmpty() && monoMillis - lookedMillis < LOOK_MILLIS) {
       return messages;
     }
-    ApiAnswer answer = overview.get();
+    Optional<Overview> answer = overview.get();
     lookedMillis = monoMillis;
-    if (answer.isError()) {
+    if (answer.isEmpty()) {
       return messages;
     } else if (sent.isEmpty()) {
       messages.add(new Announcement(beginning + "/config", device()));
     }
-    Bytes state = state(answer);
+    Bytes state = state(answer.get());
     if (!state.equals(sent) || monoMillis - sentMillis >= REPEAT_MILLIS) {
       messages.add(new Announcement(topic(), state));
       sent = state;
@@ -96,13 +96,22 @@ public final class ProblemSensor {
     return DeviceText.of(about, topic(), Map.of("needs", sensor));
   }
 
-  private static Bytes state(ApiAnswer overview) {
-    List<Map<String, Object>> problems =
-        overview.rows("problems").stream().limit(PROBLEMS_MAX).toList();
-    problems.forEach(row -> row.keySet().retainAll(FIELDS));
-    Map<String, Object> state = new LinkedHashMap<>();
-    state.put("needs", overview.document().get("needs"));
-    state.put("problems", problems);
-    return DeviceText.json(state);
+  private static Bytes state(Overview overview) {
+    List<Row> problems =
+        overview.problems().stream().limit(PROBLEMS_MAX).map(ProblemSensor::attributes).toList();
+    return DeviceText.json(new Row().with("needs", overview.needs()).with("problems", problems));
+  }
+
+  private static Row attributes(ProblemRow row) {
+    return new Row()
+        .with("code", row.code())
+        .with("state", row.state())
+        .with("nodes", row.nodes())
+        .with("who", row.who())
+        .with("since", row.since())
+        .with("what", row.what())
+        .with("next", row.next())
+        .with("command", row.command())
+        .with("known_until", row.knownUntil());
   }
 }

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.node.NodeStatus.Suggestion;
 import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -124,43 +125,30 @@ final class RetentionFeature implements Feature {
   }
 
   @Override
-  public void describe(String call, Map<String, Object> answer) {
-    if (call.equals("status")
-        && node.swarmTitle().isPresent()
-        && answer.get("next_steps") instanceof List<?> steps) {
-      client
-          .ask(RetentionFeature::advice)
-          .filter(any -> port.authority().isPresent())
-          .ifPresent(
-              step ->
-                  answer.put(
-                      "next_steps", Stream.concat(steps.stream(), Stream.of(step)).toList()));
-    }
+  public Optional<Suggestion> suggestion() {
+    return node.swarmTitle()
+        .flatMap(any -> client.ask(RetentionFeature::advice))
+        .filter(any -> port.authority().isPresent());
   }
 
   /** Does not wait for the index: until that is built, it advises nothing. */
-  private static Optional<Row> advice(SwarmNode core) {
+  private static Optional<Suggestion> advice(SwarmNode core) {
     if (core.ledger().unreadEntries() > 0) {
       return Optional.empty();
     } else if (!KeepPoll.of(core).isAsked()) {
       return Optional.of(
-              new Row()
-                  .with(
-                      "what", "every machine keeps all finished tasks for ever, and there are many")
-                  .with("type", "echofield swarm keep 100000"))
+              new Suggestion(
+                  "every machine keeps all finished tasks for ever, and there are many",
+                  "echofield swarm keep 100000"))
           .filter(any -> core.ledger().live().count() >= SUGGESTED_FROM_LIVE_ENTRIES);
     }
     List<String> names = KeepPoll.of(core).missing().stream().map(core::nameOf).sorted().toList();
-    return names.isEmpty() || KeepPoll.tasks(core) == KeepPoll.ALL
-        ? Optional.empty()
-        : Optional.of(
-            new Row()
-                .with(
-                    "what",
-                    "old tasks stay because of "
-                        + MessageCatalog.names(names)
-                        + ": away, or of an earlier version")
-                .with("type", "echofield swarm keep"));
+    if (names.isEmpty() || KeepPoll.tasks(core) == KeepPoll.ALL) {
+      return Optional.empty();
+    }
+    String cause = MessageCatalog.names(names) + ": away, or of an earlier version";
+    return Optional.of(
+        new Suggestion("old tasks stay because of " + cause, "echofield swarm keep"));
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.schedules;
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.node.event.Command;
@@ -20,7 +21,7 @@ import io.echofield.swarmkit.machine.MachineZone;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -171,11 +172,14 @@ final class SchedulesFeature implements Feature, ExecutionHook {
   }
 
   @Override
-  public void describe(String call, Map<String, Object> answer) {
-    if (call.equals("overview") && new ScheduleList(node, scheduler.statuses()).hasAny()) {
-      answer.put("has_schedules", true);
-    }
+  public Optional<Record> addition(Record answer) {
+    boolean any =
+        answer instanceof Overview && new ScheduleList(node, scheduler.statuses()).hasAny();
+    return any ? Optional.of(new InUse(true)) : Optional.empty();
   }
+
+  /** Tells the dashboard to show the schedules. */
+  private record InUse(boolean hasSchedules) {}
 
   @Override
   public List<Reason> problems() {

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
+import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -113,10 +114,17 @@ final class TransferFeature implements Feature {
   public void describe(String call, Map<String, Object> answer) {
     if (call.equals("task.show") || call.equals("why.task")) {
       used().ifPresent(made -> new TransferList(node, made).addProgress(answer));
-    } else if (call.equals("overview") && used().filter(TransferParts::hasTasks).isPresent()) {
-      answer.put("has_transfers", true);
     }
   }
+
+  @Override
+  public Optional<Record> addition(Record answer) {
+    boolean any = answer instanceof Overview && used().filter(TransferParts::hasTasks).isPresent();
+    return any ? Optional.of(new InUse(true)) : Optional.empty();
+  }
+
+  /** Tells the dashboard to show the transfers. */
+  private record InUse(boolean hasTransfers) {}
 
   private synchronized Optional<TransferParts> used() {
     return parts;

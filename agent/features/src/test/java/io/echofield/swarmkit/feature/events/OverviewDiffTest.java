@@ -2,8 +2,8 @@ package io.echofield.swarmkit.feature.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.node.Overview;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -40,12 +40,7 @@ class OverviewDiffTest {
         Stream.of(state)
             .map(word -> Map.<String, Object>of("node", "b", "key", "0b", "state", word))
             .toList();
-    ApiAnswer overview =
-        Documents.of("overview")
-            .with("nodes", nodes)
-            .with("problems", List.of())
-            .with("links", List.of())
-            .ok();
+    Overview overview = JsonRecords.read(Overview.class, Map.of("nodes", nodes));
     return difference.next(overview, 0).stream().map(FleetEvent::text).toList();
   }
 }

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskHistory;
 import io.echofield.swarmkit.api.task.TaskList;
@@ -97,12 +98,12 @@ final class DemoNode {
     AnswerFields status = ask("status", Map.of());
     if (status.fields().isEmpty()) {
       // Each further call to a node that hangs would wait for its timeout too.
-      return new DemoSnapshot(name, status, "", List.of());
+      return new DemoSnapshot(name, status.as(NodeStatus.class), "", List.of());
     }
     hasAnswered = true;
     AnswerFields hash = ask("ledger.hash", Map.of());
     TaskList list = ask("task.list", Map.of()).as(TaskList.class);
-    return new DemoSnapshot(name, status, hash.text("ledger"), list.tasks());
+    return new DemoSnapshot(name, status.as(NodeStatus.class), hash.text("ledger"), list.tasks());
   }
 
   /**
@@ -117,7 +118,7 @@ final class DemoNode {
     if (!hasAnswered) {
       return List.of(name + " starts: " + cpuSeconds(process.toHandle()));
     }
-    if (photo.status().text("broker").equals("starting")) {
+    if (photo.status().broker().orElse("").equals("starting")) {
       return process
           .children()
           .map(child -> name + " starts broker: " + cpuSeconds(child))

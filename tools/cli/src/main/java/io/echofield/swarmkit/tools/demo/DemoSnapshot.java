@@ -1,7 +1,10 @@
 package io.echofield.swarmkit.tools.demo;
 
+import io.echofield.swarmkit.api.node.LinkRow;
+import io.echofield.swarmkit.api.node.NodeRow;
+import io.echofield.swarmkit.api.node.NodeStatus;
+import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.api.task.TaskRow;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -13,7 +16,7 @@ import java.util.Set;
  *
  * @param ledger the complete hash; empty if the node did not answer
  */
-record DemoSnapshot(String node, AnswerFields status, String ledger, List<TaskRow> tasks) {
+record DemoSnapshot(String node, NodeStatus status, String ledger, List<TaskRow> tasks) {
 
   /** Returns the tasks that any node has, oldest first. */
   static List<TaskRow> tasksOf(List<DemoSnapshot> photos) {
@@ -34,15 +37,15 @@ record DemoSnapshot(String node, AnswerFields status, String ledger, List<TaskRo
     List<String> facts = new ArrayList<>();
     if (answered()) {
       facts.add(node + " has " + ledger);
-      facts.add(node + " runs a broker: " + status.text("broker").endsWith(" running"));
+      facts.add(node + " runs a broker: " + status.broker().orElse("").endsWith(" running"));
     }
-    for (AnswerFields link : status.docs("links")) {
-      facts.add(node + " has link " + link.text("name") + " " + link.text("state"));
+    for (LinkRow link : status.links()) {
+      facts.add(node + " has link " + link.name() + " " + link.state());
     }
-    for (AnswerFields peer : status.docs("peers")) {
-      String sees = node + " sees " + peer.text("node") + " ";
-      facts.add(sees + peer.text("state"));
-      facts.add(sees + peer.text("ledger"));
+    for (NodeRow peer : status.peers()) {
+      String sees = node + " sees " + peer.node() + " ";
+      facts.add(sees + peer.state());
+      facts.add(sees + peer.reported().ledger().orElse(""));
     }
     return facts;
   }
@@ -62,9 +65,9 @@ record DemoSnapshot(String node, AnswerFields status, String ledger, List<TaskRo
 
   /** Returns the state in which this node sees a peer; empty if it does not know the peer. */
   String stateOf(String other) {
-    return status.docs("peers").stream()
-        .filter(peer -> peer.text("node").equals(other))
-        .map(peer -> peer.text("state"))
+    return status.peers().stream()
+        .filter(peer -> peer.node().equals(other))
+        .map(NodeRow::state)
         .findFirst()
         .orElse("");
   }
@@ -79,18 +82,19 @@ record DemoSnapshot(String node, AnswerFields status, String ledger, List<TaskRo
    * here.
    */
   boolean knowsEqualPeers() {
-    return status.docs("peers").stream()
-        .map(peer -> peer.text("ledger"))
+    return status.peers().stream()
+        .map(peer -> peer.reported().ledger().orElse(""))
         .allMatch(hash -> !hash.isEmpty() && ledger.startsWith(hash));
   }
 
   /** Returns the readings that make the node degraded: {@code mem_pct is 93}. */
   List<String> weaknesses() {
-    return status.docs("problems").stream()
-        .filter(problem -> problem.texts("nodes").contains(status.text("node")))
-        .map(problem -> problem.doc("fields"))
-        .filter(fields -> fields.has("reading"))
-        .map(fields -> fields.text("reading") + " is " + fields.text("value"))
+    return status.problems().stream()
+        .map(ProblemRow.WithCommand::problem)
+        .filter(problem -> problem.nodes().contains(status.node()))
+        .map(ProblemRow::fields)
+        .filter(fields -> fields.containsKey("reading"))
+        .map(fields -> fields.get("reading") + " is " + fields.getOrDefault("value", ""))
         .toList();
   }
 
@@ -99,13 +103,11 @@ record DemoSnapshot(String node, AnswerFields status, String ledger, List<TaskRo
    * while a peer is reachable there.
    */
   boolean linkUp() {
-    List<AnswerFields> links = status.docs("links");
+    List<LinkRow> links = status.links();
     return links.stream()
-        .filter(link -> link.text("state").equals("up"))
+        .filter(LinkRow::isUp)
         .anyMatch(
             link ->
-                links.size() == 1
-                    || !link.text("name").equals("local")
-                    || !link.texts("listeners").isEmpty());
+                links.size() == 1 || !link.name().equals("local") || !link.listeners().isEmpty());
   }
 }

@@ -243,7 +243,7 @@ final class DemoStory {
 
   /** Returns the port of the first node's broker; 0 if it has not started. */
   private static int port(List<DemoSnapshot> photos) {
-    Matcher matcher = BROKER.matcher(photos.get(0).status().text("broker"));
+    Matcher matcher = BROKER.matcher(photos.get(0).status().broker().orElse(""));
     return matcher.matches() ? Integer.parseInt(matcher.group(1)) : 0;
   }
 

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.demo;
 
+import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.task.TaskRow;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.FittedText;
 import io.echofield.swarmkit.tools.show.FrameTable;
@@ -29,14 +29,14 @@ final class DemoTable {
             .column("LEDGER", false, 1);
     List<String> all = DemoSnapshot.tasksOf(photos).stream().map(TaskRow::id).toList();
     for (DemoSnapshot photo : photos) {
-      AnswerFields status = photo.status();
+      NodeStatus status = photo.status();
       long reached = photos.stream().filter(other -> reaches(photo, other)).count();
       table.row(
           photo.node(),
-          photo.answered() ? status.text("state") : "starting",
+          photo.answered() ? status.state() : "starting",
           drawn(all, photo.tasks().stream().map(TaskRow::id).toList()),
           photo.done(),
-          status.number("outbox"),
+          status.outbox(),
           photo.linkUp() ? "up" : "down",
           reached + " of " + (photos.size() - 1),
           photo.answered() ? photo.ledger().substring(0, HASH_DIGITS) : "-");

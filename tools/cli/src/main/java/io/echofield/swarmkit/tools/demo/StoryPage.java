@@ -94,7 +94,7 @@ final class StoryPage {
       return "%s is disconnected; the others continue.".formatted(cutNode);
     }
     return photos.stream()
-        .filter(photo -> photo.status().text("state").equals("critical"))
+        .filter(photo -> photo.status().state().equals("critical"))
         .findFirst()
         .map(photo -> photo.node() + " has a service that is down, and repairs it.")
         .orElse(Texts.format("%d nodes share their tasks.", photos.size()));
@@ -103,7 +103,7 @@ final class StoryPage {
   private void node(
       StringBuilder page, DemoSnapshot photo, List<DemoSnapshot> all, List<TaskRow> tasks) {
     String name = text(photo.node());
-    String state = photo.answered() ? photo.status().text("state") : "starting";
+    String state = photo.answered() ? photo.status().state() : "starting";
     String shown = photo.answered() && !photo.linkUp() ? "offline" : state;
     page.append("<li><div><b>");
     String link = links.get(photo.node());

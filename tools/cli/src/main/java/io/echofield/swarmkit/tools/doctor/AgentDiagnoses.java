@@ -1,20 +1,28 @@
 package io.echofield.swarmkit.tools.doctor;
 
 import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.node.LinkList;
+import io.echofield.swarmkit.api.node.LinkRow;
+import io.echofield.swarmkit.api.node.NodeHealth;
+import io.echofield.swarmkit.api.node.NodeList;
+import io.echofield.swarmkit.api.node.NodeRow;
+import io.echofield.swarmkit.api.node.NodeStatus;
+import io.echofield.swarmkit.api.node.ReadingRow;
+import io.echofield.swarmkit.api.problem.ProblemRow;
+import io.echofield.swarmkit.app.links.AddressFields;
+import io.echofield.swarmkit.app.nearby.NearbyFields;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.HealthFormatter;
-import io.echofield.swarmkit.tools.show.Lists;
 import io.echofield.swarmkit.tools.show.Plural;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Checks a running agent by its answers: clock, links, broker, peers and health. */
 public final class AgentDiagnoses {
@@ -22,7 +30,6 @@ public final class AgentDiagnoses {
   private static final String CLOCK = "clock";
   private static final String NEARBY = "nearby";
   private static final String ADDRESS = "address";
-  private static final String MOVED = "address_changed";
   private static final int NAMES_MAX = 5;
 
   private AgentDiagnoses() {}
@@ -35,38 +42,43 @@ public final class AgentDiagnoses {
   public static List<Diagnosis> of(Map<String, AnswerFields> answers, long nowMillis) {
     AnswerFields none = new AnswerFields(Map.of());
     List<Diagnosis> exams = new ArrayList<>();
-    AnswerFields status = answers.getOrDefault("status", none);
-    if (status.has(BROKER)) {
-      exams.add(broker(status));
-    }
-    exams.add(clock(answers.getOrDefault("health.show", none), nowMillis));
-    exams.addAll(links(answers.getOrDefault("link.list", none)));
-    nearby(answers.getOrDefault("link.list", none)).ifPresent(exams::add);
-    AnswerFields links = answers.getOrDefault("link.list", none);
-    Diagnosis peers = peers(answers.getOrDefault("node.list", none), links);
-    if (links.has(MOVED)) {
-      exams.addAll(moved(links.doc(MOVED), answers.getOrDefault("node.list", none), peers));
-    } else {
-      exams.add(peers);
-    }
-    overdue(status).ifPresent(exams::add);
-    exams.add(health(answers.getOrDefault("health.show", none)));
+    NodeStatus status = answers.getOrDefault("status", none).as(NodeStatus.class);
+    List<ProblemRow> problems =
+        status.problems().stream().map(ProblemRow.WithCommand::problem).toList();
+    NodeHealth health = answers.getOrDefault("health.show", none).as(NodeHealth.class);
+    AnswerFields linkList = answers.getOrDefault("link.list", none);
+    List<LinkRow> links = linkList.as(LinkList.class).links();
+    List<NodeRow> peers =
+        answers.getOrDefault("node.list", none).as(NodeList.class).nodes().stream()
+            .filter(node -> !node.self())
+            .toList();
+    status.broker().ifPresent(state -> exams.add(broker(state, problems)));
+    exams.add(clock(health.readingsAndDetails(), nowMillis));
+    exams.addAll(links(links));
+    linkList.as(NearbyFields.class).nearby().ifPresent(search -> exams.add(nearby(search, links)));
+    linkList
+        .as(AddressFields.class)
+        .addressChanged()
+        .ifPresentOrElse(
+            change -> exams.addAll(moved(change, peers, links)),
+            () -> exams.add(peers(peers, links)));
+    overdue(problems).ifPresent(exams::add);
+    exams.add(health(health));
     return exams;
   }
 
-  private static Diagnosis broker(AnswerFields status) {
-    String state = status.text(BROKER);
+  private static Diagnosis broker(String state, List<ProblemRow> problems) {
     if (state.endsWith(" running")) {
       return Diagnosis.ok(BROKER, state);
     }
-    return status.docs("problems").stream()
-        .filter(problem -> problem.text("code").startsWith(BROKER + "-"))
+    return problems.stream()
+        .filter(problem -> problem.code().startsWith(BROKER + "-"))
         .findFirst()
         .map(
             problem -> {
-              String command = problem.text("command");
-              String next = problem.text("next").replace(": " + command, "");
-              return Diagnosis.fix(BROKER, problem.text("what"), next, command);
+              String command = problem.command().orElse("");
+              String next = problem.next().orElse("").replace(": " + command, "");
+              return Diagnosis.fix(BROKER, problem.what(), next, command);
             })
         .orElseGet(() -> Diagnosis.fix(BROKER, state, "see what its log says", "echofield status"));
   }
@@ -74,50 +86,48 @@ public final class AgentDiagnoses {
   /**
    * Checks this machine's clock.
    *
-   * @param health answer of {@code health.show}; without an agent it is empty, and nothing compares
-   *     the clock with the peers
+   * @param readings without an agent there are none, and nothing compares the clock with the peers
    */
-  public static Diagnosis clock(AnswerFields health, long nowMillis) {
+  public static Diagnosis clock(List<ReadingRow> readings, long nowMillis) {
     if (!WallTime.isPossible(nowMillis)) {
       return Diagnosis.fix(
           CLOCK, "is not set", "tasks cannot expire until it is", "sudo timedatectl set-ntp true");
     }
-    return Stream.of("readings", "details")
-        .flatMap(list -> health.docs(list).stream())
-        .filter(reading -> reading.text("name").equals("clock_off_min"))
+    return readings.stream()
+        .filter(reading -> reading.name().equals("clock_off_min"))
         .findFirst()
         .map(
             off ->
-                off.text("state").equals("ok")
+                off.isOk()
                     ? Diagnosis.ok(CLOCK, "agrees with those of the peers")
                     : Diagnosis.fix(
                         CLOCK,
-                        off.text("value") + " min off, compared with the peers",
+                        off.value() + " min off, compared with the peers",
                         "set it",
                         "sudo timedatectl set-ntp true"))
         .orElseGet(() -> Diagnosis.ok(CLOCK, "is set"));
   }
 
-  private static List<Diagnosis> links(AnswerFields answer) {
+  private static List<Diagnosis> links(List<LinkRow> links) {
     List<Diagnosis> exams = new ArrayList<>();
-    for (AnswerFields link : answer.docs("links")) {
-      String what = "link " + link.text("name");
-      String state = link.text("state");
-      if (state.equals("up") && link.text("reason").isEmpty()) {
-        exams.add(
-            Diagnosis.ok(what, "up, reaches " + Plural.of(link.texts("listeners").size(), "node")));
+    for (LinkRow link : links) {
+      String what = "link " + link.name();
+      String state = link.state();
+      if (state.equals("up") && link.reason().isEmpty()) {
+        exams.add(Diagnosis.ok(what, "up, reaches " + Plural.of(link.listeners().size(), "node")));
       } else {
-        String next = link.text("next");
+        String next = link.next();
         // Neighbours leave, and a shared address may be meant for later.
-        boolean spare = link.flag("found") && OwnLinks.isFallback(new LinkName(link.text("name")));
+        boolean spare =
+            link.activity().found().orElse(false) && OwnLinks.isFallback(new LinkName(link.name()));
         boolean typed = next.matches("(echofield|meshtastic) [^;]*");
         exams.add(
             new Diagnosis(
                 what,
                 state.equals("down") && !spare ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE,
-                state + ": " + link.text("reason"),
+                state + ": " + link.reason(),
                 typed ? "" : next,
-                typed ? next : "echofield link show " + link.text("name")));
+                typed ? next : "echofield link show " + link.name()));
       }
     }
     return exams.isEmpty()
@@ -133,19 +143,17 @@ public final class AgentDiagnoses {
   /**
    * Members that dial an address which this machine has lost are not to blame for their silence.
    */
-  private static List<Diagnosis> moved(AnswerFields change, AnswerFields nodes, Diagnosis peers) {
-    String found = "changed from " + change.text("before") + " to " + change.text("now");
-    List<String> gone =
-        nodes.docs("nodes").stream()
-            .filter(node -> !node.flag("self") && Lists.isGone(node))
-            .map(node -> node.text("node"))
-            .toList();
+  private static List<Diagnosis> moved(
+      AddressFields.Change change, List<NodeRow> peers, List<LinkRow> links) {
+    String found = "changed from " + change.before() + " to " + change.now();
+    List<String> gone = gone(peers);
     if (gone.isEmpty()) {
       String next = "if members have stored the old address, share the new one";
-      return List.of(Diagnosis.note(ADDRESS, found, next, "echofield link share --help"), peers);
+      return List.of(
+          Diagnosis.note(ADDRESS, found, next, "echofield link share --help"), peers(peers, links));
     }
     // If others have found the way, these may be missing for reasons of their own.
-    boolean all = gone.size() == nodes.docs("nodes").size() - 1;
+    boolean all = gone.size() == peers.size();
     return List.of(
         new Diagnosis(
             ADDRESS,
@@ -156,59 +164,53 @@ public final class AgentDiagnoses {
   }
 
   /** Discovery fails silently, so this says what the node hears. */
-  private static Optional<Diagnosis> nearby(AnswerFields links) {
-    if (!links.has(NEARBY)) {
-      return Optional.empty();
-    }
-    AnswerFields nearby = links.doc(NEARBY);
-    List<String> heard = nearby.texts("heard");
-    String networks = String.join(", ", nearby.texts("networks"));
+  private static Diagnosis nearby(NearbyFields.Search nearby, List<LinkRow> links) {
+    List<String> heard = nearby.heard();
+    String networks = String.join(", ", nearby.networks());
     String found =
-        (nearby.flag("cut_off") ? "cut off, announces itself on " : "listens on ")
+        (nearby.cutOff() ? "cut off, announces itself on " : "listens on ")
             + networks
             + (heard.isEmpty() ? "" : "; hears " + MessageCatalog.names(heard));
-    boolean met = links.docs("links").stream().anyMatch(link -> !link.texts("listeners").isEmpty());
-    if (!nearby.text("fault").isEmpty()) {
-      return Optional.of(
-          Diagnosis.fix(NEARBY, nearby.text("fault"), "neighbours cannot sync with it", ""));
+    boolean met = links.stream().anyMatch(link -> !link.listeners().isEmpty());
+    if (!nearby.fault().isEmpty()) {
+      return Diagnosis.fix(NEARBY, nearby.fault(), "neighbours cannot sync with it", "");
     } else if (networks.isEmpty()) {
-      return Optional.of(Diagnosis.note(NEARBY, "this machine is on no local network", "", ""));
+      return Diagnosis.note(NEARBY, "this machine is on no local network", "", "");
     }
-    return Optional.of(
-        nearby.flag("cut_off") && !met
-            ? Diagnosis.note(
-                NEARBY,
-                found + "; no neighbour is connected",
-                "neighbours need the consent nearby too, and firewalls must let UDP and TCP port 8480 pass",
-                "")
-            : Diagnosis.ok(NEARBY, found));
+    return nearby.cutOff() && !met
+        ? Diagnosis.note(
+            NEARBY,
+            found + "; no neighbour is connected",
+            "neighbours need the consent nearby too, and firewalls must let UDP and TCP port 8480 pass",
+            "")
+        : Diagnosis.ok(NEARBY, found);
   }
 
   /** Returns the first machine that should be back by now. */
-  private static Optional<Diagnosis> overdue(AnswerFields status) {
-    return status.docs("problems").stream()
-        .filter(problem -> List.of("shut-down", "late").contains(problem.text("code")))
-        .filter(problem -> !problem.flag("by_itself"))
+  private static Optional<Diagnosis> overdue(List<ProblemRow> problems) {
+    return problems.stream()
+        .filter(problem -> List.of("shut-down", "late").contains(problem.code()))
+        .filter(problem -> !problem.byItself())
         .findFirst()
         .map(
             problem ->
                 Diagnosis.fix(
                     "overdue",
-                    problem.text("what"),
-                    problem.text("next"),
-                    problem.text("command")));
+                    problem.what(),
+                    problem.next().orElse(""),
+                    problem.command().orElse("")));
   }
 
-  private static Diagnosis peers(AnswerFields answer, AnswerFields links) {
-    List<AnswerFields> peers =
-        answer.docs("nodes").stream().filter(node -> !node.flag("self")).toList();
-    List<String> gone =
-        peers.stream().filter(Lists::isGone).map(node -> node.text("node")).toList();
+  private static List<String> gone(List<NodeRow> peers) {
+    return peers.stream().filter(NodeRow::isGone).map(NodeRow::node).toList();
+  }
+
+  private static Diagnosis peers(List<NodeRow> peers, List<LinkRow> links) {
+    List<String> gone = gone(peers);
     if (peers.isEmpty()) {
       return Diagnosis.note(
           "peers", "no other node has been reachable yet", "", "echofield link list");
-    } else if (gone.isEmpty()
-        && links.docs("links").stream().allMatch(link -> link.texts("listeners").isEmpty())) {
+    } else if (gone.isEmpty() && links.stream().allMatch(link -> link.listeners().isEmpty())) {
       // Soon after a start, the stored reports are not overdue yet.
       return Diagnosis.note(
           "peers",
@@ -229,15 +231,15 @@ public final class AgentDiagnoses {
         "echofield why node " + gone.get(0));
   }
 
-  private static Diagnosis health(AnswerFields answer) {
-    String state = answer.text("state");
+  private static Diagnosis health(NodeHealth answer) {
+    String state = answer.state();
     if (state.equals("ok") || state.equals("starting")) {
       return Diagnosis.ok(
           "health", state.equals("ok") ? "all readings are ok" : "the first checks are running");
     }
     String bad =
-        answer.docs("readings").stream()
-            .filter(reading -> !reading.text("state").equals("ok"))
+        answer.readings().stream()
+            .filter(reading -> !reading.isOk())
             .map(HealthFormatter::clause)
             .collect(Collectors.joining(", "));
     return new Diagnosis(

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.tools.doctor;
 
+import io.echofield.swarmkit.api.node.LinkList;
+import io.echofield.swarmkit.api.node.LinkRow;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -23,7 +25,9 @@ public final class ProxyDiagnosis {
         settings.docs("settings").stream()
             .anyMatch(
                 one -> one.text("setting").equals("proxy") && one.text("from").equals("default"));
-    boolean down = links.docs("links").stream().anyMatch(link -> link.text("state").equals("down"));
+    boolean down =
+        links.as(LinkList.class).links().stream()
+            .anyMatch(link -> link.state().equals(LinkRow.DOWN));
     if (!agentHasNone || !down) {
       return Optional.empty();
     }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.doctor;
 
 import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,7 @@ public final class SoleDiagnoses {
 
   /** Returns a note for each duty that the answer of {@code status} lists. */
   public static List<Diagnosis> of(AnswerFields status, AgentCalls agent) {
-    return status.texts("only_here").stream()
+    return status.as(NodeStatus.Standing.class).onlyHere().orElse(List.of()).stream()
         .filter(duty -> NOTES.containsKey(duty) && !(duty.equals("meeting") && hasStandby(agent)))
         .map(NOTES::get)
         .toList();

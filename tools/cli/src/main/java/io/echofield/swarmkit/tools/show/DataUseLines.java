@@ -1,39 +1,33 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.node.LinkRow;
 import java.util.List;
+import java.util.Optional;
 
 /** Formats what links moved on the wire, and what is left of their budgets. */
 final class DataUseLines {
-  private static final String TRAFFIC = "traffic";
-  private static final String PACE = "month_at_this_pace";
-  private static final String BUDGET = "budget";
-
   /** A tenth of a megabyte. */
   private static final long TENTH = 100_000;
 
   private DataUseLines() {}
 
-  /** Returns the lines for the page of one link; none if nothing is counted there. */
-  static List<String> of(AnswerFields link) {
-    if (!link.has(TRAFFIC)) {
-      return List.of();
-    }
-    AnswerFields use = link.doc(TRAFFIC);
+  /** Returns the lines for the page of one link. */
+  static List<String> of(LinkRow.Traffic use) {
     String pace =
-        use.has(PACE)
-            ? "at this pace " + orDash(use, PACE) + " a month"
-            : "the pace is known after some hours";
-    String moved = amount(use.number("today")) + " today, " + amount(use.number("month"));
-    String budget = orDash(use, BUDGET) + " a month, " + orDash(use, "left") + " left";
+        use.monthAtThisPace()
+            .map(bytes -> "at this pace " + amount(bytes) + " a month")
+            .orElse("the pace is known after some hours");
+    String moved = amount(use.today()) + " today, " + amount(use.month());
+    String budget = orDash(use.budget()) + " a month, " + orDash(use.left()) + " left";
     return new Lines()
         .add("  on wire   about " + moved + " this month; " + pace)
-        .addIf(use.has(BUDGET), "  budget    " + budget + slower(use))
+        .addIf(use.budget().isPresent(), "  budget    " + budget + slower(use))
         .list();
   }
 
   /** Returns a table of all links that count; nothing if none does. */
-  static List<String> table(List<AnswerFields> links, Colours colours) {
-    List<AnswerFields> counted = links.stream().filter(link -> link.has(TRAFFIC)).toList();
+  static List<String> table(List<LinkRow> links, Colours colours) {
+    List<LinkRow> counted = links.stream().filter(link -> link.traffic().isPresent()).toList();
     Table table =
         new Table(
             colours,
@@ -44,23 +38,23 @@ final class DataUseLines {
             ">BUDGET",
             ">LEFT",
             "PAUSES");
-    for (AnswerFields link : counted) {
-      AnswerFields use = link.doc(TRAFFIC);
+    for (LinkRow link : counted) {
+      LinkRow.Traffic use = link.traffic().get();
       table.row(
-          link.text("name"),
-          amount(use.number("today")),
-          amount(use.number("month")),
-          orDash(use, PACE),
-          orDash(use, BUDGET),
-          orDash(use, "left"),
-          use.number("slower") > 1 ? times(use) : "as usual");
+          link.name(),
+          amount(use.today()),
+          amount(use.month()),
+          orDash(use.monthAtThisPace()),
+          orDash(use.budget()),
+          orDash(use.left()),
+          use.slower().orElse(1) > 1 ? times(use) : "as usual");
     }
-    boolean budgets = counted.stream().anyMatch(link -> link.doc(TRAFFIC).has(BUDGET));
+    boolean budgets = counted.stream().anyMatch(link -> link.traffic().get().budget().isPresent());
     return table.isEmpty() ? List.of() : table.keepIf(budgets, "BUDGET", "LEFT", "PAUSES").lines();
   }
 
-  private static String orDash(AnswerFields use, String field) {
-    return use.has(field) ? amount(use.number(field)) : "-";
+  private static String orDash(Optional<Long> bytes) {
+    return bytes.map(DataUseLines::amount).orElse("-");
   }
 
   /** Formats an amount as bills have it: with one decimal where that matters. */
@@ -75,16 +69,16 @@ final class DataUseLines {
   }
 
   /** Returns how the node saves bytes; empty if it does not. */
-  private static String slower(AnswerFields use) {
-    return use.number("slower") > 1
+  private static String slower(LinkRow.Traffic use) {
+    return use.slower().orElse(1) > 1
         ? ": to save bytes the node waits "
             + times(use)
             + " between reports; tasks go out as always"
         : "";
   }
 
-  private static String times(AnswerFields use) {
-    long slower = use.number("slower");
+  private static String times(LinkRow.Traffic use) {
+    long slower = use.slower().orElse(1);
     return slower == 2 ? "twice as long" : slower + " times as long";
   }
 }

@@ -1,12 +1,16 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.node.NodeHealth;
+import io.echofield.swarmkit.api.node.NodeRow;
+import io.echofield.swarmkit.api.node.ReadingRow;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.ReadingText;
+import java.math.BigDecimal;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Formats one node's health and its readings. */
 public final class HealthFormatter {
@@ -16,54 +20,54 @@ public final class HealthFormatter {
 
   private HealthFormatter() {}
 
-  public static List<String> lines(AnswerFields health, Colours colours, Instant now) {
-    boolean gone = Lists.isGone(health);
-    List<AnswerFields> readings = new ArrayList<>(health.docs("readings"));
-    readings.addAll(health.docs("details"));
+  public static List<String> lines(AnswerFields answer, Colours colours, Instant now) {
+    NodeHealth health = answer.as(NodeHealth.class);
+    boolean gone = NodeRow.isGone(health.state());
+    List<ReadingRow> readings = health.readingsAndDetails();
     // Outdated states have no colour: a green "ok" of an unreachable machine would mislead.
     Colours fresh = gone ? new Colours(false, colours.columns()) : colours;
     Table table = new Table(fresh, "READING", gone ? ">WAS" : ">VALUE", "STATE", "REASON");
     readings.forEach(reading -> table.row(cells(reading).toArray()));
-    table.keepIf(readings.stream().anyMatch(reading -> reading.has("reason")), "REASON");
+    table.keepIf(readings.stream().anyMatch(reading -> reading.reason().isPresent()), "REASON");
     Lines lines = gone ? past(health, colours, now) : headline(health, colours, now);
     lines.section(readings.isEmpty() ? List.of() : table.lines());
-    faults(health, readings).forEach(fault -> lines.add("a check failed: " + fault));
+    faults(health.faults().orElse(List.of()), readings)
+        .forEach(fault -> lines.add("a check failed: " + fault));
     return lines.fit(colours);
   }
 
   /** Returns the checks that failed, unless each has a reading that says so. */
-  static List<String> faults(AnswerFields answer, List<AnswerFields> readings) {
-    long listed =
-        readings.stream().filter(one -> one.text("name").endsWith("_check_failed")).count();
-    return listed < answer.texts("faults").size() ? answer.texts("faults") : List.of();
+  static List<String> faults(List<String> faults, List<ReadingRow> readings) {
+    long listed = readings.stream().filter(one -> one.name().endsWith("_check_failed")).count();
+    return listed < faults.size() ? faults : List.of();
   }
 
   /**
    * Returns the cells of a reading. A check that is idle, which is no fault, shows that as its
    * state.
    */
-  private static List<String> cells(AnswerFields reading) {
-    String name = reading.text("name");
+  private static List<String> cells(ReadingRow reading) {
+    String name = reading.name();
     for (Map.Entry<String, String> idle : IDLE.entrySet()) {
-      if (name.endsWith(idle.getKey()) && reading.has("reason")) {
+      if (name.endsWith(idle.getKey()) && reading.reason().isPresent()) {
         String of = name.substring(0, name.length() - idle.getKey().length());
-        return List.of(of, "-", idle.getValue(), reading.text("reason"));
+        return List.of(of, "-", idle.getValue(), reading.reason().orElse(""));
       }
     }
-    return List.of(name, value(name, reading), reading.text("state"), reading.text("reason"));
+    return List.of(
+        name, value(name, reading.value()), reading.state(), reading.reason().orElse(""));
   }
 
-  /** Returns the value in a row; {@code up} or {@code down} in place of 1 or 0. */
-  static String value(String name, AnswerFields row) {
-    boolean worded = ReadingText.isSwitch(name) && row.has("value");
-    return !worded ? row.text("value") : row.real("value") == 0 ? "down" : "up";
+  /** Returns the value of a reading; {@code up} or {@code down} in place of 1 or 0. */
+  static String value(String name, BigDecimal value) {
+    return !ReadingText.isSwitch(name) ? value.toString() : value.signum() == 0 ? "down" : "up";
   }
 
   /** Words a reading of an answer: {@code nginx is down}. */
-  public static String clause(AnswerFields reading) {
-    String name = reading.text("name");
-    long milli = Math.round(reading.real("value") * 1_000);
-    boolean degraded = reading.text("state").equals(HealthState.DEGRADED.word());
+  public static String clause(ReadingRow reading) {
+    String name = reading.name();
+    long milli = reading.milli();
+    boolean degraded = reading.state().equals(HealthState.DEGRADED.word());
     return Table.printable(
         degraded && Reading.isLegalName(name)
             ? ReadingText.of(new Reading(name, milli, HealthState.DEGRADED))
@@ -71,32 +75,34 @@ public final class HealthFormatter {
   }
 
   /** Describes a machine that is not reachable: its state now and its last score. */
-  private static Lines past(AnswerFields health, Colours colours, Instant now) {
-    String state =
-        colours.bold(health.fill("{node}")) + " is " + colours.state(health.text("state"));
-    String score =
-        health.fill("Its score was {score} of 100, ") + TimeText.age(health.text("time"), now);
+  private static Lines past(NodeHealth health, Colours colours, Instant now) {
+    String time = health.time().orElse("");
+    String score = "Its score was " + health.score().orElse(0) + " of 100, ";
     return new Lines()
-        .painted(state + reason(health) + ".")
-        .addIf(health.has("score") && !health.text("time").isEmpty(), score + " ago.");
+        .painted(
+            state(health.node(), health.state(), Optional.empty(), colours) + reason(health) + ".")
+        .addIf(
+            health.score().isPresent() && !time.isEmpty(),
+            score + TimeText.age(time, now) + " ago.");
   }
 
   /** Returns the state and score of a node: {@code van-2 is degraded, score 60 of 100}. */
-  static String state(AnswerFields node, Colours colours) {
-    String score = node.has("score") ? ", score " + node.number("score") + " of 100" : "";
-    return colours.bold(Table.printable(node.text("node")))
+  static String state(String node, String state, Optional<Integer> score, Colours colours) {
+    return colours.bold(Table.printable(node))
         + " is "
-        + colours.state(node.text("state"))
-        + score;
+        + colours.state(state)
+        + score.map(points -> ", score " + points + " of 100").orElse("");
   }
 
-  private static Lines headline(AnswerFields health, Colours colours, Instant now) {
-    String time = health.text("time");
-    String checked = time.isEmpty() ? "" : ", checked " + TimeText.age(time, now) + " ago";
-    return new Lines().painted(state(health, colours) + checked + reason(health));
+  private static Lines headline(NodeHealth health, Colours colours, Instant now) {
+    String state = state(health.node(), health.state(), health.score(), colours);
+    String checked =
+        health.time().map(time -> ", checked " + TimeText.age(time, now) + " ago").orElse("");
+    return new Lines().painted(state + checked + reason(health));
   }
 
-  private static String reason(AnswerFields health) {
-    return health.text("reason").isEmpty() ? "" : health.fill(": {reason}");
+  private static String reason(NodeHealth health) {
+    String reason = health.reason().orElse("");
+    return reason.isEmpty() ? "" : ": " + Table.printable(reason);
   }
 }

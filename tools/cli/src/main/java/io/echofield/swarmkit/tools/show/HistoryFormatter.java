@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -61,7 +62,10 @@ public final class HistoryFormatter {
     Table table = new Table(colours, "SINCE", ">FOR", "READING", "STATE", "WHY");
     for (AnswerFields period : periods) {
       boolean absent = !period.has("reading");
-      String value = HealthFormatter.value(period.text("reading"), period);
+      String value =
+          period.has("value")
+              ? HealthFormatter.value(period.text("reading"), new BigDecimal(period.text("value")))
+              : "";
       String why = period.text("why");
       table.row(
           time(period, "from"),

@@ -2,6 +2,8 @@ package io.echofield.swarmkit.tools.show;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Collects the lines of an answer. Text is made printable unless it is added as painted. */
 final class Lines {
@@ -37,6 +39,11 @@ final class Lines {
   /** As {@link #all}, after an empty line if there are any. */
   Lines section(List<String> painted) {
     return addIf(!painted.isEmpty(), "").all(painted);
+  }
+
+  /** Joins the texts that are not empty. */
+  static String joined(String between, String... texts) {
+    return Stream.of(texts).filter(text -> !text.isEmpty()).collect(Collectors.joining(between));
   }
 
   List<String> list() {

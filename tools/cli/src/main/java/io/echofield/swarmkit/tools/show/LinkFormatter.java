@@ -1,53 +1,64 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.node.LinkDetails;
+import io.echofield.swarmkit.api.node.LinkRow;
+import io.echofield.swarmkit.api.node.OutboxDetails;
 import io.echofield.swarmkit.api.task.Remark;
 import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.feature.alerts.AlertFields;
+import io.echofield.swarmkit.feature.encryption.EncryptionFields;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Formats a link, its pending entries, and the test of a broker. */
 public final class LinkFormatter {
   private static final Map<String, String> VERDICTS =
       Map.of("good", "ok", "limited", "limited", "bad", "failed");
 
-  private static final String AIRTIME =
-      "{hour_seconds} s in the last hour, {hour_budget_pct} % of this node's budget, which is"
-          + " {budget_pct} % of the channel; {all_seconds} s since the start";
-
   private LinkFormatter() {}
 
   /** Shows everything about a link. */
   public static List<String> link(AnswerFields answer, Colours colours, Instant now) {
-    AnswerFields link = answer.doc("link");
-    boolean known = !answer.has("limits_known") || answer.flag("limits_known");
-    String carries = "up to " + Lists.bytes(answer.number("frame_bytes_max")) + " at once";
-    String retains = answer.flag("retained") ? ", and stores retained messages" : "";
+    LinkDetails details = answer.as(LinkDetails.class);
+    LinkRow link = details.link();
+    LinkRow.Activity activity = link.activity();
+    String carries = "up to " + Lists.bytes(details.frameBytesMax()) + " at once";
+    String retains = details.retained() ? ", and stores retained messages" : "";
     String unknown = "not known yet: it has not been up since the node started";
-    String silent = Spans.exact(answer.number("silent_after_s") * 1_000);
-    String peers = String.join(" ", link.texts("listeners"));
-    String outbox = link.number("owed") > 0 ? link.fill(": echofield outbox show {name}") : "";
+    Optional<Long> silentSeconds = answer.as(AlertFields.class).silentAfterS();
+    String silent = silentSeconds.map(seconds -> Spans.exact(seconds * 1_000)).orElse("");
+    String peers = String.join(" ", link.listeners());
+    String outbox = link.owed() > 0 ? ": echofield outbox show " + link.name() : "";
+    long refused = activity.refusedFrames();
     return new Lines()
-        .add(link.fill("{name} is {state} for ") + TimeText.age(link.text("since"), now))
-        .labelled("  reason    ", link.text("reason"))
-        .labelled("  next      ", link.text("next"))
-        .add("  address   " + link.text("address"))
-        .all(answer.has("radio") ? radio(answer.doc("radio"), link.number("owed")) : List.of())
-        .add("  carries   " + (known ? carries + retains : unknown))
-        .add("  sent      " + traffic(link, "sent"))
-        .add("  received  " + traffic(link, "received"))
-        .all(DataUseLines.of(link))
-        .addIf(answer.has("airtime"), "  airtime   " + answer.doc("airtime").fill(AIRTIME))
-        .addIf(answer.has("silent_after_s"), "  silence   a machine is missed after " + silent)
-        .addIf(
-            link.number("refused_frames") > 0,
-            "  refused   " + link.counted("refused_frames", "frame"))
+        .add(link.name() + " is " + link.state() + " for " + TimeText.age(activity.since(), now))
+        .labelled("  reason    ", link.reason())
+        .labelled("  next      ", link.next())
+        .add("  address   " + link.address().orElse(""))
+        .all(details.radio().map(radio -> radio(radio, link.owed())).orElse(List.of()))
+        .add("  carries   " + (details.limitsKnown().orElse(true) ? carries + retains : unknown))
+        .add("  sent      " + traffic(activity.sentBytes(), activity.sentFrames()))
+        .add("  received  " + traffic(activity.receivedBytes(), activity.receivedFrames()))
+        .all(link.traffic().map(DataUseLines::of).orElse(List.of()))
+        .labelled("  airtime   ", details.airtime().map(LinkFormatter::airtime).orElse(""))
+        .labelled("  silence   a machine is missed after ", silent)
+        .addIf(refused > 0, "  refused   " + Plural.of(refused, "frame"))
         .add("  peers     " + (peers.isEmpty() ? "none reachable" : peers))
-        .add("  pending   " + link.counted("owed", "entry") + outbox)
-        .all(visible(answer.texts("visible")))
-        .all(setAside(answer, colours))
+        .add("  pending   " + Plural.of(link.owed(), "entry") + outbox)
+        .all(visible(answer.as(EncryptionFields.class).visible().orElse(List.of())))
+        .all(setAside(details.setAside(), colours))
         .fit(colours);
+  }
+
+  private static String airtime(LinkDetails.AirtimeUse used) {
+    return Texts.format(
+        "%s s in the last hour, %s %% of this node's budget, which is %s %% of the channel;"
+            + " %s s since the start",
+        used.hourSeconds(), used.hourBudgetPct(), used.budgetPct(), used.allSeconds());
   }
 
   /** Lists what the owner of the transport can read. */
@@ -59,48 +70,52 @@ public final class LinkFormatter {
     return lines.list();
   }
 
-  private static List<String> radio(AnswerFields radio, long pending) {
-    String allowed = radio.real("allowed_pct") < 100 ? ", allowed {allowed_pct} %" : "";
-    long hours = Math.round((double) pending / radio.number("frames_per_hour"));
+  private static List<String> radio(LinkDetails.Radio radio, long pending) {
+    String allowed =
+        radio.allowedPct().doubleValue() < 100 ? ", allowed " + radio.allowedPct() + " %" : "";
+    long hours = Math.round((double) pending / radio.framesPerHour());
     String own = ", added by EchoField; to remove it, stop the agent and run";
-    String skipped = Lists.bytes(radio.number("skipped_bytes")) + " of log text or junk, ";
+    String busy = radio.busyPct() + " %, sent " + radio.sentPct() + " % of the last hour";
+    String frames = radio.framesPerHour() + " full frames an hour";
+    String skipped = Lists.bytes(radio.skippedBytes()) + " of log text or junk, ";
     return new Lines()
-        .add(radio.fill("  radio     {device}"), radio.fill("  air       {air}"))
+        .add("  radio     " + radio.device(), "  air       " + radio.air())
         .add(
-            radio.fill("  channel   number {channel_index}")
-                + (radio.has("remove_channel") ? own : ""))
-        .labelled("            ", radio.text("remove_channel"))
-        .add(radio.fill("  busy      {busy_pct} %, sent {sent_pct} % of the last hour" + allowed))
-        .add(
-            radio.fill(
-                "  pace      {share_pct} % of the channel: {frames_per_hour} full frames an hour"))
+            "  channel   number "
+                + radio.channelIndex()
+                + (radio.removeChannel().isPresent() ? own : ""))
+        .labelled("            ", radio.removeChannel().orElse(""))
+        .add("  busy      " + busy + allowed)
+        .add("  pace      " + radio.sharePct() + " % of the channel: " + frames)
         .addIf(
             hours > 0,
             "            at one frame each, the pending entries take " + Plural.of(hours, "hour"))
         .addIf(
-            radio.number("skipped_bytes") > 0,
-            "  skipped   " + skipped + radio.counted("broken_reports", "broken message"))
+            radio.skippedBytes() > 0,
+            "  skipped   " + skipped + Plural.of(radio.brokenReports(), "broken message"))
         .list();
   }
 
   /** Shows the entries that are pending on a link, and the reason. */
   public static List<String> outbox(AnswerFields answer, Colours colours, Instant now) {
+    OutboxDetails outbox = answer.as(OutboxDetails.class);
     Lines lines = new Lines();
-    long pending = answer.number("pending");
+    long pending = outbox.pending();
     if (pending == 0) {
-      lines.add(answer.fill("Nothing is pending on the link {link}."));
+      lines.add("Nothing is pending on the link " + outbox.link() + ".");
     } else {
-      String entries = (answer.flag("complete") ? "" : "at least ") + Plural.of(pending, "entry");
-      String waits = Lists.bytes(answer.number("bytes")) + (pending == 1 ? ", waits" : ", wait");
-      lines.add(entries + ", " + waits + answer.fill(" for the link {link}: {reason}"));
-      for (AnswerFields peer : answer.docs("peers")) {
-        lines.add(peer.fill("  {node} has not confirmed ") + peer.counted("not_shown", "entry"));
+      String entries = (outbox.complete() ? "" : "at least ") + Plural.of(pending, "entry");
+      String waits = Lists.bytes(outbox.bytes()) + (pending == 1 ? ", waits" : ", wait");
+      String link = " for the link " + outbox.link() + ": " + outbox.reason().orElse("");
+      lines.add(entries + ", " + waits + link);
+      for (OutboxDetails.Lacking peer : outbox.peers()) {
+        lines.add("  " + peer.node() + " has not confirmed " + Plural.of(peer.notShown(), "entry"));
       }
-      long more = pending - answer.docs("entries").size();
-      lines.section(entries(answer.docs("entries"), colours, now));
+      long more = pending - outbox.entries().size();
+      lines.section(entries(outbox.entries(), colours, now));
       lines.addIf(more > 0, "and " + more + " more");
     }
-    return lines.all(setAside(answer, colours)).fit(colours);
+    return lines.all(setAside(outbox.setAside(), colours)).fit(colours);
   }
 
   /** Shows the features of a broker. */
@@ -120,32 +135,33 @@ public final class LinkFormatter {
     return lines.section(advice.fit(colours)).add("", end).list();
   }
 
-  private static List<String> entries(List<AnswerFields> entries, Colours colours, Instant now) {
+  private static List<String> entries(
+      List<OutboxDetails.Pending> entries, Colours colours, Instant now) {
     Table table = new Table(colours, ">AGE", ">BYTES", "TASK", "KIND", "~BY", "~TEXT");
-    for (AnswerFields entry : entries) {
+    for (OutboxDetails.Pending pending : entries) {
+      Remark entry = pending.entry().remark();
       table.row(
-          TimeText.age(entry.text("time"), now),
-          entry.number("bytes"),
-          entry.has("task") ? entry.text("task").substring(0, 8) : "-",
-          entry.text("kind"),
-          entry.text("author"),
-          entry.as(Remark.class).plainText());
+          TimeText.age(entry.time(), now),
+          pending.bytes(),
+          pending.task().map(Lists::shortId).orElse("-"),
+          entry.kind(),
+          entry.author(),
+          entry.plainText());
     }
     return table.lines();
   }
 
-  private static List<String> setAside(AnswerFields answer, Colours colours) {
+  private static List<String> setAside(List<LinkDetails.Refused> refused, Colours colours) {
     Lines lines = new Lines();
-    for (AnswerFields aside : answer.docs("set_aside")) {
-      String size = aside.counted("frames", "frame") + ", " + Lists.bytes(aside.number("bytes"));
-      String why = Table.printable(aside.joined("; ", "reason", "next"));
+    for (LinkDetails.Refused aside : refused) {
+      String size = Plural.of(aside.frames(), "frame") + ", " + Lists.bytes(aside.bytes());
+      String why = Table.printable(Lines.joined("; ", aside.reason(), aside.next()));
       lines.section(List.of(colours.red("set aside") + ": " + size + ": " + why));
     }
     return lines.list();
   }
 
-  private static String traffic(AnswerFields link, String way) {
-    String frames = link.counted(way + "_frames", "frame");
-    return Lists.bytes(link.number(way + "_bytes")) + " in " + frames;
+  private static String traffic(long bytes, long frames) {
+    return Lists.bytes(bytes) + " in " + Plural.of(frames, "frame");
   }
 }

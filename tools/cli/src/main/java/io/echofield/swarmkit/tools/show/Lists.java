@@ -1,46 +1,50 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.node.LinkList;
+import io.echofield.swarmkit.api.node.LinkRow;
+import io.echofield.swarmkit.api.node.NodeList;
+import io.echofield.swarmkit.api.node.NodeRow;
+import io.echofield.swarmkit.api.node.OutboxList;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 
 /** Formats nodes and links as tables. */
 public final class Lists {
   /** Digits of a task ID in a table. With 32 bits, two tasks rarely share them. */
   static final int ID_DIGITS = 8;
 
-  private static final Set<String> GONE = Set.of("offline", "silent");
-
   private Lists() {}
 
   /** Lists the nodes, and below them their common version and any names that several share. */
   public static List<String> nodes(AnswerFields answer, Colours colours, Instant now) {
-    List<String> versions = versions(answer.docs("nodes"));
+    NodeList list = answer.as(NodeList.class);
+    List<String> versions = versions(list.nodes());
     boolean isCommon = versions.size() == 1 && !versions.contains("-");
     return new Lines()
-        .all(nodes(answer.docs("nodes"), colours, now))
+        .all(nodes(list.nodes(), colours, now))
         .section(isCommon ? List.of("Version of all nodes: " + versions.get(0)) : List.of())
-        .section(StatusFormatter.problems(answer, colours, now))
+        .section(StatusFormatter.problems(list.problems().orElse(List.of()), colours, now))
         .fit(colours);
   }
 
-  static List<String> nodes(List<AnswerFields> nodes, Colours colours, Instant now) {
+  static List<String> nodes(List<NodeRow> nodes, Colours colours, Instant now) {
     Table table =
         new Table(
             colours, "NODE", "STATE", ">SCORE", "LEDGER", ">OPEN", ">HEARD", ">SINCE", "VERSION",
             "REASON");
-    for (AnswerFields node : nodes) {
+    for (NodeRow node : nodes) {
       // Another node's report on its tasks may be a minute old.
-      boolean far = isGone(node) || node.has("via");
+      boolean far = node.isGone() || node.via().isPresent();
       table.row(
-          node.text("node"),
-          node.text("state"),
-          isGone(node) ? "-" : orDash(node, "score"),
-          far ? "-" : orDash(node, "ledger"),
-          far ? "-" : orDash(node, "tasks_open"),
+          node.node(),
+          node.state(),
+          node.isGone() ? "-" : orDash(node.reported().score()),
+          far ? "-" : orDash(node.reported().ledger()),
+          far ? "-" : orDash(node.reported().tasksOpen()),
           heard(node),
-          TimeText.age(node.text("since"), now),
-          orDash(node, "version"),
+          TimeText.age(node.since().orElse(""), now),
+          orDash(node.version()),
           seen(node, now));
     }
     return versions(nodes).size() > 1
@@ -48,32 +52,25 @@ public final class Lists {
         : table.keepIf(false, "VERSION").lines();
   }
 
-  private static List<String> versions(List<AnswerFields> nodes) {
-    return nodes.stream().map(node -> orDash(node, "version")).distinct().toList();
+  private static List<String> versions(List<NodeRow> nodes) {
+    return nodes.stream().map(node -> orDash(node.version())).distinct().toList();
   }
 
   /** Returns the age of a peer's last report. */
-  static String heard(AnswerFields node) {
-    return node.flag("self") || !node.has("age_s") ? "-" : TimeText.seconds(node.number("age_s"));
+  static String heard(NodeRow node) {
+    return node.self() ? "-" : node.ageS().map(TimeText::seconds).orElse("-");
   }
 
-  /** Returns whether the node is silent or offline, so that its values are outdated. */
-  public static boolean isGone(AnswerFields node) {
-    return GONE.contains(node.text("state"));
-  }
-
-  private static String seen(AnswerFields node, Instant now) {
+  private static String seen(NodeRow node, Instant now) {
     String reason = reason(node, now);
-    String reporter = node.has("via") ? "reported by " + node.text("via") : "";
+    String reporter = node.via().map("reported by "::concat).orElse("");
     return reason + (reason.isEmpty() || reporter.isEmpty() ? reporter : " (" + reporter + ")");
   }
 
   /** Returns the reason for a state, and whether the machine is expected to be away. */
-  static String reason(AnswerFields node, Instant now) {
-    String reason =
-        node.text("state").equals("ok") && !node.flag("self") ? "" : node.text("reason");
-    String presence = NoticeFormatter.presence(node, now);
-    return reason + (reason.isEmpty() || presence.isEmpty() ? "" : "; ") + presence;
+  static String reason(NodeRow node, Instant now) {
+    String reason = node.state().equals("ok") && !node.self() ? "" : node.reason();
+    return Lines.joined("; ", reason, NoticeFormatter.presence(node.absence(), now));
   }
 
   /**
@@ -81,14 +78,14 @@ public final class Lists {
    * moved on the wire.
    */
   public static List<String> links(AnswerFields answer, Colours colours, Instant now) {
-    List<AnswerFields> links = answer.docs("links");
+    List<LinkRow> links = answer.as(LinkList.class).links();
     return new Lines()
         .all(links(links, colours, now))
         .section(DataUseLines.table(links, colours))
         .fit(colours);
   }
 
-  static List<String> links(List<AnswerFields> links, Colours colours, Instant now) {
+  static List<String> links(List<LinkRow> links, Colours colours, Instant now) {
     if (links.isEmpty()) {
       return List.of(
           "no links: name them in the configuration, or start with --sync-path DIR or --link URI");
@@ -107,42 +104,54 @@ public final class Lists {
             "PEERS",
             "ADDRESS");
     Lines reasons = new Lines();
-    for (AnswerFields link : links) {
+    for (LinkRow link : links) {
+      LinkRow.Activity activity = link.activity();
       table.row(
-          link.text("name"),
-          orDash(link, "kind") + (link.flag("found") ? ", found" : ""),
-          link.text("state"),
-          TimeText.age(link.text("since"), now),
-          link.flag("resync") ? "resync" : link.number("owed"),
-          bytes(link.number("sent_bytes")),
-          bytes(link.number("received_bytes")),
-          link.number("refused_frames"),
-          link.texts("listeners").isEmpty() ? "-" : String.join(" ", link.texts("listeners")),
-          link.text("address"));
-      boolean odd = !link.text("state").equals("up") || !link.text("reason").isEmpty();
-      reasons.addIf(odd, link.fill("{name} is {state}: ") + link.joined("; ", "reason", "next"));
+          link.name(),
+          orDash(link.kind()) + (activity.found().orElse(false) ? ", found" : ""),
+          link.state(),
+          TimeText.age(activity.since(), now),
+          link.resync() ? "resync" : link.owed(),
+          bytes(activity.sentBytes()),
+          bytes(activity.receivedBytes()),
+          activity.refusedFrames(),
+          link.listeners().isEmpty() ? "-" : String.join(" ", link.listeners()),
+          link.address().orElse(""));
+      boolean odd = !link.isUp() || !link.reason().isEmpty();
+      reasons.addIf(
+          odd,
+          link.name()
+              + " is "
+              + link.state()
+              + ": "
+              + Lines.joined("; ", link.reason(), link.next()));
     }
-    table.keepIf(links.stream().anyMatch(link -> link.number("refused_frames") > 0), "REFUSED");
+    table.keepIf(links.stream().anyMatch(link -> link.activity().refusedFrames() > 0), "REFUSED");
     return new Lines().all(table.lines()).section(reasons.list()).list();
   }
 
   public static List<String> outbox(AnswerFields answer, Colours colours) {
-    if (answer.docs("links").isEmpty()) {
+    List<OutboxList.Outbox> links = answer.as(OutboxList.class).links();
+    if (links.isEmpty()) {
       return List.of("no links, so nothing is pending");
     }
     Table table = new Table(colours, "LINK", "STATE", ">PENDING", ">OLDEST");
-    for (AnswerFields link : answer.docs("links")) {
+    for (OutboxList.Outbox link : links) {
       table.row(
-          link.text("name"),
-          link.flag("up") ? "up" : "down",
-          link.flag("resync") ? "resync" : link.number("owed"),
-          link.has("oldest_s") ? TimeText.seconds(link.number("oldest_s")) : "-");
+          link.name(),
+          link.up() ? "up" : "down",
+          link.resync() ? "resync" : link.owed(),
+          link.oldestS().map(TimeText::seconds).orElse("-"));
     }
     return table.lines();
   }
 
   static String shortId(String id) {
     return id.substring(0, Math.min(ID_DIGITS, id.length()));
+  }
+
+  static String orDash(Optional<?> value) {
+    return value.map(Object::toString).filter(text -> !text.isEmpty()).orElse("-");
   }
 
   static String orDash(AnswerFields doc, String field) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.show;
 
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.api.problem.Presence;
 import io.echofield.swarmkit.core.text.ShellWord;
 import java.time.Duration;
 import java.time.Instant;
@@ -155,15 +156,19 @@ public final class NoticeFormatter {
    * Returns a phrase about a machine that is expected to be away at times, such as {@code away
    * until Mon 18:00}; empty for others.
    */
-  static String presence(AnswerFields node, Instant now) {
+  static String presence(Presence.Absence absence, Instant now) {
     ZoneId zone = ZoneId.systemDefault();
-    return time(node, "away_until")
+    return absence
+        .awayUntil()
+        .map(TimeText::parse)
         .map(until -> "away until " + ReturnTimeFormat.text(until, now, zone))
         .or(
             () ->
-                time(node, "late_since")
+                absence
+                    .lateSince()
+                    .map(TimeText::parse)
                     .map(since -> "was expected back " + ReturnTimeFormat.text(since, now, zone)))
-        .orElse(node.flag("comes_and_goes") ? "comes and goes" : "");
+        .orElse(absence.comesAndGoes().orElse(false) ? "comes and goes" : "");
   }
 
   private static Optional<Instant> time(AnswerFields doc, String field) {

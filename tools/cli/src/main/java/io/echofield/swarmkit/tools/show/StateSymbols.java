@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.node.NodeRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -33,11 +34,11 @@ final class StateSymbols {
    * Returns one character for each machine, always in the same order, so that a machine keeps its
    * place. If they do not fit, machines without a problem become a number.
    */
-  static List<String> roll(List<AnswerFields> nodes, Colours colours, int columns, int linesMax) {
-    List<AnswerFields> shown = nodes;
+  static List<String> roll(List<NodeRow> nodes, Colours colours, int columns, int linesMax) {
+    List<NodeRow> shown = nodes;
     String well = "";
     if (nodes.size() > columns * linesMax) {
-      shown = nodes.stream().filter(node -> !of(node.text("state")).equals("|")).toList();
+      shown = nodes.stream().filter(node -> !of(node.state()).equals("|")).toList();
       well = (nodes.size() - shown.size()) + " ok ";
       shown = shown.subList(0, Math.min(shown.size(), Math.max(0, columns - well.length())));
     }
@@ -47,7 +48,7 @@ final class StateSymbols {
       lines.add(
           well
               + shown.subList(from, Math.min(shown.size(), from + room)).stream()
-                  .map(node -> painted(node.text("state"), colours))
+                  .map(node -> painted(node.state(), colours))
                   .collect(Collectors.joining()));
     }
     return lines;

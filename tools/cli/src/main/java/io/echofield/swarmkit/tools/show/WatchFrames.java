@@ -1,6 +1,9 @@
 package io.echofield.swarmkit.tools.show;
 
-import io.echofield.swarmkit.api.task.TaskCounts;
+import io.echofield.swarmkit.api.node.LinkRow;
+import io.echofield.swarmkit.api.node.NodeRow;
+import io.echofield.swarmkit.api.node.Overview;
+import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.api.task.TaskList;
 import io.echofield.swarmkit.api.task.TaskRow;
 import java.time.Instant;
@@ -68,16 +71,18 @@ public final class WatchFrames {
    */
   public List<String> lines(
       View view,
-      AnswerFields overview,
+      AnswerFields answer,
       AnswerFields tasks,
       String trouble,
       ScreenSize size,
       Instant now) {
+    Overview overview = answer.as(Overview.class);
+    String title = answer.as(Overview.Configured.class).title().orElse("");
     int columns = size.textColumns();
     List<String> lines = new ArrayList<>();
-    lines.add(trouble.isEmpty() ? verdict(overview, columns, now) : lost(trouble, columns));
+    lines.add(trouble.isEmpty() ? verdict(overview, title, columns, now) : lost(trouble, columns));
     if (view == View.FLEET && size.lines() > LOW_LINES) {
-      lines.addAll(StateSymbols.roll(overview.docs("nodes"), colours, columns, ROLL_LINES_MAX));
+      lines.addAll(StateSymbols.roll(overview.nodes(), colours, columns, ROLL_LINES_MAX));
     }
     if (size.lines() > LOW_LINES) {
       lines.add("");
@@ -86,10 +91,10 @@ public final class WatchFrames {
     int room = Math.max(0, size.lines() - 2 - lines.size());
     List<String> body =
         switch (view) {
-          case FLEET -> problems(overview.docs("problems"), columns, room, now);
-          case HEALTH -> health(overview.docs("nodes"), columns, room, now);
+          case FLEET -> problems(overview.problems(), columns, room, now);
+          case HEALTH -> health(overview.nodes(), columns, room, now);
           case TASKS -> tasks(tasks.as(TaskList.class).tasks(), columns, room, now);
-          case LINKS -> links(overview.docs("links"), columns, room, now);
+          case LINKS -> links(overview.links(), columns, room, now);
         };
     lines.addAll(body.subList(0, Math.min(room, body.size())));
     lines.add(keys(view, overview, columns));
@@ -101,42 +106,41 @@ public final class WatchFrames {
   }
 
   /** Returns the headline, followed by swarm, node and time if they fit. */
-  private String verdict(AnswerFields overview, int columns, Instant now) {
+  private String verdict(Overview overview, String title, int columns, Instant now) {
     boolean narrow = columns < NARROW_COLUMNS;
-    AnswerFields headline = overview.doc("headline");
-    String form = narrow && headline.has("short_text") ? "short_" : "";
-    String needs = Table.printable(headline.text(form + "needs"));
-    String text = Table.printable(headline.text(form + "text"));
+    Overview.Headline headline = overview.headline();
+    boolean brief = narrow && !headline.shortText().isEmpty();
+    String needs = Table.printable(brief ? headline.shortNeeds() : headline.needs());
+    String text = Table.printable(brief ? headline.shortText() : headline.text());
     String start = needs + (needs.isEmpty() ? "" : " ");
     String rest = Columns.cutAtEnd(text, columns - Columns.of(start));
-    String title =
-        overview.text("title").isEmpty() ? overview.text("swarm") : overview.text("title");
+    String swarm = title.isEmpty() ? overview.swarm() : title;
     String clock = TimeText.second(now);
-    String end =
-        narrow ? clock : Table.printable(title + " by " + overview.text("node")) + " " + clock;
+    String end = narrow ? clock : Table.printable(swarm + " by " + overview.node()) + " " + clock;
     int gap = columns - Columns.of(start + rest + end);
     return FleetLines.urgent(overview, Columns.cutAtEnd(start, columns), colours)
         + rest
         + (gap < 1 ? "" : " ".repeat(gap) + end);
   }
 
-  private List<String> problems(List<AnswerFields> problems, int columns, int room, Instant now) {
+  private List<String> problems(List<ProblemRow> problems, int columns, int room, Instant now) {
     boolean narrow = columns < NARROW_COLUMNS;
-    List<AnswerFields> shown = new ArrayList<>(problems);
+    List<ProblemRow> shown = new ArrayList<>(problems);
     List<String> lines = new ArrayList<>();
-    long heal = problems.stream().filter(problem -> problem.flag("by_itself")).count();
+    long heal = problems.stream().filter(ProblemRow::byItself).count();
     boolean counted = heal > 1 && (narrow || problems.size() > room);
     if (counted) {
-      shown.removeIf(problem -> problem.flag("by_itself"));
+      shown.removeIf(ProblemRow::byItself);
     }
     int most = room - (counted ? 1 : 0);
     int whole = shown.size() <= most ? shown.size() : Math.max(0, most - 1);
-    for (AnswerFields problem : shown.subList(0, whole)) {
+    for (ProblemRow problem : shown.subList(0, whole)) {
       String start =
           narrow
-              ? StateSymbols.painted(problem.text("state"), colours) + " "
+              ? StateSymbols.painted(problem.state(), colours) + " "
               : FleetLines.start(problem, colours, now);
-      String what = Table.printable((problem.has("known") ? "Known: " : "") + problem.text("what"));
+      String what =
+          Table.printable((problem.known().isPresent() ? "Known: " : "") + problem.what());
       lines.add(start + Columns.cutAtEnd(what, columns - Colours.width(start)));
     }
     if (whole < shown.size()) {
@@ -149,7 +153,7 @@ public final class WatchFrames {
   }
 
   /** Lists machines with a problem first, and the others as far as they fit. */
-  private List<String> health(List<AnswerFields> nodes, int columns, int room, Instant now) {
+  private List<String> health(List<NodeRow> nodes, int columns, int room, Instant now) {
     FrameTable table =
         new FrameTable()
             .column("NODE")
@@ -159,21 +163,20 @@ public final class WatchFrames {
             .column("SCORE", true, 1)
             .column("LINK", false, 2)
             .sentence("REASON");
-    List<AnswerFields> sorted =
-        nodes.stream().sorted(Comparator.comparing(FleetLines::isWell)).toList();
-    List<AnswerFields> shown = fitting(sorted, room);
-    for (AnswerFields node : shown) {
+    List<NodeRow> sorted = nodes.stream().sorted(Comparator.comparing(FleetLines::isWell)).toList();
+    List<NodeRow> shown = fitting(sorted, room);
+    for (NodeRow node : shown) {
       table.row(
-          node.text("node"),
-          node.text("state"),
-          TimeText.clock(node.text("since"), now),
+          node.node(),
+          node.state(),
+          TimeText.clock(node.since().orElse(""), now),
           Lists.heard(node),
-          Lists.isGone(node) ? "-" : Lists.orDash(node, "score"),
-          Lists.orDash(node, "link"),
-          FleetLines.isWell(node) ? "" : node.text("reason"));
+          node.isGone() ? "-" : Lists.orDash(node.reported().score()),
+          Lists.orDash(node.link()),
+          FleetLines.isWell(node) ? "" : node.reason());
     }
     List<String> lines = table.lines(colours, columns);
-    List<AnswerFields> left = sorted.subList(shown.size(), sorted.size());
+    List<NodeRow> left = sorted.subList(shown.size(), sorted.size());
     if (!left.isEmpty()) {
       lines.add(
           "+ " + left.size() + (left.stream().allMatch(FleetLines::isWell) ? " ok" : " more"));
@@ -182,7 +185,7 @@ public final class WatchFrames {
   }
 
   /** Reserves a line for the heading and one for the number of omitted rows. */
-  private static List<AnswerFields> fitting(List<AnswerFields> rows, int room) {
+  private static List<NodeRow> fitting(List<NodeRow> rows, int room) {
     return rows.size() < room ? rows : rows.subList(0, Math.max(0, room - 2));
   }
 
@@ -216,7 +219,7 @@ public final class WatchFrames {
     return table.lines(colours, columns);
   }
 
-  private List<String> links(List<AnswerFields> links, int columns, int room, Instant now) {
+  private List<String> links(List<LinkRow> links, int columns, int room, Instant now) {
     if (links.isEmpty()) {
       return List.of("no links");
     }
@@ -229,13 +232,13 @@ public final class WatchFrames {
             .column("PEERS", true, 2)
             .sentence("REASON");
     links.stream()
-        .sorted(Comparator.comparing((AnswerFields link) -> link.text("state").equals("up")))
+        .sorted(Comparator.comparing(LinkRow::isUp))
         .limit(Math.max(1, room - 1))
         .forEach(link -> table.row(FleetLines.cells(link, now)));
     return table.lines(colours, columns);
   }
 
-  private static String keys(View view, AnswerFields overview, int columns) {
+  private static String keys(View view, Overview overview, int columns) {
     boolean narrow = columns < NARROW_COLUMNS;
     StringBuilder keys = new StringBuilder();
     for (View other : View.values()) {
@@ -244,10 +247,12 @@ public final class WatchFrames {
       }
     }
     keys.append(narrow ? "q" : "q quit");
-    TaskCounts tasks = overview.doc("tasks").as(TaskCounts.class);
-    long under = tasks.underWay().orElse(tasks.claimed() + tasks.running());
-    String counts =
-        under + " under way" + (narrow ? " " : ", ") + overview.number("owed") + " pending";
+    long under =
+        overview
+            .tasks()
+            .map(tasks -> tasks.underWay().orElse(tasks.claimed() + tasks.running()))
+            .orElse(0L);
+    String counts = under + " under way" + (narrow ? " " : ", ") + overview.owed() + " pending";
     int gap = columns - keys.length() - counts.length();
     return Columns.cutAtEnd(keys.toString(), columns) + (gap < 1 ? "" : " ".repeat(gap) + counts);
   }

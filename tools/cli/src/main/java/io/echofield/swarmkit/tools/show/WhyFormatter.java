@@ -1,27 +1,67 @@
 package io.echofield.swarmkit.tools.show;
 
 import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.node.NodeRow;
+import io.echofield.swarmkit.api.problem.Presence;
+import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Explains the state of a machine and why entries are pending, each with the next step. */
 public final class WhyFormatter {
+  /**
+   * The document of {@code why node}. Most fields are those of a {@link NodeRow}.
+   *
+   * @param heardThere the other nodes that are reachable on the last link of a machine that is gone
+   * @param forget the command that removes a machine that is gone
+   */
+  public record WhyNode(
+      String node,
+      String state,
+      String reason,
+      Optional<String> since,
+      Optional<Long> ageS,
+      Optional<String> link,
+      Optional<String> via,
+      Optional<String> awayUntil,
+      Optional<String> lateSince,
+      Optional<Boolean> comesAndGoes,
+      Optional<List<String>> heardThere,
+      boolean self,
+      List<ProblemRow> problems,
+      Optional<String> forget) {}
+
+  /** The document of {@code why outbox}. */
+  public record WhyOutbox(List<Waiting> links) {}
+
+  /** A link with pending entries. {@code owed}: the released name of {@code pending}. */
+  public record Waiting(
+      String name,
+      String state,
+      long owed,
+      long pending,
+      Optional<Long> oldestS,
+      String why,
+      String next) {}
+
   private WhyFormatter() {}
 
   /** Explains why a machine has its state. */
   public static List<String> node(AnswerFields answer, Colours colours, Instant now) {
     Lines lines = new Lines();
-    String name = Table.printable(answer.text("node"));
-    String state = answer.text("state");
-    boolean gone = Lists.isGone(answer);
-    List<AnswerFields> problems = answer.docs("problems");
+    WhyNode why = answer.as(WhyNode.class);
+    String name = Table.printable(why.node());
+    String state = why.state();
+    boolean gone = NodeRow.isGone(state);
+    List<ProblemRow> problems = why.problems();
     if (state.equals("ok")) {
       lines.add(name + " is well.");
     } else {
-      String since = TimeText.since(answer.text("since"), now);
-      String reason = gone || problems.isEmpty() ? answer.text("reason") : "";
+      String since = TimeText.since(why.since().orElse(""), now);
+      String reason = gone || problems.isEmpty() ? why.reason() : "";
       lines.painted(
           name
               + (since.isEmpty() ? " is " : " has been ")
@@ -32,63 +72,68 @@ public final class WhyFormatter {
         lines.add("The reason is not known. Ask there: echofield why health");
       }
     }
-    String presence = NoticeFormatter.presence(answer, now);
+    String presence = NoticeFormatter.presence(answer.as(Presence.Absence.class), now);
     // A machine that is late has a problem of its own below.
-    if (!presence.isEmpty() && !answer.has("late_since")) {
+    if (!presence.isEmpty() && why.lateSince().isEmpty()) {
       lines.add(name + (presence.startsWith("away") ? " is " : " ") + presence + ".");
     }
-    for (AnswerFields problem : problems) {
+    for (ProblemRow problem : problems) {
       // The first sentence said already that this node is not reachable.
       boolean repeats =
-          List.of("silent", "gone").contains(problem.text("code"))
-              && problem.texts("nodes").size() == 1;
-      lines.labelled("", problem.joined(" ", repeats ? "" : "what", "why", "known"));
+          List.of("silent", "gone").contains(problem.code()) && problem.nodes().size() == 1;
+      lines.labelled(
+          "",
+          Lines.joined(
+              " ",
+              repeats ? "" : problem.what(),
+              problem.why().orElse(""),
+              problem.known().orElse("")));
       next(problem, name, lines);
     }
-    boolean named = answer.has("link") && !OwnLinks.has(answer.text("link"));
-    String way = answer.has("via") ? ", through {via}." : named ? " on the link {link}." : ".";
-    String heard = "Its last report came " + Lists.heard(answer) + " ago" + answer.fill(way);
-    lines.addIf(!answer.flag("self") && answer.has("age_s"), heard);
+    String link = why.link().orElse("");
+    String onLink = link.isEmpty() || OwnLinks.has(link) ? "" : " on the link " + link;
+    String way = why.via().map(", through "::concat).orElse(onLink);
+    why.ageS()
+        .filter(any -> !why.self())
+        .ifPresent(
+            age -> lines.add("Its last report came " + TimeText.seconds(age) + " ago" + way + "."));
     // Whether the node's last link works for others.
-    List<String> others = answer.texts("heard_there");
-    if (gone && answer.has("heard_there")) {
+    List<String> others = why.heardThere().orElse(List.of());
+    if (gone && why.heardThere().isPresent()) {
       lines.add(
           others.isEmpty()
-              ? answer.fill("No other node is reachable there: see echofield link show {link}")
+              ? "No other node is reachable there: see echofield link show " + link
               : "Still reachable there: " + MessageCatalog.names(others) + ". So that link works.");
     }
-    return lines
-        .labelled("If it is gone for good: ", gone ? answer.text("forget") : "")
-        .fit(colours);
+    return lines.labelled("If it is gone for good: ", why.forget().orElse("")).fit(colours);
   }
 
   /** Adds the next step. Omits the command if it is the one that the user just typed. */
-  private static void next(AnswerFields problem, String node, Lines lines) {
-    boolean recovers = problem.flag("by_itself") && !problem.has("known");
-    String command = problem.text("command");
+  private static void next(ProblemRow problem, String node, Lines lines) {
+    boolean recovers = problem.byItself() && problem.known().isEmpty();
+    String command = problem.command().orElse("");
     boolean typed = (command + " ").startsWith("echofield why node " + node + " ");
     lines
-        .addIf(recovers && !problem.text("state").equals("suspect"), "  It recovers automatically.")
-        .labelled("  Next: ", problem.text("next"))
+        .addIf(recovers && !problem.state().equals("suspect"), "  It recovers automatically.")
+        .labelled("  Next: ", problem.next().orElse(""))
         .labelled("  Type: ", typed ? "" : command);
   }
 
   /** Explains why entries are pending. */
   public static List<String> outbox(AnswerFields answer, Colours colours, Instant now) {
     Lines lines = new Lines();
-    for (AnswerFields link : answer.docs("links")) {
-      String wait = link.counted("owed", "entry") + (link.number("owed") == 1 ? " waits" : " wait");
+    List<Waiting> links = answer.as(WhyOutbox.class).links();
+    for (Waiting link : links) {
+      String wait = Plural.of(link.owed(), "entry") + (link.owed() == 1 ? " waits" : " wait");
       String oldest =
-          link.has("oldest_s")
-              ? ", the oldest for " + TimeText.seconds(link.number("oldest_s"))
-              : "";
+          link.oldestS().map(age -> ", the oldest for " + TimeText.seconds(age)).orElse("");
       lines
-          .add(wait + link.fill(" for the link {name}") + oldest + ".")
-          .add("  " + sentence(link.text("why")))
-          .labelled("  Next: ", link.text("next"));
+          .add(wait + " for the link " + link.name() + oldest + ".")
+          .add("  " + sentence(link.why()))
+          .labelled("  Next: ", link.next());
     }
     String nothing = "Nothing is pending: other nodes have every entry of this one.";
-    return lines.addIf(answer.docs("links").isEmpty(), nothing).fit(colours);
+    return lines.addIf(links.isEmpty(), nothing).fit(colours);
   }
 
   private static String sentence(String text) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Colours;
@@ -55,7 +56,7 @@ class DemoTableTest {
         hears.stream().map(peer -> doc("node", peer, "state", "ok").fields()).toList();
     Map<String, Object> own = Map.of("name", "mast", "state", link);
     AnswerFields status = doc("state", "ok", "outbox", owed, "peers", peers, "links", List.of(own));
-    return new DemoSnapshot(node, status, ledger, known);
+    return new DemoSnapshot(node, status.as(NodeStatus.class), ledger, known);
   }
 
   private static AnswerFields doc(Object... fields) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.List;
@@ -21,7 +22,7 @@ class StoryPageTest {
                     new AnswerFields(Map.of("id", id, "created", id, "action", "notify"))
                         .as(TaskRow.class))
             .toList();
-    return new DemoSnapshot(node, status, "5b9f7d02", known);
+    return new DemoSnapshot(node, status.as(NodeStatus.class), "5b9f7d02", known);
   }
 
   private static String page(DemoReport report) {

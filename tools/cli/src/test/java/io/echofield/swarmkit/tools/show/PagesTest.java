@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.show;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.api.task.TaskHistory;
 import io.echofield.swarmkit.api.task.TaskShow;
 import java.io.IOException;
@@ -71,7 +72,7 @@ class PagesTest {
                "next":"Cool it."},
               {"state":"running","what":"b repairs itself.","by_itself":true}]}
             """);
-    assertThat(StatusFormatter.lines(status, overview, PLAIN, NOW))
+    assertThat(StatusFormatter.lines(status, overview.as(Overview.class), PLAIN, NOW))
         .containsExactly(
             "base is ok, score 100 of 100",
             "  swarm   north, closed, roster version 0",

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.membership.calls;
 
+import io.echofield.swarmkit.api.node.Senders;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.core.id.Author;
@@ -7,18 +8,13 @@ import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Finds what the swarm would lose with this machine, as far as this machine knows. */
 public final class SoleDuties {
   private SoleDuties() {}
 
-  /**
-   * Returns some of {@code orders}, {@code alerts} and {@code meeting}.
-   *
-   * @param status has the other machines that send alerts
-   */
-  public static List<String> of(AgentNode node, Map<String, Object> status) {
+  /** Returns some of {@code orders}, {@code alerts} and {@code meeting}. */
+  public static List<String> of(AgentNode node, Senders senders) {
     List<Member> members = node.driver().query(n -> n.roster().members()).join();
     List<String> duties = new ArrayList<>();
     if (members.size() < 2) {
@@ -32,8 +28,7 @@ public final class SoleDuties {
     Settings settings = node.settings();
     if (!settings.notices().to().isEmpty()
         && settings.notices().alive().isEmpty()
-        && List.of().equals(status.get("speakers"))
-        && List.of().equals(status.get("speakers_unreachable"))) {
+        && senders.nearest().isEmpty()) {
       duties.add("alerts");
     }
     boolean serves = settings.broker().tls().isPresent() || settings.hub().address().isPresent();

@@ -212,7 +212,7 @@ public final class DoctorCommand extends Subcommand {
 
   private void stopped(Optional<SettingsResult.Loaded> loaded, Optional<Path> folder) {
     loaded.ifPresent(known -> exams.addAll(ProgramDiagnoses.ports(known.settings())));
-    exams.add(AgentDiagnoses.clock(new AnswerFields(Map.of()), System.currentTimeMillis()));
+    exams.add(AgentDiagnoses.clock(List.of(), System.currentTimeMillis()));
     boolean service = isService(folder);
     Optional<Failure> other =
         service

@@ -2,6 +2,9 @@ package io.echofield.swarmkit.tools.cli.config;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.node.NodeHealth;
+import io.echofield.swarmkit.api.node.ReadingRow;
 import io.echofield.swarmkit.app.EffectiveSetting;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.RunningAgent;
@@ -24,7 +27,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -118,16 +120,16 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
   private static Optional<LatestReadings> readings(
       AgentCalls calls, ApiAnswer settings, SettingsResult.Loaded loaded) {
     ApiAnswer answer = calls.call("health.show", Map.of());
-    AnswerFields health = new AnswerFields(answer.document());
-    if (answer.isError() || !health.has("time")) {
+    NodeHealth health = JsonRecords.read(NodeHealth.class, answer.document());
+    if (answer.isError() || health.time().isEmpty()) {
       return Optional.empty();
     }
     SortedMap<String, String> used = new TreeMap<>();
     new AnswerFields(settings.document())
         .docs("settings")
         .forEach(one -> used.put(one.text("setting"), one.text("value")));
-    String node = health.text("node");
-    String age = TimeText.age(health.text("time"), Instant.now());
+    String node = health.node();
+    String age = TimeText.age(health.time().orElse(""), Instant.now());
     // Without a time if the machine's clock was not set.
     String line = "By the readings of " + node + (age.equals("-") ? "." : ", " + age + " ago.");
     boolean isEdited = !aboutRules(used).equals(aboutRules(given(loaded)));
@@ -173,9 +175,9 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
 
   /** Why checks of the file have no readings, or none that count. */
   private static Map<String, String> silent(
-      SettingsResult.Loaded loaded, SortedMap<String, String> used, AnswerFields health) {
+      SettingsResult.Loaded loaded, SortedMap<String, String> used, NodeHealth health) {
     Map<String, String> silent = new LinkedHashMap<>();
-    for (String fault : health.texts("faults")) {
+    for (String fault : health.faults().orElse(List.of())) {
       String[] parts = fault.replaceFirst("^check ", "").split(": ", 2);
       if (parts.length == 2) {
         silent.put(parts[0], "failed: " + parts[1]);
@@ -191,24 +193,15 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
     return silent;
   }
 
-  private static Findings findings(AnswerFields health) {
+  private static Findings findings(NodeHealth health) {
     SortedMap<String, String> reasons = new TreeMap<>();
-    for (String field : List.of("readings", "details")) {
-      for (AnswerFields row : health.docs(field)) {
-        if (row.has("reason")) {
-          reasons.put(row.text("name"), row.text("reason"));
-        }
-      }
+    for (ReadingRow row : health.readingsAndDetails()) {
+      row.reason().ifPresent(reason -> reasons.put(row.name(), reason));
     }
-    return new Findings(readings(health, "readings"), readings(health, "details"), reasons);
+    return new Findings(readings(health.readings()), readings(health.details()), reasons);
   }
 
-  private static List<Reading> readings(AnswerFields health, String field) {
-    List<Reading> readings = new ArrayList<>();
-    for (AnswerFields row : health.docs(field)) {
-      long milli = Math.round(row.real("value") * 1_000);
-      readings.add(new Reading(row.text("name"), milli, HealthState.OK));
-    }
-    return readings;
+  private static List<Reading> readings(List<ReadingRow> rows) {
+    return rows.stream().map(row -> new Reading(row.name(), row.milli(), HealthState.OK)).toList();
   }
 }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli.ledger;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.Settings;
@@ -85,7 +86,7 @@ final class LedgerOpener {
     }
     try (AgentCalls calls = AgentChoice.calls(agent, globals.timeoutMillis())) {
       AnswerFields status = new AnswerFields(calls.call("status", Map.of()).document());
-      String swarm = status.doc("swarm").text("name");
+      String swarm = status.as(NodeStatus.class).swarm().name();
       if (swarm.isEmpty()) {
         throw new Failure(
             Exit.UNAVAILABLE, agent.node().text() + " does not answer", status.text("error"));

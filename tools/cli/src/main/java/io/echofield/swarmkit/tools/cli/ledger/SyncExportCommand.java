@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli.ledger;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.feature.carry.BundleFiles;
 import io.echofield.swarmkit.feature.carry.Ranges;
@@ -111,9 +112,8 @@ public final class SyncExportCommand extends Subcommand {
 
   private String name() {
     try (AgentCalls agent = globals.agent()) {
-      ApiAnswer status = agent.call("status", Map.of());
-      AnswerPrinter.check(status);
-      return status.text("node") + (peer == null ? "" : "-for-" + peer) + SUFFIX;
+      NodeStatus status = AnswerPrinter.check(agent.call("status", Map.of())).as(NodeStatus.class);
+      return status.node() + (peer == null ? "" : "-for-" + peer) + SUFFIX;
     }
   }
 

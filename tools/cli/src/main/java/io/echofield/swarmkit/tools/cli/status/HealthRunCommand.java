@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.cli.status;
 
 import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.node.ReadingDocuments;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.node.NodeHealth;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsResult;
@@ -13,16 +13,13 @@ import io.echofield.swarmkit.core.health.Scoring;
 import io.echofield.swarmkit.feature.shared.SharedFile;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
-import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.OwnerProcess;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.HealthFormatter;
 import java.nio.file.Path;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /**
@@ -51,19 +48,20 @@ public final class HealthRunCommand extends Subcommand {
     ChecksOnce once = ChecksOnce.run(LocalChecks.all(folder, settings), globals.timeoutMillis());
     List<String> faults = new ArrayList<>();
     once.faults().forEach((check, why) -> faults.add(check + ": " + why));
-    ApiAnswer answer = new ApiAnswer(Exit.OK, document(node, once.found(), faults));
+    ApiAnswer answer = Documents.of("health.run", health(node, once.found(), faults)).ok();
     return print(answer, "readings", HealthFormatter::lines);
   }
 
-  private static Map<String, Object> document(String node, Findings found, List<String> faults) {
+  private static NodeHealth health(String node, Findings found, List<String> faults) {
     Scoring scoring = Scoring.of(found.readings());
-    Map<String, Object> document = AnswerPrinter.document("health.run");
-    document.put("node", node);
-    document.put("state", scoring.state().word());
-    document.put("score", scoring.score());
-    document.put("time", Instant.now().truncatedTo(ChronoUnit.MILLIS).toString());
-    ReadingDocuments.put(document, Scoring.forReport(found.readings()), found);
-    document.put("faults", faults);
-    return document;
+    return new NodeHealth(
+        node,
+        scoring.state().word(),
+        Optional.of(scoring.score()),
+        Optional.of(Documents.time(System.currentTimeMillis())),
+        Optional.of(NodeHealth.Readings.own(Scoring.forReport(found.readings()), found)),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(faults));
   }
 }

@@ -3,17 +3,22 @@ package io.echofield.swarmkit.tools.cli.status;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.node.LinkRow;
+import io.echofield.swarmkit.api.node.NodeStatus;
+import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.doctor.Diagnosis;
 import io.echofield.swarmkit.tools.doctor.LastRun;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.StatusFormatter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -37,27 +42,34 @@ public final class NodeStatusCommand extends Subcommand {
   @Override
   public Integer call() {
     try (AgentCalls agent = globals.agent()) {
-      ApiAnswer answer = judge(request("status").send(agent));
-      boolean wanted =
-          globals.format() == Format.TABLE && new AnswerFields(answer.document()).flag("running");
-      AnswerFields overview =
-          new AnswerFields(wanted ? agent.call("overview", Map.of()).document() : Map.of());
+      ApiAnswer answer = request("status").send(agent);
+      NodeStatus status = AnswerPrinter.check(answer).as(NodeStatus.class);
+      boolean wanted = globals.format() == Format.TABLE && status.running();
+      Optional<Overview> overview = wanted ? overview(agent) : Optional.empty();
+      boolean unlinked = needLink && status.links().stream().noneMatch(LinkRow::isUp);
       int exit =
           print(
               answer,
               (doc, colours, now) ->
-                  overview.has("headline")
-                      ? StatusFormatter.lines(doc, overview, colours, now)
+                  overview.isPresent()
+                      ? StatusFormatter.lines(doc, overview.get(), colours, now)
                       : StatusFormatter.lines(doc, colours, now));
-      hintAtMemory(new AnswerFields(answer.document()));
-      return exit;
+      hintAtMemory(status);
+      return unlinked && exit == Exit.OK ? Exit.DEGRADED : exit;
     }
   }
 
+  /** Returns nothing for an agent of an earlier version. */
+  private static Optional<Overview> overview(AgentCalls agent) {
+    return Optional.of(agent.call("overview", Map.of()))
+        .filter(answer -> !answer.isError())
+        .map(answer -> JsonRecords.read(Overview.class, answer.document()));
+  }
+
   /** An agent that ended for lack of memory could not say so itself. */
-  private void hintAtMemory(AnswerFields status) {
-    if (!status.flag("running") && status.has("data_dir")) {
-      new LastRun(Path.of(status.text("data_dir")))
+  private void hintAtMemory(NodeStatus status) {
+    if (!status.running() && !status.dataDir().isEmpty()) {
+      new LastRun(Path.of(status.dataDir()))
           .diagnosis(System.currentTimeMillis())
           .filter(exit -> exit.verdict() == Diagnosis.Verdict.FIX)
           .map(
@@ -68,14 +80,5 @@ public final class NodeStatusCommand extends Subcommand {
                       "  see: echofield doctor" + AgentChoice.nodeOptions(globals)))
           .ifPresent(lines -> HintPrinter.print(globals, lines));
     }
-  }
-
-  private ApiAnswer judge(ApiAnswer answer) {
-    boolean linked =
-        new AnswerFields(answer.document())
-            .docs("links").stream().anyMatch(link -> link.text("state").equals("up"));
-    return needLink && !linked && answer.exit() == Exit.OK
-        ? new ApiAnswer(Exit.DEGRADED, answer.document())
-        : answer;
   }
 }

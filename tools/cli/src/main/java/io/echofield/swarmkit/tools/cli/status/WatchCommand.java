@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli.status;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Format;
@@ -55,8 +56,8 @@ public final class WatchCommand extends Subcommand {
             .findFirst()
             .orElse(0);
     if (people) {
-      AnswerFields headline = ask(agent, "overview", Map.of()).doc("headline");
-      out.println(Table.printable((headline.text("needs") + " " + headline.text("text")).strip()));
+      Overview.Headline headline = ask(agent, "overview", Map.of()).as(Overview.class).headline();
+      out.println(Table.printable((headline.needs() + " " + headline.text()).strip()));
     }
     while (!out.checkError()) {
       List<AnswerFields> events =

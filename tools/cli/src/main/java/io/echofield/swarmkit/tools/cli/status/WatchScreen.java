@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli.status;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
@@ -115,10 +116,12 @@ final class WatchScreen {
 
   private String trouble() {
     long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - answeredNanos);
-    String node = overview.text("node");
     return agent.isPresent() && seconds < 5
         ? ""
-        : node + " has not answered for " + TimeText.seconds(seconds) + ".";
+        : overview.as(Overview.class).node()
+            + " has not answered for "
+            + TimeText.seconds(seconds)
+            + ".";
   }
 
   /** Queries what the view needs. Connects again if the agent was restarted. */
@@ -131,7 +134,7 @@ final class WatchScreen {
     }
     ApiAnswer answer = agent.get().call("overview", Map.of());
     if (answer.isError()) {
-      if (!overview.has("headline")) {
+      if (overview.fields().isEmpty()) {
         AnswerPrinter.check(answer);
       }
       agent.get().close();
@@ -156,7 +159,7 @@ final class WatchScreen {
       Optional<RunningAgent> running = AgentChoice.running(globals);
       return running.map(found -> AgentChoice.calls(found, CALL_MILLIS_MAX));
     } catch (Failure e) {
-      if (overview.has("headline")) {
+      if (!overview.fields().isEmpty()) {
         // The agent answered before, so it may return.
         return Optional.empty();
       }

@@ -2,7 +2,12 @@ package io.echofield.swarmkit.tools.cli.status;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.node.NodeHealth;
+import io.echofield.swarmkit.api.node.NodeRow;
+import io.echofield.swarmkit.api.node.Overview;
+import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
@@ -10,8 +15,8 @@ import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.ProgressDisplay;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
-import io.echofield.swarmkit.tools.show.Lists;
 import io.echofield.swarmkit.tools.show.WhyFormatter;
+import io.echofield.swarmkit.tools.show.WhyFormatter.WhyNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,11 +31,6 @@ import picocli.CommandLine.Parameters;
     },
     footer = "  echofield why node van-2")
 public class WhyNodeCommand extends Subcommand {
-  /** Fields to copy from the node's row in the overview. */
-  private static final List<String> OF_ROW =
-      List.of(
-          "since", "since_s", "age_s", "link", "via", "away_until", "late_since", "comes_and_goes");
-
   @Parameters(paramLabel = "NODE", description = "a name from node list")
   private String node;
 
@@ -42,62 +42,64 @@ public class WhyNodeCommand extends Subcommand {
   static int explain(Globals globals, String node) {
     try (AgentCalls agent = globals.agent()) {
       // Fails if no node or several nodes have this name.
-      AnswerFields health =
+      NodeHealth health =
           AnswerPrinter.check(
-              ProgressDisplay.call(globals, agent, "health.show", Map.of("node", node), "asking"));
+                  ProgressDisplay.call(
+                      globals, agent, "health.show", Map.of("node", node), "asking"))
+              .as(NodeHealth.class);
       AnswerFields overview =
           AnswerPrinter.check(ProgressDisplay.call(globals, agent, "overview", Map.of(), "asking"));
-      Map<String, Object> document = document(node, health, overview);
-      if (Lists.isGone(new AnswerFields(document))) {
-        boolean closed = overview.fields().containsKey("title");
-        document.put(
-            "forget",
-            (closed ? "echofield swarm remove " : "echofield node forget ")
-                + ShellWord.of(node)
-                + AgentChoice.nodeOptions(globals));
-      }
-      ApiAnswer answer = new ApiAnswer(Exit.OK, document);
+      boolean closed = overview.as(Overview.Configured.class).title().isPresent();
+      String forget =
+          (closed ? "echofield swarm remove " : "echofield node forget ")
+              + ShellWord.of(node)
+              + AgentChoice.nodeOptions(globals);
+      WhyNode why = combine(node, health, overview.as(Overview.class).nodes(), forget);
+      // The problems stay as the agent sent them, also with fields that are unknown here.
+      List<Map<String, Object>> problems =
+          overview.docs("problems").stream()
+              .filter(problem -> problem.as(ProblemRow.class).nodes().contains(why.node()))
+              .map(AnswerFields::fields)
+              .toList();
+      ApiAnswer answer = Documents.of("why.node", why).with("problems", problems).ok();
       return AnswerPrinter.print(globals, answer, "problems", WhyFormatter::node);
     }
   }
 
   /**
-   * Combines a node's health with its row and problems in the overview.
+   * Combines a node's health with its row in the overview.
    *
    * @param typed its name or key
    */
-  static Map<String, Object> document(String typed, AnswerFields health, AnswerFields overview) {
-    Optional<AnswerFields> row =
-        overview.docs("nodes").stream()
-            .filter(one -> List.of(one.text("node"), one.text("key")).contains(typed))
-            .findFirst();
-    String name = row.map(known -> known.text("node")).orElse(health.text("node"));
-    Map<String, Object> document = AnswerPrinter.document("why.node");
-    document.put("node", name);
-    document.put("state", health.text("state"));
-    document.put("reason", health.text("reason"));
-    row.ifPresent(
-        known ->
-            OF_ROW.stream()
-                .filter(known::has)
-                .forEach(field -> document.put(field, known.fields().get(field))));
-    row.filter(known -> Lists.isGone(known) && known.has("link"))
-        .ifPresent(known -> document.put("heard_there", reachableOn(known.text("link"), overview)));
-    document.put("self", row.filter(known -> known.flag("self")).isPresent());
-    document.put(
-        "problems",
-        overview.docs("problems").stream()
-            .filter(problem -> problem.texts("nodes").contains(name))
-            .map(AnswerFields::fields)
-            .toList());
-    return document;
+  private static WhyNode combine(
+      String typed, NodeHealth health, List<NodeRow> nodes, String forget) {
+    NodeRow row =
+        nodes.stream()
+            .filter(one -> List.of(one.node(), one.key()).contains(typed))
+            .findFirst()
+            .orElseGet(() -> JsonRecords.read(NodeRow.class, Map.of()));
+    return new WhyNode(
+        row.node().isEmpty() ? health.node() : row.node(),
+        health.state(),
+        health.reason().orElse(""),
+        row.since(),
+        row.ageS(),
+        row.link(),
+        row.via(),
+        row.absence().awayUntil(),
+        row.absence().lateSince(),
+        row.absence().comesAndGoes(),
+        row.link().filter(any -> row.isGone()).map(link -> reachableOn(link, nodes)),
+        row.self(),
+        List.of(),
+        Optional.of(forget).filter(any -> NodeRow.isGone(health.state())));
   }
 
   /** Returns the other nodes that are reachable on a link. */
-  private static List<String> reachableOn(String link, AnswerFields overview) {
-    return overview.docs("nodes").stream()
-        .filter(one -> !one.flag("self") && !Lists.isGone(one) && one.text("link").equals(link))
-        .map(one -> one.text("node"))
+  private static List<String> reachableOn(String link, List<NodeRow> nodes) {
+    return nodes.stream()
+        .filter(one -> !one.self() && !one.isGone() && one.link().equals(Optional.of(link)))
+        .map(NodeRow::node)
         .toList();
   }
 

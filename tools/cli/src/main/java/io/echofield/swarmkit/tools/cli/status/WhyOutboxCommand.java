@@ -2,7 +2,12 @@ package io.echofield.swarmkit.tools.cli.status;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.node.LinkList;
+import io.echofield.swarmkit.api.node.LinkRow;
+import io.echofield.swarmkit.api.node.OutboxDetails;
+import io.echofield.swarmkit.api.node.OutboxList;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.ProgressDisplay;
@@ -10,7 +15,6 @@ import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.WhyFormatter;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,47 +36,38 @@ public final class WhyOutboxCommand extends Subcommand {
   @Override
   public Integer call() {
     try (AgentCalls agent = globals.agent()) {
-      AnswerFields links = ask(agent, "link.list", Map.of());
-      AnswerFields outbox = ask(agent, "outbox.list", Map.of());
+      List<LinkRow> links = ask(agent, "link.list", Map.of()).as(LinkList.class).links();
+      OutboxList outboxes = ask(agent, "outbox.list", Map.of()).as(OutboxList.class);
       if (link != null && find(links, link).isEmpty()) {
         throw new Failure(
             Exit.USAGE, "no link is called \"" + link + "\"", "see echofield link list");
       }
-      List<Object> rows = new ArrayList<>();
-      for (AnswerFields waiting : outbox.docs("links")) {
-        String name = waiting.text("name");
-        if (waiting.number("owed") > 0 && (link == null || link.equals(name))) {
-          rows.add(row(agent, waiting, find(links, name).orElse(new AnswerFields(Map.of()))));
+      List<WhyFormatter.Waiting> rows = new ArrayList<>();
+      for (OutboxList.Outbox outbox : outboxes.links()) {
+        if (outbox.owed() > 0 && (link == null || link.equals(outbox.name()))) {
+          find(links, outbox.name()).ifPresent(status -> rows.add(row(agent, outbox, status)));
         }
       }
-      Map<String, Object> document = AnswerPrinter.document("why.outbox");
-      document.put("links", rows);
-      return print(new ApiAnswer(Exit.OK, document), "links", WhyFormatter::outbox);
+      ApiAnswer answer = Documents.of("why.outbox", new WhyFormatter.WhyOutbox(rows)).ok();
+      return print(answer, "links", WhyFormatter::outbox);
     }
   }
 
-  private Map<String, Object> row(AgentCalls agent, AnswerFields waiting, AnswerFields status) {
-    String name = waiting.text("name");
-    boolean up = status.text("state").equals("up");
-    Map<String, Object> row = new LinkedHashMap<>();
-    row.put("name", name);
-    row.put("state", status.text("state"));
-    row.put("owed", waiting.number("owed"));
-    row.put("pending", waiting.number("owed"));
-    if (waiting.has("oldest_s")) {
-      row.put("oldest_s", waiting.number("oldest_s"));
-    }
-    row.put(
-        "why",
-        up
-            ? ask(agent, "outbox.show", Map.of("link", name)).text("reason")
-            : "the link is " + status.text("state") + ": " + status.text("reason"));
-    row.put("next", status.text("next"));
-    return row;
+  private WhyFormatter.Waiting row(AgentCalls agent, OutboxList.Outbox outbox, LinkRow status) {
+    String name = outbox.name();
+    String why =
+        status.isUp()
+            ? ask(agent, "outbox.show", Map.of("link", name))
+                .as(OutboxDetails.class)
+                .reason()
+                .orElse("")
+            : "the link is " + status.state() + ": " + status.reason();
+    return new WhyFormatter.Waiting(
+        name, status.state(), outbox.owed(), outbox.owed(), outbox.oldestS(), why, status.next());
   }
 
-  private static Optional<AnswerFields> find(AnswerFields links, String name) {
-    return links.docs("links").stream().filter(one -> one.text("name").equals(name)).findFirst();
+  private static Optional<LinkRow> find(List<LinkRow> links, String name) {
+    return links.stream().filter(one -> one.name().equals(name)).findFirst();
   }
 
   private AnswerFields ask(AgentCalls agent, String command, Map<String, Object> arguments) {

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.cli.swarm;
 
 import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.LinkedHashMap;
@@ -39,7 +40,7 @@ public final class KeysInitCommand extends Subcommand {
     try (AgentCalls agent = globals.agent(SwarmClosing.EFFORT)) {
       if (swarm == null) {
         AnswerFields status = new AnswerFields(agent.call("status", Map.of()).document());
-        arguments.put("title", status.doc("swarm").text("name"));
+        arguments.put("title", status.as(NodeStatus.class).swarm().name());
       } else {
         arguments.put("title", swarm);
         arguments.put("topic_root", swarm);

@@ -6,6 +6,8 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.node.NodeList;
+import io.echofield.swarmkit.api.node.NodeRow;
 import io.echofield.swarmkit.api.task.ActionList;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskShow;
@@ -261,11 +263,11 @@ public final class UpgradeCommand extends Subcommand {
   private Map<String, String> builds(AgentCalls agent) {
     Map<String, String> builds = new HashMap<>();
     ways.keySet().forEach(name -> builds.put(name, "unknown"));
-    for (AnswerFields node :
-        new AnswerFields(agent.call("node.list", Map.of()).document()).docs("nodes")) {
-      builds.put(node.text("node"), node.has("version") ? node.text("version") : "unknown");
-      if (before == null && node.flag("self") && node.text("version").startsWith("0.1.")) {
-        note("Upgrade %s first: a leader of 0.1.0 checks no builds.", List.of(node.text("node")));
+    for (NodeRow node :
+        JsonRecords.read(NodeList.class, agent.call("node.list", Map.of()).document()).nodes()) {
+      builds.put(node.node(), node.version().orElse("unknown"));
+      if (before == null && node.self() && node.version().orElse("").startsWith("0.1.")) {
+        note("Upgrade %s first: a leader of 0.1.0 checks no builds.", List.of(node.node()));
       }
     }
     return builds;

@@ -4,6 +4,12 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.node.NodeHealth;
+import io.echofield.swarmkit.api.node.NodeRow;
+import io.echofield.swarmkit.api.node.OutboxList;
+import io.echofield.swarmkit.api.node.Overview;
+import io.echofield.swarmkit.api.node.ReadingRow;
+import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.api.task.TaskCounts;
 import io.echofield.swarmkit.api.task.TaskList;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
@@ -14,7 +20,6 @@ import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.doctor.AlertRange;
 import io.echofield.swarmkit.tools.doctor.PluginResult;
 import io.echofield.swarmkit.tools.doctor.PluginResult.State;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.HealthFormatter;
 import io.echofield.swarmkit.tools.show.Table;
 import java.math.BigDecimal;
@@ -124,7 +129,7 @@ final class CheckCommand extends Subcommand {
       return unknown(globals, e.getMessage());
     }
     try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
-      AnswerFields overview = AnswerPrinter.check(agent.call("overview", Map.of()));
+      Overview overview = AnswerPrinter.check(agent.call("overview", Map.of())).as(Overview.class);
       return switch (what) {
         case HEALTH -> health(overview, agent);
         case SWARM -> swarm(overview);
@@ -141,75 +146,67 @@ final class CheckCommand extends Subcommand {
     }
   }
 
-  private int health(AnswerFields overview, AgentCalls agent) {
-    AnswerFields self =
-        overview.docs("nodes").stream()
-            .filter(node -> node.flag("self"))
-            .findFirst()
-            .orElse(new AnswerFields(Map.of()));
-    AnswerFields health = new AnswerFields(agent.call("health.show", Map.of()).document());
-    long score = self.has("score") ? self.number("score") : 100;
+  private int health(Overview overview, AgentCalls agent) {
+    NodeRow self = self(overview);
+    NodeHealth health =
+        JsonRecords.read(NodeHealth.class, agent.call("health.show", Map.of()).document());
+    long score = self.reported().score().orElse(100);
     result.data("score", "" + score, "", warning, critical, "0", "100");
     List<String> bad = new ArrayList<>();
-    for (AnswerFields reading : health.docs("readings")) {
-      String name = reading.text("name");
-      String value = reading.text("value");
+    for (ReadingRow reading : health.readings()) {
+      String name = reading.name();
+      String value = reading.value().toString();
       result.data(name, value, name.endsWith("_pct") ? "%" : "", NONE, NONE, "", "");
-      if (!reading.text("state").equals("ok")) {
+      if (!reading.isOk()) {
         bad.add(HealthFormatter.clause(reading));
       }
     }
-    String state = self.text("state");
+    String state = self.state();
     State usual =
         switch (state) {
           case "critical" -> State.CRITICAL;
           case "degraded" -> State.WARNING;
           default -> State.OK;
         };
-    String text = self.text("node") + " is " + state + (bad.isEmpty() ? "" : ": ");
+    String text = self.node() + " is " + state + (bad.isEmpty() ? "" : ": ");
     return say(judge(score, usual), text + String.join(", ", bad));
   }
 
-  private int swarm(AnswerFields overview) {
-    long needs = overview.number("needs");
+  private static NodeRow self(Overview overview) {
+    return overview.nodes().stream().filter(NodeRow::self).findFirst().orElseThrow();
+  }
+
+  private int swarm(Overview overview) {
+    long needs = overview.needs();
     result.data("needs", "" + needs, "", warning, critical, "0", "");
-    overview
-        .doc("counts")
-        .fields()
-        .forEach((state, count) -> result.data(state, ((Number) count).longValue()));
+    overview.counts().forEach(result::data);
     boolean worst =
-        overview.docs("problems").stream()
-            .filter(problem -> !problem.flag("by_itself"))
-            .anyMatch(problem -> problem.text("state").equals("critical"));
+        overview.problems().stream()
+            .filter(problem -> !problem.byItself())
+            .anyMatch(problem -> problem.state().equals("critical"));
     State usual = needs == 0 ? State.OK : worst ? State.CRITICAL : State.WARNING;
-    AnswerFields headline = overview.doc("headline");
-    int exit = say(judge(needs, usual), headline.text("needs") + " " + headline.text("text"));
+    Overview.Headline headline = overview.headline();
+    int exit = say(judge(needs, usual), headline.needs() + " " + headline.text());
     // Monitors show further lines as details; a bar in them would start performance data.
-    for (AnswerFields problem :
-        overview.docs("problems").stream().limit(globals.isVerbose() ? DETAILS_MAX : 0).toList()) {
-      String line =
-          "[%s, %s] %s".formatted(problem.text("code"), problem.text("who"), problem.text("what"));
+    for (ProblemRow problem :
+        overview.problems().stream().limit(globals.isVerbose() ? DETAILS_MAX : 0).toList()) {
+      String line = "[%s, %s] %s".formatted(problem.code(), problem.who(), problem.what());
       globals.terminal().out().println(Table.printable(line.replace('|', '/')));
     }
     return exit;
   }
 
-  private int ledger(AnswerFields overview) {
-    List<AnswerFields> nodes = overview.docs("nodes");
-    String own =
-        nodes.stream()
-            .filter(node -> node.flag("self"))
-            .map(node -> node.text("ledger"))
-            .findFirst()
-            .orElse("");
+  private int ledger(Overview overview) {
+    List<NodeRow> nodes = overview.nodes();
+    String own = self(overview).reported().ledger().orElse("");
     // Skip nodes that only other nodes report on, and those that sent nothing lately: such reports
     // may be older than the newest task. A node that lacks tasks sends something every few seconds.
     List<String> others =
         nodes.stream()
-            .filter(node -> REACHABLE.contains(node.text("state")) && !node.has("via"))
-            .filter(node -> node.number("age_s") <= LATELY_SECONDS)
-            .filter(node -> node.has("ledger") && !node.text("ledger").equals(own))
-            .map(node -> node.text("node"))
+            .filter(node -> REACHABLE.contains(node.state()) && node.via().isEmpty())
+            .filter(node -> node.ageS().orElse(0L) <= LATELY_SECONDS)
+            .filter(node -> !node.reported().ledger().orElse(own).equals(own))
+            .map(NodeRow::node)
             .toList();
     result.data("differing", "" + others.size(), "", warning, critical, "0", "");
     return say(
@@ -219,11 +216,15 @@ final class CheckCommand extends Subcommand {
             : "other tasks on " + String.join(", ", others));
   }
 
-  private int outbox(AnswerFields overview, AgentCalls agent) {
-    long owed = overview.number("owed");
+  private int outbox(Overview overview, AgentCalls agent) {
+    long owed = overview.owed();
     long oldest =
-        new AnswerFields(agent.call("outbox.list", Map.of()).document())
-            .docs("links").stream().mapToLong(link -> link.number("oldest_s")).max().orElse(0);
+        JsonRecords.read(OutboxList.class, agent.call("outbox.list", Map.of()).document())
+            .links()
+            .stream()
+            .mapToLong(link -> link.oldestS().orElse(0L))
+            .max()
+            .orElse(0);
     result.data("owed", "" + owed, "", warning, critical, "0", "");
     result.data("oldest", "" + oldest, "s", NONE, NONE, "0", "");
     return say(
@@ -231,12 +232,13 @@ final class CheckCommand extends Subcommand {
         owed == 1 ? "1 entry waits" : owed + " entries wait for other nodes");
   }
 
-  private int tasks(AnswerFields overview, AgentCalls agent) {
+  private int tasks(Overview overview, AgentCalls agent) {
     ApiAnswer list = agent.call("task.list", Map.of("limit", 1L, "hide_internal", true));
     TaskCounts tasks =
         JsonRecords.read(TaskList.class, list.document())
             .counts()
-            .orElseGet(() -> overview.doc("tasks").as(TaskCounts.class));
+            .or(overview::tasks)
+            .orElseGet(() -> JsonRecords.read(TaskCounts.class, Map.of()));
     long failed = tasks.failed();
     result.data("failed", "" + failed, "", warning, critical, "0", "");
     result.data("open", tasks.open());

@@ -1,0 +1,21 @@
+package io.echofield.swarmkit.api.node;
+
+import java.util.List;
+import java.util.Optional;
+
+/** The answer of {@code outbox.list}. */
+public record OutboxList(List<Outbox> links) {
+  /**
+   * The pending entries of one link.
+   *
+   * @param owed the released name of {@code pending}, which all versions send
+   */
+  public record Outbox(
+      String name,
+      boolean up,
+      long owed,
+      long pending,
+      long cursor,
+      boolean resync,
+      Optional<Long> oldestS) {}
+}

@@ -1,0 +1,57 @@
+package io.echofield.swarmkit.api.node;
+
+import io.echofield.swarmkit.api.JsonRecords.Inlined;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import java.math.BigDecimal;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A reading in an answer.
+ *
+ * @param degraded the value at which it is degraded; this and {@code critical} are known only of
+ *     some of this node's own readings
+ */
+public record ReadingRow(
+    String name,
+    BigDecimal value,
+    String state,
+    Optional<String> reason,
+    Optional<BigDecimal> degraded,
+    Optional<BigDecimal> critical)
+    implements Inlined {
+  /** {@code reasons}: by the names of readings. */
+  static ReadingRow of(Reading reading, Map<String, String> reasons) {
+    return new ReadingRow(
+        reading.name(),
+        decimal(reading.milli()),
+        reading.state().word(),
+        Optional.ofNullable(reasons.get(reading.name())),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  public ReadingRow withLimits(long degradedMilli, long criticalMilli) {
+    return new ReadingRow(
+        name,
+        value,
+        state,
+        reason,
+        Optional.of(decimal(degradedMilli)),
+        Optional.of(decimal(criticalMilli)));
+  }
+
+  private static BigDecimal decimal(long milli) {
+    return new BigDecimal(Reading.decimal(milli));
+  }
+
+  /** Returns the value in thousandths. */
+  public long milli() {
+    return Math.round(value.doubleValue() * 1_000);
+  }
+
+  public boolean isOk() {
+    return state.equals(HealthState.OK.word());
+  }
+}

@@ -1,0 +1,92 @@
+package io.echofield.swarmkit.api.problem;
+
+import io.echofield.swarmkit.api.JsonRecords.Inlined;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A problem in an answer.
+ *
+ * @param about what is wrong, as {@code ack} names it
+ * @param state the word that selects the symbol in front
+ * @param who the word of a {@link Responsible}
+ * @param fields the values in its sentences
+ * @param details the codes of the further sentences in {@code why}
+ * @param typeOn where to type the command, if not on this node
+ * @param byItself whether it needs no person
+ * @param ack the command that marks it as known
+ * @param known who marked it as known, and until when
+ */
+public record ProblemRow(
+    String id,
+    String code,
+    String about,
+    String state,
+    List<String> nodes,
+    String who,
+    Optional<String> since,
+    Optional<Long> ageS,
+    Map<String, Object> fields,
+    List<String> details,
+    String what,
+    Optional<String> why,
+    Optional<String> next,
+    Optional<String> command,
+    Optional<String> typeOn,
+    boolean byItself,
+    Optional<String> stuck,
+    Optional<String> ack,
+    Optional<String> knownUntil,
+    Optional<String> known)
+    implements Inlined {
+
+  /**
+   * A problem in {@code status} and {@code node.list}.
+   *
+   * @param next replaces that of the problem: all that a person must do, so it ends with the
+   *     command
+   */
+  public record WithCommand(ProblemRow problem, String next) {
+    public static WithCommand of(ProblemRow problem) {
+      String next = problem.next.orElse("");
+      String start = next.isEmpty() ? "" : next.replaceFirst("[.:]$", "") + ": ";
+      return new WithCommand(problem, problem.command.map(start::concat).orElse(next));
+    }
+
+    /** See {@link ProblemRow#withOptions}. */
+    public WithCommand withOptions(String options) {
+      return new WithCommand(problem.withOptions(options), problem.completed(next, options));
+    }
+  }
+
+  /** Returns a copy whose commands for this node end with these options. */
+  public ProblemRow withOptions(String options) {
+    return new ProblemRow(
+        id,
+        code,
+        about,
+        state,
+        nodes,
+        who,
+        since,
+        ageS,
+        fields,
+        details,
+        what,
+        why,
+        next.map(text -> completed(text, options)),
+        command.map(text -> completed(text, options)),
+        typeOn,
+        byItself,
+        stuck,
+        ack.map(text -> text + options),
+        knownUntil,
+        known);
+  }
+
+  private String completed(String text, String options) {
+    boolean isForHere = typeOn.isEmpty() && command.orElse("").startsWith("echofield ");
+    return isForHere && text.endsWith(command.get()) ? text + options : text;
+  }
+}

@@ -1,0 +1,73 @@
+package io.echofield.swarmkit.app.calls;
+
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.node.Acknowledged;
+import io.echofield.swarmkit.api.node.NodeHealth;
+import io.echofield.swarmkit.api.node.NodeStatus;
+import io.echofield.swarmkit.api.node.Overview;
+import io.echofield.swarmkit.api.problem.ProblemRow;
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.membership.calls.OwnerAdvice;
+import io.echofield.swarmkit.app.membership.calls.SoleDuties;
+import io.echofield.swarmkit.app.node.AgentNode;
+import io.echofield.swarmkit.app.node.NodeHost;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Completes the answers of the core with what only the whole agent and its features know. */
+final class AnswerAdditions {
+  /** The fields of an answer that have commands to type. */
+  private record Commands(Optional<String> undo, List<?> problems) {}
+
+  private AnswerAdditions() {}
+
+  /** {@code core}: the record from which the document was written. */
+  static void add(NodeHost agent, AgentNode node, Record core, Row document) {
+    ofAgent(node, core).ifPresent(document::with);
+    document.putAll(node.features().additions(core));
+    if (agent.isOneOfSeveral()) {
+      commands(core, " -n " + agent.name()).ifPresent(document::with);
+    }
+  }
+
+  private static Optional<Record> ofAgent(AgentNode node, Record core) {
+    Settings settings = node.settings();
+    Optional<String> title = node.closed().map(swarm -> swarm.title());
+    if (core instanceof NodeStatus status) {
+      List<NodeStatus.Suggestion> steps =
+          Stream.concat(OwnerAdvice.of(node).stream(), node.features().suggestions()).toList();
+      return Optional.of(
+          new NodeStatus.Standing(
+              title.isPresent(),
+              title,
+              steps,
+              title.map(any -> SoleDuties.of(node, status.senders()))));
+    } else if (core instanceof Overview) {
+      long interval = Math.max(1, settings.syncIntervalMillis() / 1_000);
+      return Optional.of(new Overview.Configured(interval, settings.maxAgeMillis() / 1_000, title));
+    } else if (core instanceof NodeHealth own) { // that of a peer has another record
+      return own.measured().map(readings -> ReadingLimits.in(readings, settings.checks()));
+    }
+    return Optional.empty();
+  }
+
+  /** Returns the commands of an answer with options that choose this node among several. */
+  private static Optional<Commands> commands(Record core, String options) {
+    Function<List<ProblemRow>, List<ProblemRow>> named =
+        rows -> rows.stream().map(row -> row.withOptions(options)).toList();
+    if (core instanceof NodeStatus status) {
+      return Optional.of(
+          new Commands(
+              Optional.empty(),
+              status.problems().stream().map(row -> row.withOptions(options)).toList()));
+    } else if (core instanceof Overview overview) {
+      return Optional.of(new Commands(Optional.empty(), named.apply(overview.problems())));
+    } else if (core instanceof Acknowledged ack) {
+      return Optional.of(
+          new Commands(ack.undo().map(undo -> undo + options), named.apply(ack.problems())));
+    }
+    return Optional.empty();
+  }
+}

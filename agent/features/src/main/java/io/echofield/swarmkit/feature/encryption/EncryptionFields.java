@@ -1,0 +1,11 @@
+package io.echofield.swarmkit.feature.encryption;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What encryption adds to {@code status} and {@code link.show}.
+ *
+ * @param visible what the owner of a link's transport can read
+ */
+public record EncryptionFields(boolean encrypted, Optional<List<String>> visible) {}
