@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.machine.network.FreePort;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.io.IOException;

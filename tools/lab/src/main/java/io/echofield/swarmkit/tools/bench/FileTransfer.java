@@ -5,7 +5,7 @@ import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.machine.ThisUser;
-import io.echofield.swarmkit.tools.demo.TcpProxy;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.FieldNode;
 import io.echofield.swarmkit.tools.field.FieldSwarm;

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.feature.retention.ArchiveFolder;
 import io.echofield.swarmkit.feature.retention.KeepPoll;
 import io.echofield.swarmkit.machine.FolderRemoval;
-import io.echofield.swarmkit.tools.demo.TcpProxy;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.FieldNode;
 import io.echofield.swarmkit.tools.field.FieldSwarm;

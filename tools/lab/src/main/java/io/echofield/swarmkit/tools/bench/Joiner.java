@@ -4,7 +4,7 @@ import static io.echofield.swarmkit.tools.measure.Metric.Better.HIGHER;
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.tools.demo.TcpProxy;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.FieldNode;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.bench;
 
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
-import io.echofield.swarmkit.tools.demo.TcpProxy;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.FieldNode;

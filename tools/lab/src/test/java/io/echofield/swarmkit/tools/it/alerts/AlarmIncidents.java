@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.it.alerts;
 
 import static io.echofield.swarmkit.testing.Waits.await;
 
-import io.echofield.swarmkit.tools.demo.TcpProxy;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.tools.it.alerts.AlarmPost.Message;
 import io.echofield.swarmkit.tools.it.alerts.AlarmPost.Way;
 import java.io.IOException;

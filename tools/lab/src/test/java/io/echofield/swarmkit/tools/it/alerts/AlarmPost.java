@@ -5,7 +5,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import com.fasterxml.jackson.jr.ob.JSON;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.echofield.swarmkit.tools.demo.TcpProxy;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.tools.it.harness.Lab;
 import java.io.IOException;
 import java.net.InetAddress;

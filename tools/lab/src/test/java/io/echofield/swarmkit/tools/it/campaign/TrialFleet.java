@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.it.campaign;
 
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.machine.network.FreePort;
-import io.echofield.swarmkit.tools.demo.TcpProxy;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Path;

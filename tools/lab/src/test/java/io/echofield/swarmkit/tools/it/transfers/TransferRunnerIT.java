@@ -5,9 +5,9 @@ import static io.echofield.swarmkit.tools.it.harness.OrderedFleet.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
-import io.echofield.swarmkit.tools.demo.TcpProxy;
 import io.echofield.swarmkit.tools.it.harness.Lab;
 import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
 import io.echofield.swarmkit.tools.show.AnswerFields;

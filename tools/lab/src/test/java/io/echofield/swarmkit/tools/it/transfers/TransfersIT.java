@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.machine.network.FreePort;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
-import io.echofield.swarmkit.tools.demo.TcpProxy;
 import io.echofield.swarmkit.tools.it.harness.Lab;
 import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
 import io.echofield.swarmkit.tools.show.AnswerFields;

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.tools.demo;
+package io.echofield.swarmkit.machine.network;
 
 import io.echofield.swarmkit.machine.Daemons;
 import java.io.Closeable;

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.tools.demo;
+package io.echofield.swarmkit.machine.network;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
