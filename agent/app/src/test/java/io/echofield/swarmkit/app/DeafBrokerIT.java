@@ -5,9 +5,9 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.fixtures.BrokerProxy;
-import io.echofield.swarmkit.fixtures.BrokerProxy.Version5;
 import io.echofield.swarmkit.fixtures.Mosquitto;
+import io.echofield.swarmkit.fixtures.OnlyMqtt311;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ class DeafBrokerIT {
     Path acl = Files.write(folder.resolve("acl"), List.of("topic elsewhere/#"));
     String shared = "file:" + folder.resolve("shared");
     try (Mosquitto broker = Mosquitto.start(folder, "allow_anonymous true", "acl_file " + acl);
-        BrokerProxy door = new BrokerProxy(broker.port(), Version5.REFUSED);
+        TcpProxy door = TcpProxy.to(broker.port(), OnlyMqtt311.refusing());
         Agent a =
             TestAgents.start(
                 folder, "a", "mqtt://127.0.0.1:" + door.port() + "?name=deaf", shared);

@@ -6,11 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpServer;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Listening;
-import io.echofield.swarmkit.fixtures.TcpRelay;
+import io.echofield.swarmkit.fixtures.ForgetfulNetwork;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.http.HttpWire.Call;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Waits;
@@ -23,9 +24,11 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -161,7 +164,13 @@ class MeteredHttpIT extends HttpEnds {
   @Shows("L-7")
   void aWaitingCallOutlivesAProxyThatEndsSilentOnes() throws Exception {
     Hub hub = new Hub(0);
-    TcpRelay relay = TcpRelay.closingSilent(hub.link.port(), SILENT_MILLIS_MAX);
+    TcpProxy relay =
+        TcpProxy.to(
+            hub.link.port(),
+            (caller, target) -> {
+              target.setSoTimeout(SILENT_MILLIS_MAX);
+              return (data, count) -> true;
+            });
     closing.add(relay::close);
     Optional<Listening> feed = Optional.of(Listening.FEED);
     Call call = new Call(session(hub, "van", feed), false, feed, 240, 1, 65_536, 0, 1);
@@ -185,12 +194,27 @@ class MeteredHttpIT extends HttpEnds {
   @Shows("L-4")
   void aLineThatSilentlyLostTheWaitingCallIsReplacedByTheNextOne() throws Exception {
     Hub hub = new Hub(0);
-    TcpRelay relay = TcpRelay.to(hub.link.port());
+    ForgetfulNetwork network = new ForgetfulNetwork();
+    AtomicInteger calls = new AtomicInteger();
+    TcpProxy relay =
+        TcpProxy.to(
+            hub.link.port(),
+            (caller, target) -> {
+              TcpProxy.Filter forgetful = network.filter(caller, target);
+              return (data, count) -> {
+                if (new String(data, 0, count, StandardCharsets.ISO_8859_1).startsWith("POST ")) {
+                  calls.incrementAndGet();
+                }
+                return forgetful.forwards(data, count);
+              };
+            });
     closing.add(relay::close);
     End van = van(address(relay.port()));
     hub.link.offer(out(Channel.FEED, 0, "before"));
     await(SOON).until(() -> van.events.received().size() == 1);
-    relay.forget();
+    // Two calls open the session, and the third has brought the frame.
+    await("the next call waits", SOON).until(() -> calls.get() >= 4);
+    network.forget();
     van.link.offer(out(Channel.BEACON, 0, "beacon"));
     await(SOON).until(() -> !hub.events.received().isEmpty());
     hub.link.offer(out(Channel.FEED, 0, "after"));

@@ -9,16 +9,16 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
-import io.echofield.swarmkit.fixtures.BrokerProxy;
-import io.echofield.swarmkit.fixtures.BrokerProxy.Version5;
 import io.echofield.swarmkit.fixtures.LinkRecorder;
 import io.echofield.swarmkit.fixtures.Mosquitto;
+import io.echofield.swarmkit.fixtures.OnlyMqtt311;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Address;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Broker;
 import io.echofield.swarmkit.machine.network.FreePort;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.io.IOException;
@@ -113,7 +113,7 @@ class BrokersAsTheyAreIT {
   @Test
   void anOldBrokerThatClosesAtLargePacketsGetsSmallerOnes() throws IOException {
     try (Mosquitto broker = Mosquitto.start(folder, OPEN, "max_packet_size 20000");
-        BrokerProxy door = new BrokerProxy(broker.port(), Version5.REFUSED)) {
+        TcpProxy door = TcpProxy.to(broker.port(), OnlyMqtt311.refusing())) {
       End a = new End("node-a", settings(door.port())).awaitUp();
       assertThat(a.link.limits().frameBytesMax()).isEqualTo(49_152);
       await(SOON)

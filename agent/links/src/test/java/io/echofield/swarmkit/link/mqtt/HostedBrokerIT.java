@@ -12,14 +12,14 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.TailFilter;
-import io.echofield.swarmkit.fixtures.BrokerProxy;
-import io.echofield.swarmkit.fixtures.BrokerProxy.Version5;
 import io.echofield.swarmkit.fixtures.LimitingProxy;
 import io.echofield.swarmkit.fixtures.LinkRecorder;
 import io.echofield.swarmkit.fixtures.Mosquitto;
+import io.echofield.swarmkit.fixtures.OnlyMqtt311;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.Outgoing;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -161,10 +161,12 @@ class HostedBrokerIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"PASSED, 0x97", "PASSED, 0x87", "PASSED, 0xa2", "REFUSED, 0x80"})
-  void aRefusedSubscriptionIsShownUntilARetrySucceeds(Version5 version, int code)
-      throws IOException {
-    try (BrokerProxy front = new BrokerProxy(proxy.port(), version)) {
+  @CsvSource({"5, 0x97", "5, 0x87", "5, 0xa2", "3.1.1, 0x80"})
+  void aRefusedSubscriptionIsShownUntilARetrySucceeds(String version, int code) throws IOException {
+    try (TcpProxy front =
+        version.equals("5")
+            ? TcpProxy.to(proxy.port())
+            : TcpProxy.to(proxy.port(), OnlyMqtt311.refusing())) {
       proxy.onSubscribe(filter -> filter.equals(PACKETS) || filter.contains("health") ? code : 0);
       End a = new End("a", front.port()).up();
       a.awaitReason("swarm/health/+");

@@ -9,15 +9,15 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Listening;
-import io.echofield.swarmkit.fixtures.BrokerProxy;
-import io.echofield.swarmkit.fixtures.BrokerProxy.Version5;
+import io.echofield.swarmkit.fixtures.ForgetfulNetwork;
 import io.echofield.swarmkit.fixtures.LinkRecorder;
 import io.echofield.swarmkit.fixtures.Mosquitto;
-import io.echofield.swarmkit.fixtures.TcpRelay;
+import io.echofield.swarmkit.fixtures.OnlyMqtt311;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.Tariff;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import io.echofield.swarmkit.wire.EnrolWire;
@@ -121,7 +121,7 @@ class MeteredLinkIT {
   @Test
   void aMeteredLinkReceivesTheWantedChannelsOverMqtt311() throws IOException {
     try (Mosquitto broker = Mosquitto.start(folder);
-        BrokerProxy door = new BrokerProxy(broker.port(), Version5.REFUSED)) {
+        TcpProxy door = TcpProxy.to(broker.port(), OnlyMqtt311.refusing())) {
       receivesWhatTheNodeWants(broker, door.port());
     }
   }
@@ -223,11 +223,12 @@ class MeteredLinkIT {
   @Test
   void aLineThatForgetsIdleConnectionsGetsMorePings() throws IOException {
     IdleLimit idleLimit = new IdleLimit(List.of(1_500L, 4_000L), 1, 1_500);
+    ForgetfulNetwork network = new ForgetfulNetwork(3_500);
     try (Mosquitto broker = Mosquitto.start(folder);
-        TcpRelay line = TcpRelay.forgettingIdle(broker.port(), 3_500)) {
+        TcpProxy line = TcpProxy.to(broker.port(), network)) {
       End van = new End("van", metered(line.port()), idleLimit);
       await(SOON).until(() -> van.events.ups() == 2);
-      assertThat(line.forgotten()).isEqualTo(1);
+      assertThat(network.forgotten()).isEqualTo(1);
       assertThat(idleLimit.millis()).isEqualTo(1_500);
       int pings = pings(broker, "van");
       await(SOON).until(() -> pings(broker, "van") > pings);
@@ -238,12 +239,13 @@ class MeteredLinkIT {
   @Test
   void aDeadConnectionIsFoundWhenSomethingIsSent() throws IOException {
     IdleLimit idleLimit = new IdleLimit(List.of(60_000L), 0, 1_500);
+    ForgetfulNetwork network = new ForgetfulNetwork();
     try (Mosquitto broker = Mosquitto.start(folder);
-        TcpRelay line = TcpRelay.to(broker.port())) {
+        TcpProxy line = TcpProxy.to(broker.port(), network)) {
       End van = new End("van", metered(line.port()), idleLimit);
       van.send(Channel.BEACON, "1");
       van.awaitTexts("1");
-      line.forget();
+      network.forget();
       van.send(Channel.BEACON, "2");
       await(Duration.ofSeconds(6)).until(() -> van.events.ups() == 2);
       End site = new End("site", settings(broker.port()), IdleLimit.defaults());

@@ -9,16 +9,16 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.TailFilter;
-import io.echofield.swarmkit.fixtures.BrokerProxy;
-import io.echofield.swarmkit.fixtures.BrokerProxy.Version5;
 import io.echofield.swarmkit.fixtures.LinkRecorder;
 import io.echofield.swarmkit.fixtures.Mosquitto;
+import io.echofield.swarmkit.fixtures.OnlyMqtt311;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.LinkStatus.State;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.machine.network.FreePort;
+import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Waits;
@@ -105,19 +105,21 @@ class MqttLinkIT {
   @Test
   @Shows("T-3")
   void twoLinksExchangeAllChannelsOverMqtt311() throws IOException {
+    OnlyMqtt311 old = OnlyMqtt311.refusing();
     try (Mosquitto broker = Mosquitto.start(folder);
-        BrokerProxy door = new BrokerProxy(broker.port(), Version5.REFUSED)) {
+        TcpProxy door = TcpProxy.to(broker.port(), old)) {
       exchangeAll(door.port());
-      assertThat(door.refused()).as("each link tries version 5 once").isEqualTo(2);
+      assertThat(old.refused()).as("each link tries version 5 once").isEqualTo(2);
     }
   }
 
   @Test
   void aBrokerThatSilentlyClosesOnVersion5StillWorks() throws IOException {
+    OnlyMqtt311 old = OnlyMqtt311.closing();
     try (Mosquitto broker = Mosquitto.start(folder);
-        BrokerProxy door = new BrokerProxy(broker.port(), Version5.CLOSED)) {
+        TcpProxy door = TcpProxy.to(broker.port(), old)) {
       exchangeAll(door.port());
-      assertThat(door.refused()).as("each link checks its guess once").isEqualTo(6);
+      assertThat(old.refused()).as("each link checks its guess once").isEqualTo(6);
     }
   }
 
@@ -145,7 +147,7 @@ class MqttLinkIT {
   @Shows("X-51")
   void onlyTheTailsThatTheNodeAsksForArrive() throws IOException {
     try (Mosquitto broker = Mosquitto.start(folder);
-        BrokerProxy mqtt311 = new BrokerProxy(broker.port(), Version5.REFUSED)) {
+        TcpProxy mqtt311 = TcpProxy.to(broker.port(), OnlyMqtt311.refusing())) {
       End a = new End(NODE_A, settings(broker.port())).awaitUp();
       a.send(Channel.TAIL, 0, "old");
       a.send(Channel.TAIL, 15, "new");
@@ -293,7 +295,7 @@ class MqttLinkIT {
     try (Mosquitto broker = Mosquitto.start(folder)) {
       End b = new End(NODE_B, settings(broker.port())).awaitUp();
       Process watcher = broker.client("mosquitto_sub", "-t", "swarm/health/node-a", "-C", "1");
-      try (BrokerProxy door = new BrokerProxy(broker.port(), Version5.PASSED)) {
+      try (TcpProxy door = TcpProxy.to(broker.port())) {
         new End(NODE_A, settings(door.port())).awaitUp();
       } // closed without a DISCONNECT, as if the node's machine had vanished
 
@@ -427,7 +429,7 @@ class MqttLinkIT {
   void aNoticeIsAnsweredByTheBrokerInBothVersions() throws Exception {
     Path acl = Files.write(folder.resolve("acl"), List.of("topic swarm/#", "topic alarms/#"));
     try (Mosquitto broker = Mosquitto.start(folder, "allow_anonymous true", "acl_file " + acl);
-        BrokerProxy door = new BrokerProxy(broker.port(), Version5.REFUSED)) {
+        TcpProxy door = TcpProxy.to(broker.port(), OnlyMqtt311.refusing())) {
       End now = new End(NODE_A, settings(broker.port())).awaitUp();
       End old = new End(NODE_B, settings(door.port())).awaitUp();
       Process listener =

@@ -31,7 +31,27 @@ public final class TcpProxy implements AutoCloseable {
   /** A slow cable makes up for a thread that woke up to this much too late. */
   private static final long LATE_NANOS_MAX = 5_000_000;
 
+  /** Further faults of a cable, such as those of a proxy or a cellular network. */
+  public interface Faults {
+    /**
+     * Returns the filter for both directions of a new connection. Further callers wait meanwhile.
+     *
+     * @throws IOException to close the connection
+     */
+    Filter filter(Socket caller, Socket target) throws IOException;
+  }
+
+  /** Decides what a connection forwards. Two threads call it. */
+  public interface Filter {
+    /**
+     * Whether these bytes are forwarded. With a count of 0: whether the other end learns that this
+     * one is closed.
+     */
+    boolean forwards(byte[] data, int count);
+  }
+
   // fixed
+  private final Faults faults;
   private final InetSocketAddress target;
   private final int port;
 
@@ -49,7 +69,8 @@ public final class TcpProxy implements AutoCloseable {
   /** In each direction of each connection; 0: unlimited. */
   private volatile long bytesPerSecond;
 
-  private TcpProxy(InetSocketAddress target, ServerSocket listener) {
+  private TcpProxy(InetSocketAddress target, Faults faults, ServerSocket listener) {
+    this.faults = faults;
     this.target = target;
     this.listener = listener;
     this.port = listener.getLocalPort();
@@ -57,8 +78,13 @@ public final class TcpProxy implements AutoCloseable {
 
   /** Returns a connected cable to a port of this machine. */
   public static TcpProxy to(int targetPort) throws IOException {
+    return to(targetPort, (caller, target) -> (data, count) -> true);
+  }
+
+  /** Returns a connected cable that has these faults. */
+  public static TcpProxy to(int targetPort, Faults faults) throws IOException {
     InetAddress loopback = InetAddress.getLoopbackAddress();
-    TcpProxy cable = new TcpProxy(new InetSocketAddress(loopback, targetPort), listen(0));
+    TcpProxy cable = new TcpProxy(new InetSocketAddress(loopback, targetPort), faults, listen(0));
     cable.acceptor = cable.acceptAll(cable.listener);
     return cable;
   }
@@ -158,18 +184,20 @@ public final class TcpProxy implements AutoCloseable {
 
   private void connect(ServerSocket accepting, Socket near) throws IOException {
     Socket far = new Socket();
+    Filter filter;
     try {
       far.connect(target, CONNECT_MILLIS_MAX);
       near.setTcpNoDelay(true);
       far.setTcpNoDelay(true);
+      filter = faults.filter(near, far);
     } catch (IOException e) {
       closeQuietly(near);
       closeQuietly(far);
       throw e;
     }
     if (keep(accepting, near, far)) {
-      Daemons.start("cable-there", () -> pump(near, far, bytesThere));
-      Daemons.start("cable-back", () -> pump(far, near, bytesBack));
+      Daemons.start("cable-there", () -> pump(near, far, filter, bytesThere));
+      Daemons.start("cable-back", () -> pump(far, near, filter, bytesBack));
     }
   }
 
@@ -186,7 +214,7 @@ public final class TcpProxy implements AutoCloseable {
     return true;
   }
 
-  private void pump(Socket from, Socket to, AtomicLong bytes) {
+  private void pump(Socket from, Socket to, Filter filter, AtomicLong bytes) {
     byte[] buffer = new byte[BUFFER_BYTES];
     try {
       InputStream in = from.getInputStream();
@@ -194,7 +222,7 @@ public final class TcpProxy implements AutoCloseable {
       long freeNanos = System.nanoTime();
       for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
         freeNanos = pace(count, freeNanos);
-        if (!swallowing) {
+        if (!swallowing && filter.forwards(buffer, count)) {
           // Count first, so that a receiver of the bytes always finds them counted.
           bytes.addAndGet(count);
           out.write(buffer, 0, count);
@@ -205,7 +233,7 @@ public final class TcpProxy implements AutoCloseable {
       closeQuietly(from);
     } finally {
       closeQuietly(from);
-      if (!swallowing) {
+      if (!swallowing && filter.forwards(buffer, 0)) {
         closeQuietly(to);
       }
     }

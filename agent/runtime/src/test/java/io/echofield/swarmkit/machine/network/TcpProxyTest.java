@@ -101,6 +101,31 @@ class TcpProxyTest {
   }
 
   @Test
+  void aFilterDropsData() throws IOException {
+    TcpProxy.Faults losesX = (caller, target) -> (data, count) -> count == 0 || data[0] != 'x';
+    try (TcpProxy lossy = TcpProxy.to(echo.getLocalPort(), losesX);
+        Socket socket = connect(lossy)) {
+      assertThat(said(socket, "y")).isEqualTo("y");
+      socket.setSoTimeout(SILENCE_MILLIS);
+      assertThatThrownBy(() -> said(socket, "x")).isInstanceOf(SocketTimeoutException.class);
+      assertThat(lossy.bytesThere()).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void aTimeoutThatAFaultSetsClosesTheConnection() throws IOException {
+    TcpProxy.Faults impatient =
+        (caller, target) -> {
+          target.setSoTimeout(1);
+          return (data, count) -> true;
+        };
+    try (TcpProxy proxy = TcpProxy.to(echo.getLocalPort(), impatient);
+        Socket socket = connect(proxy)) {
+      assertThat(endsOf(socket)).isTrue();
+    }
+  }
+
+  @Test
   void anUnreachableTargetClosesTheConnection() throws IOException {
     ServerSocket gone = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
     int port = gone.getLocalPort();
