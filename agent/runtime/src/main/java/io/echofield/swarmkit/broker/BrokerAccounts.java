@@ -1,11 +1,10 @@
 package io.echofield.swarmkit.broker;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.text.Base32;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Derives the MQTT passwords of a swarm's nodes from a shared secret.
@@ -20,30 +19,7 @@ public final class BrokerAccounts {
 
   /** Returns the password of a node. */
   public static String password(Bytes accountKey, NodeId node) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(accountKey.toArray(), "HmacSHA256"));
-      return base32(mac.doFinal(("mqtt:" + node.text()).getBytes(StandardCharsets.UTF_8)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("HmacSHA256 is part of every JDK", e);
-    }
-  }
-
-  private static String base32(byte[] bytes) {
-    StringBuilder text = new StringBuilder((bytes.length * 8 + 4) / 5);
-    int buffer = 0;
-    int bits = 0;
-    for (byte b : bytes) {
-      buffer = (buffer << 8) | (b & 0xff);
-      bits += 8;
-      while (bits >= 5) {
-        bits -= 5;
-        text.append(BASE32.charAt((buffer >> bits) & 31));
-      }
-    }
-    if (bits > 0) {
-      text.append(BASE32.charAt((buffer << (5 - bits)) & 31));
-    }
-    return text.toString();
+    byte[] name = ("mqtt:" + node.text()).getBytes(StandardCharsets.UTF_8);
+    return Base32.encode(Hashes.hmac(accountKey, name).toArray(), BASE32);
   }
 }

@@ -2,11 +2,11 @@ package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.Verifier;
 import java.math.BigInteger;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 
 /**
  * Checks Ed25519 signatures, with the same result as the JDK for every key of 32 and signature of
@@ -52,15 +52,11 @@ public final class Ed25519Verifier implements Verifier {
   }
 
   private static BigInteger challenge(Bytes r, Bytes publicKey, Bytes message) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-512");
-      r.into(digest);
-      publicKey.into(digest);
-      message.into(digest);
-      return CurvePoint.littleEndian(digest.digest()).mod(CurvePoint.ORDER);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-512 is part of every JDK", e);
-    }
+    MessageDigest digest = Hashes.digest("SHA-512");
+    r.into(digest);
+    publicKey.into(digest);
+    message.into(digest);
+    return CurvePoint.littleEndian(digest.digest()).mod(CurvePoint.ORDER);
   }
 
   @Override

@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Hashes;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.security.KeyFactory;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.spec.NamedParameterSpec;
@@ -51,15 +51,11 @@ public final class X25519Keys {
    * Returns the secret for {@link #ofEd25519}, computed from the seed as in RFC 8032 section 5.1.5.
    */
   public static Bytes secretOfSeed(Bytes seed) {
-    try {
-      byte[] hashed = MessageDigest.getInstance("SHA-512").digest(seed.toArray());
-      hashed[0] &= (byte) 0xf8;
-      hashed[KEY_BYTES - 1] &= 0x7f;
-      hashed[KEY_BYTES - 1] |= 0x40;
-      return Bytes.copyOf(hashed, 0, KEY_BYTES);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("SHA-512 is part of every JDK", e);
-    }
+    byte[] hashed = Hashes.digest("SHA-512").digest(seed.toArray());
+    hashed[0] &= (byte) 0xf8;
+    hashed[KEY_BYTES - 1] &= 0x7f;
+    hashed[KEY_BYTES - 1] |= 0x40;
+    return Bytes.copyOf(hashed, 0, KEY_BYTES);
   }
 
   public static Bytes publicOf(Bytes secret) {

@@ -1,10 +1,8 @@
 package io.echofield.swarmkit.wire;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Hashes;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /** Derives the keys for encryption from a frame key, a different one for each purpose. */
 public enum KeyPurpose {
@@ -33,13 +31,7 @@ public enum KeyPurpose {
   }
 
   private static Bytes derive(Bytes frameKey, String purpose) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(frameKey.toArray(), "HmacSHA256"));
-      return Bytes.copyOf(
-          mac.doFinal(("echofield encryption v1 " + purpose).getBytes(StandardCharsets.US_ASCII)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("HmacSHA256 is part of every JDK", e);
-    }
+    return Hashes.hmac(
+        frameKey, ("echofield encryption v1 " + purpose).getBytes(StandardCharsets.US_ASCII));
   }
 }

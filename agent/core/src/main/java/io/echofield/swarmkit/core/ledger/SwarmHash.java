@@ -3,15 +3,13 @@ package io.echofield.swarmkit.core.ledger;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
+import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Computes the hashes of the protocol, each under its own domain string and the swarm ID, so that
@@ -103,13 +101,7 @@ public final class SwarmHash {
 
   /** Returns the first 8 bytes of the frame's HMAC-SHA256, big-endian. */
   public long frameMac(Bytes frameKey, Bytes covered) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(frameKey.toArray(), "HmacSHA256"));
-      return firstLong(mac.doFinal(input(FRAME, covered).toArray()));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("HmacSHA256 is part of every JDK", e);
-    }
+    return Hashes.hmac(frameKey, input(FRAME, covered).toArray()).longAt(0);
   }
 
   /**
@@ -127,11 +119,7 @@ public final class SwarmHash {
   }
 
   public static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("SHA-256 is part of every JDK", e);
-    }
+    return Hashes.digest("SHA-256");
   }
 
   /** Returns the digest of the input so far; more may follow. */

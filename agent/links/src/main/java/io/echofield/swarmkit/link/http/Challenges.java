@@ -1,15 +1,13 @@
 package io.echofield.swarmkit.link.http;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.link.LinkThread;
 import java.nio.ByteBuffer;
-import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.LinkedHashSet;
 import java.util.Set;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * Random values that callers must sign. The hub remembers used ones and not issued ones, so that
@@ -22,13 +20,13 @@ final class Challenges {
   private static final int MAC_BYTES = HttpWire.CHALLENGE_BYTES - Long.BYTES - RANDOM_BYTES;
 
   private final SecureRandom random = new SecureRandom();
-  private final SecretKeySpec key;
+  private final Bytes key;
   private final Set<Bytes> used = new LinkedHashSet<>();
 
   Challenges() {
     byte[] secret = new byte[32];
     random.nextBytes(secret);
-    key = new SecretKeySpec(secret, "HmacSHA256");
+    key = Bytes.copyOf(secret);
   }
 
   Bytes next() {
@@ -58,16 +56,8 @@ final class Challenges {
   }
 
   private Bytes made(long atMillis, byte[] fresh) {
-    ByteBuffer challenge = ByteBuffer.allocate(HttpWire.CHALLENGE_BYTES);
-    challenge.putLong(atMillis).put(fresh);
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(key);
-      mac.update(challenge.array(), 0, challenge.position());
-      challenge.put(mac.doFinal(), 0, MAC_BYTES);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("HmacSHA256 is part of every JDK", e);
-    }
-    return Bytes.copyOf(challenge.array());
+    byte[] covered =
+        ByteBuffer.allocate(Long.BYTES + RANDOM_BYTES).putLong(atMillis).put(fresh).array();
+    return Bytes.copyOf(covered).concat(Hashes.hmac(key, covered).slice(0, MAC_BYTES));
   }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.web.LoginPage;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -9,8 +10,6 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Locale;
@@ -158,14 +157,9 @@ final class WebSocketStreams {
    * Returns the value that a WebSocket server derives from the key. Source: RFC 6455 section 4.2.2.
    */
   private static String proof(String key) {
-    try {
-      byte[] digest =
-          MessageDigest.getInstance("SHA-1")
-              .digest((key + MAGIC).getBytes(StandardCharsets.US_ASCII));
-      return Base64.getEncoder().encodeToString(digest);
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("SHA-1 is part of every JDK", e);
-    }
+    byte[] digest =
+        Hashes.digest("SHA-1").digest((key + MAGIC).getBytes(StandardCharsets.US_ASCII));
+    return Base64.getEncoder().encodeToString(digest);
   }
 
   InputStream input() {

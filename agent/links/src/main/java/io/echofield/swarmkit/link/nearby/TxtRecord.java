@@ -1,18 +1,17 @@
 package io.echofield.swarmkit.link.nearby;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.core.id.NodeId;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import javax.crypto.Mac;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * What a node's embedded broker states about itself in the TXT record of its advertisement.
@@ -41,18 +40,14 @@ public record TxtRecord(NodeId node, Bytes pin, Bytes proof) {
   }
 
   private static Bytes proof(NodeId node, Bytes pin, int port, Bytes key) {
-    try {
-      Mac mac = Mac.getInstance("HmacSHA256");
-      mac.init(new SecretKeySpec(key.toArray(), "HmacSHA256"));
-      mac.update(DOMAIN.getBytes(StandardCharsets.US_ASCII));
-      mac.update((byte) 0);
-      mac.update((byte) pin.size());
-      mac.update(pin.toArray());
-      mac.update(ByteBuffer.allocate(2).putShort((short) port).array());
-      return Bytes.copyOf(mac.doFinal(node.text().getBytes(StandardCharsets.US_ASCII)));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("HmacSHA256 is part of every JDK", e);
-    }
+    ByteArrayOutputStream covered = new ByteArrayOutputStream();
+    covered.writeBytes(DOMAIN.getBytes(StandardCharsets.US_ASCII));
+    covered.write(0);
+    covered.write(pin.size());
+    covered.writeBytes(pin.toArray());
+    covered.writeBytes(ByteBuffer.allocate(2).putShort((short) port).array());
+    covered.writeBytes(node.text().getBytes(StandardCharsets.US_ASCII));
+    return Hashes.hmac(key, covered.toByteArray());
   }
 
   /** Returns the strings of the TXT record. */
