@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.ledger;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
@@ -10,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -70,15 +70,7 @@ public final class Ledger implements Trust {
   private final RevokedLogs revoked;
   private final LiveIndex liveIndex;
   private final FoldedTasks folded;
-  private final Map<EntryId, Boolean> verdicts =
-      new LinkedHashMap<>(64, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<EntryId, Boolean> eldest) {
-          return size() > VERDICTS_MAX;
-        }
-      };
+  private final Map<EntryId, Boolean> verdicts = BoundedMap.lru(VERDICTS_MAX);
 
   /**
    * The changes of a merge, which the caller stores.

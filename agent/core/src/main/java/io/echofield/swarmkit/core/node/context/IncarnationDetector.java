@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node.context;
 
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -17,7 +18,6 @@ import io.echofield.swarmkit.core.time.ClockStep;
 import io.echofield.swarmkit.core.time.HybridClock;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,15 +64,7 @@ public final class IncarnationDetector {
   private final SortedSet<LogId> knownAtStart = new TreeSet<>();
 
   // while the process runs
-  private final Map<Bytes, Message.Stamp> sent =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Bytes, Message.Stamp> eldest) {
-          return size() > SENT_MAX;
-        }
-      };
+  private final Map<Bytes, Message.Stamp> sent = BoundedMap.fifo(SENT_MAX);
   private final List<Long> strikesMono = new ArrayList<>();
   private final List<ContinuityBreak> sightings = new ArrayList<>();
   private long startedWallMillis;

@@ -1,0 +1,31 @@
+package io.echofield.swarmkit.core.id;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** A map that forgets its oldest entry when it gets too many. Not thread-safe. */
+public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
+  private static final long serialVersionUID = 1L;
+
+  private final int entriesMax;
+
+  private BoundedMap(int entriesMax, boolean byUse) {
+    super(16, 0.75f, byUse);
+    this.entriesMax = entriesMax;
+  }
+
+  /** Returns a map that forgets the key that was added first. */
+  public static <K, V> Map<K, V> fifo(int entriesMax) {
+    return new BoundedMap<>(entriesMax, false);
+  }
+
+  /** Returns a map that forgets the key that was read or written least recently. */
+  public static <K, V> Map<K, V> lru(int entriesMax) {
+    return new BoundedMap<>(entriesMax, true);
+  }
+
+  @Override
+  protected boolean removeEldestEntry(Map.Entry<K, V> eldest) {
+    return size() > entriesMax;
+  }
+}
