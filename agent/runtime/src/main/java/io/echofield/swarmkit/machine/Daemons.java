@@ -49,4 +49,27 @@ public final class Daemons {
         named(name),
         new ThreadPoolExecutor.DiscardPolicy());
   }
+
+  /** Waits for a thread to end, 1 ms at least. An interrupt ends the wait and stays set. */
+  public static void awaitEnd(Thread thread, long millisMax) {
+    try {
+      thread.join(Math.max(1, millisMax));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /**
+   * Waits for an executor that was shut down. An interrupt ends the wait and stays set.
+   *
+   * @return whether its work has ended
+   */
+  public static boolean awaitEnd(ExecutorService executor, long millisMax) {
+    try {
+      return executor.awaitTermination(millisMax, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+  }
 }

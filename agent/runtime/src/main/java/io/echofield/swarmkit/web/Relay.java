@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.web;
 
+import io.echofield.swarmkit.machine.Daemons;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -101,11 +102,7 @@ final class Relay {
   void close() {
     closing = true;
     selector.wakeup();
-    try {
-      thread.join(TimeUnit.NANOSECONDS.toMillis(4 * LAST_NANOS_MAX));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Daemons.awaitEnd(thread, TimeUnit.NANOSECONDS.toMillis(4 * LAST_NANOS_MAX));
   }
 
   private void run() {

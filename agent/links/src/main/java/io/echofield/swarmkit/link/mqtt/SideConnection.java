@@ -8,6 +8,7 @@ import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
 import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.Admitted;
 import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.RefusedException;
+import io.echofield.swarmkit.machine.Daemons;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -114,11 +115,7 @@ public final class SideConnection implements AutoCloseable {
     if (last != null) {
       last.wake();
     }
-    try {
-      thread.join(BrokerConnection.GOODBYE_MILLIS_MAX + PahoThreads.END_MILLIS_MAX);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Daemons.awaitEnd(thread, BrokerConnection.GOODBYE_MILLIS_MAX + PahoThreads.END_MILLIS_MAX);
   }
 
   private void run() {
