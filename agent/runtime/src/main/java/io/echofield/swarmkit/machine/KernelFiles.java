@@ -3,11 +3,8 @@ package io.echofield.swarmkit.machine;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -74,14 +71,11 @@ public final class KernelFiles {
 
   /** Returns the matching entries of a folder in the order of their names. */
   public static List<Path> list(Path folder, String glob) {
-    List<Path> found = new ArrayList<>();
-    try (DirectoryStream<Path> stream = Files.newDirectoryStream(folder, glob)) {
-      stream.forEach(found::add);
+    try {
+      return FolderListing.of(folder, glob);
     } catch (IOException e) {
       // This machine has no such device.
       return List.of();
     }
-    Collections.sort(found);
-    return found;
   }
 }

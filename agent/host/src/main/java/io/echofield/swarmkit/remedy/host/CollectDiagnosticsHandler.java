@@ -1,13 +1,13 @@
 package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.machine.process.TopProcesses;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,8 +15,6 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
@@ -162,12 +160,8 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
   }
 
   private static void dropOldest(Path folder) throws IOException {
-    List<Path> files = new ArrayList<>();
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, "diagnostics-*.txt")) {
-      found.forEach(files::add);
-    }
     // The names start with the time, so this sorts them by age.
-    Collections.sort(files);
+    List<Path> files = FolderListing.of(folder, "diagnostics-*.txt");
     for (Path old : files.subList(0, Math.max(0, files.size() - FILES_MAX))) {
       Files.deleteIfExists(old);
     }

@@ -1,11 +1,10 @@
 package io.echofield.swarmkit.remedy.host;
 
+import io.echofield.swarmkit.machine.FolderListing;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -42,12 +41,8 @@ final class PackageFiles {
     if (Files.notExists(lists)) {
       return folders;
     }
-    try (DirectoryStream<Path> all = Files.newDirectoryStream(lists, "*" + ENDING)) {
-      for (Path list : all) {
-        read(list, folder + "/", folders);
-      }
-    } catch (DirectoryIteratorException e) {
-      throw e.getCause();
+    for (Path list : FolderListing.of(lists, "*" + ENDING)) {
+      read(list, folder + "/", folders);
     }
     return folders;
   }

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.link.drop.FileNames.Batch;
 import io.echofield.swarmkit.link.drop.FileNames.Kept;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
@@ -144,11 +145,8 @@ final class OwnFolder {
   }
 
   private static void removeUnfinished(Path folder) throws IOException {
-    try (DirectoryStream<Path> files =
-        Files.newDirectoryStream(folder, FileNames.HIDDEN + "*.tmp")) {
-      for (Path file : files) {
-        Files.deleteIfExists(file);
-      }
+    for (Path file : FolderListing.of(folder, FileNames.HIDDEN + "*.tmp")) {
+      Files.deleteIfExists(file);
     }
   }
 

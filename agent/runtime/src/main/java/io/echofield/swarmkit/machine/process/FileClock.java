@@ -1,8 +1,7 @@
 package io.echofield.swarmkit.machine.process;
 
+import io.echofield.swarmkit.machine.FolderListing;
 import java.io.IOException;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -38,11 +37,7 @@ public record FileClock(long startMillis, long uptimeMillis, List<Long> readings
         Files.getLastModifiedTime(ProcessTable.PROC).toMillis()
             - firstProcess * ProcessTable.TICK_MILLIS);
     if (Files.isDirectory(RUN) && Files.getFileStore(RUN).type().equals("tmpfs")) {
-      try (DirectoryStream<Path> entries = Files.newDirectoryStream(RUN)) {
-        entries.forEach(entry -> changed(entry).ifPresent(readings::add));
-      } catch (DirectoryIteratorException e) {
-        throw e.getCause();
-      }
+      FolderListing.of(RUN).forEach(entry -> changed(entry).ifPresent(readings::add));
     }
     return new FileClock(System.currentTimeMillis() - uptime, uptime, readings);
   }

@@ -2,9 +2,9 @@ package io.echofield.swarmkit.machine.process;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -144,9 +144,9 @@ public record ScriptHome(Path account) {
   }
 
   private static Stream<Path> entries(Path folder) {
-    try (Stream<Path> entries = Files.list(folder)) {
-      return entries.toList().stream();
-    } catch (IOException | UncheckedIOException e) {
+    try {
+      return FolderListing.of(folder).stream();
+    } catch (IOException e) {
       return Stream.empty();
     }
   }
