@@ -166,6 +166,13 @@ public final class ValueReader {
     return new BigDecimal(decimal).movePointRight(3).longValueExact();
   }
 
+  /** Accepts a text of this form; see {@link #refused} for the other arguments. */
+  public static Decoded<String> matching(String text, Pattern form, String what, String next) {
+    return form.matcher(text).matches()
+        ? new Decoded.Accepted<>(text)
+        : refused(what + ", not " + Wording.shown(text), next);
+  }
+
   /** Returns an error that says what a value must be, and what to do. */
   public static <T> Decoded<T> refused(String what, String next) {
     return new Decoded.Rejected<>("must be " + what + "; " + next);
