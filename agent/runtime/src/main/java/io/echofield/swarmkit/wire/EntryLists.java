@@ -5,7 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
@@ -137,11 +137,8 @@ final class EntryLists {
 
   /** Returns an entry, or refuses the message or record that holds it. */
   static Entry decode(Bytes canonical, EntryCodec codec) throws InvalidBytes {
-    Decoded<Entry> decoded = codec.decode(canonical);
-    if (decoded instanceof Decoded.Accepted<Entry> good) {
-      return good.value();
-    }
-    throw new InvalidBytes(decoded.fold(entry -> "", reason -> "entry: " + reason));
+    return Decoding.orThrow(
+        codec.decode(canonical), reason -> new InvalidBytes("entry: " + reason));
   }
 
   /** Writes the fields of one message. */

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.wire;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -43,12 +44,9 @@ public final class EntryWire implements EntryCodec {
               + canonical.size());
     }
     Entry entry =
-        decode(canonical)
-            .fold(
-                good -> good,
-                reason -> {
-                  throw new IllegalArgumentException("entry breaks a limit: " + reason);
-                });
+        Decoding.orThrow(
+            decode(canonical),
+            reason -> new IllegalArgumentException("entry breaks a limit: " + reason));
     if (!entry.body().equals(draft.body())) {
       throw new IllegalArgumentException(
           "entry does not survive its encoding: texts must be valid Unicode, attempts 1 to "

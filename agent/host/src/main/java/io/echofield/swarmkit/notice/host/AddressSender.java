@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.notice.host;
 
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.link.proxy.ClientProxies;
 import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.DeliveryException;
@@ -59,11 +60,9 @@ record AddressSender(
     } catch (IOException e) {
       throw new DeliveryException(e.getMessage(), true, e);
     }
-    if (read instanceof Decoded.Rejected<Address> wrong) {
-      String place =
-          text.startsWith(Destination.FILE) ? text.substring(Destination.FILE.length()) : "notices";
-      throw new DeliveryException("an address in " + place + " " + wrong.reason(), true, null);
-    }
-    return ((Decoded.Accepted<Address>) read).value();
+    String place =
+        text.startsWith(Destination.FILE) ? text.substring(Destination.FILE.length()) : "notices";
+    return Decoding.orThrow(
+        read, reason -> new DeliveryException("an address in " + place + " " + reason, true, null));
   }
 }

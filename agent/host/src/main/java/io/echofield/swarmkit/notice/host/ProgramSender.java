@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.notice.host;
 
-import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.notice.DeliveryException;
@@ -22,20 +22,16 @@ record ProgramSender(String name, String command, Function<Notice, String> input
 
   @Override
   public String send(Notice notice, long deadlineNanos) throws DeliveryException {
-    Decoded<CommandLine> line = CommandLine.read(command);
-    if (line instanceof Decoded.Rejected<CommandLine> wrong) {
-      throw new DeliveryException("the command " + wrong.reason(), true, null);
-    }
+    CommandLine line =
+        Decoding.orThrow(
+            CommandLine.read(command),
+            reason -> new DeliveryException("the command " + reason, true, null));
     long now = System.nanoTime();
     // So that there is time to kill it.
     long left = deadlineNanos - now - TimeUnit.MILLISECONDS.toNanos(Program.OVERTIME_MILLIS_MAX);
     Program.Ended ended;
     try {
-      ended =
-          Program.tell(
-              ((Decoded.Accepted<CommandLine>) line).value().words(),
-              input.apply(notice),
-              now + Math.min(left, RUN_NANOS_MAX));
+      ended = Program.tell(line.words(), input.apply(notice), now + Math.min(left, RUN_NANOS_MAX));
     } catch (IOException e) {
       throw new DeliveryException(name + " does not run: " + e.getMessage(), true, e);
     } catch (InterruptedException e) {

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.remedy.host;
 
-import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.machine.process.Program;
@@ -83,11 +83,8 @@ public final class ProgramHandler implements RemediationHandler {
   }
 
   static CommandLine line(String text) throws RemedyException {
-    Decoded<CommandLine> read = CommandLine.read(text);
-    if (read instanceof Decoded.Accepted<CommandLine> line) {
-      return line.value();
-    }
-    throw new RemedyException(read.fold(good -> "", reason -> "the command " + reason));
+    return Decoding.orThrow(
+        CommandLine.read(text), reason -> new RemedyException("the command " + reason));
   }
 
   private static String result(String program, Program.Ended ended, boolean daemon)

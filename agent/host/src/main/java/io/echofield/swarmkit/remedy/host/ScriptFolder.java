@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.machine.ThisUser;
@@ -186,10 +186,6 @@ public record ScriptFolder(Path path) {
     if (!ScriptHeader.endsIn(text)) {
       text = beginning(file, ScriptHeader.BYTES_MAX);
     }
-    Decoded<ScriptHeader> header = ScriptHeader.read(text);
-    if (header instanceof Decoded.Accepted<ScriptHeader> good) {
-      return good.value();
-    }
-    throw new IOException(file + ", " + header.fold(good -> "", reason -> reason));
+    return Decoding.orThrow(ScriptHeader.read(text), why -> new IOException(file + ", " + why));
   }
 }

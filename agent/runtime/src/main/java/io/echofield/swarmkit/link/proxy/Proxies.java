@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link.proxy;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decoding;
 import java.io.UncheckedIOException;
 import java.net.NetworkInterface;
 import java.net.SocketException;
@@ -102,10 +103,7 @@ public final class Proxies {
       Optional<String> text = variable(name);
       if (text.isPresent()) {
         Decoded<ProxyServer> read = ProxyServer.parse(text.get(), name);
-        if (read instanceof Decoded.Rejected<ProxyServer> wrong) {
-          throw ProxyException.unusable(name, wrong.reason());
-        }
-        return Optional.of(((Decoded.Accepted<ProxyServer>) read).value());
+        return Optional.of(Decoding.orThrow(read, reason -> ProxyException.unusable(name, reason)));
       }
     }
     return Optional.empty();

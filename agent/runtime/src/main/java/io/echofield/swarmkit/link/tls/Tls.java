@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link.tls;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decoding;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -186,10 +187,7 @@ public final class Tls {
   }
 
   private static <T> T accepted(Decoded<T> read, boolean ofClient) throws FileException {
-    if (read instanceof Decoded.Accepted<T> good) {
-      return good.value();
-    }
-    throw new FileException(ofClient, ((Decoded.Rejected<T>) read).reason());
+    return Decoding.orThrow(read, reason -> new FileException(ofClient, reason));
   }
 
   private static SSLContext context(KeyManager[] keys, TrustManager[] trusted)

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.store.mapdb.cell;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
@@ -49,12 +50,9 @@ public final class EntryValue {
       throw new IOException(what + " is damaged");
     }
     Entry entry =
-        codec
-            .decode(Bytes.copyOf(value, CANONICAL_AT, value.length))
-            .fold(accepted -> accepted, reason -> null);
-    if (entry == null) {
-      throw new IOException(what + " cannot be read");
-    }
+        Decoding.orThrow(
+            codec.decode(Bytes.copyOf(value, CANONICAL_AT, value.length)),
+            reason -> new IOException(what + " cannot be read"));
     return new StoredEntry(entry, arrival, value[PROVEN_AT] == 1);
   }
 

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.store.mapdb.recovery;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.store.StoreException;
@@ -48,12 +49,6 @@ public final class Replay implements SegmentReader.Sink {
   }
 
   private List<Write> decode(byte[] payload) {
-    return batches
-        .decode(Bytes.copyOf(payload))
-        .fold(
-            good -> good,
-            reason -> {
-              throw new IllegalStateException(reason);
-            });
+    return Decoding.orThrow(batches.decode(Bytes.copyOf(payload)), IllegalStateException::new);
   }
 }

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.store.mapdb.table;
 import io.echofield.swarmkit.core.heal.HealingState;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
@@ -39,14 +40,11 @@ public final class RestoredState implements Write.Visitor<Boolean> {
     RestoredState collected = new RestoredState();
     Iterator<byte[]> states = tables.states();
     while (states.hasNext()) {
-      codec
-          .decode(Bytes.copyOf(states.next()))
-          .fold(
-              writes -> writes,
-              reason -> {
-                throw new UncheckedIOException(
-                    new IOException("the state of the node cannot be read: " + reason));
-              })
+      Decoding.orThrow(
+              codec.decode(Bytes.copyOf(states.next())),
+              reason ->
+                  new UncheckedIOException(
+                      new IOException("the state of the node cannot be read: " + reason)))
           .forEach(write -> write.accept(collected));
     }
     return new Restored(
