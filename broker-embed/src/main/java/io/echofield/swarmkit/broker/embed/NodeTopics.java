@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.broker.embed;
 
+import io.echofield.swarmkit.core.text.Texts;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -18,10 +19,7 @@ record NodeTopics(String root) {
    * @throws IllegalArgumentException if the root is not one plain topic level
    */
   NodeTopics {
-    if (!ROOT.matcher(root).matches()) {
-      throw new IllegalArgumentException(
-          "topic root must match " + ROOT + " but was \"" + root + "\"");
-    }
+    Texts.requireMatch("topic root", ROOT, root);
   }
 
   boolean contains(String topicOrFilter) {

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.FormatMethod;
 import com.google.errorprone.annotations.FormatString;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /** Texts that are the same on every machine, whatever language it is set to. */
 public final class Texts {
@@ -35,5 +36,17 @@ public final class Texts {
       return format("%.1f kB", bytes / 1e3);
     }
     return bytes < 1_000_000_000 ? format("%.1f MB", bytes / 1e6) : format("%.1f GB", bytes / 1e9);
+  }
+
+  /**
+   * Checks the form of a name.
+   *
+   * @throws IllegalArgumentException if it has another one; the message shows rule and value
+   */
+  public static void requireMatch(String what, Pattern legal, String text) {
+    if (!legal.matcher(text).matches()) {
+      throw new IllegalArgumentException(
+          what + " must match " + legal + " but was \"" + text + "\"");
+    }
   }
 }

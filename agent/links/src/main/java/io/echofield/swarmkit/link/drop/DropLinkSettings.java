@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.link.drop;
 
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -20,10 +21,7 @@ public record DropLinkSettings(LinkName name, Path folder, String root, long pol
   private static final long POLL_MILLIS_MAX = 86_400_000;
 
   public DropLinkSettings {
-    if (!ROOT.matcher(root).matches()) {
-      throw new IllegalArgumentException(
-          "swarm name must match " + ROOT + " but was \"" + root + "\"");
-    }
+    Texts.requireMatch("swarm name", ROOT, root);
     if (pollMillis < POLL_MILLIS_MIN || pollMillis > POLL_MILLIS_MAX) {
       throw new IllegalArgumentException(
           "poll interval must be 0.01 s to 1 day but was " + Spans.exact(pollMillis));

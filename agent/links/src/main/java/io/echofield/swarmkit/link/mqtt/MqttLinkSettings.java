@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.link.mqtt;
 
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.proxy.Proxies;
@@ -126,18 +127,9 @@ public record MqttLinkSettings(
     private static final Pattern LEVEL = Pattern.compile("[a-z0-9-]{1,32}");
 
     public Naming {
-      if (!ROOT.matcher(topicRoot).matches()) {
-        throw new IllegalArgumentException(
-            "topic root must match " + ROOT + " but was \"" + topicRoot + "\"");
-      }
-      if (!LEVEL.matcher(cell).matches()) {
-        throw new IllegalArgumentException(
-            "cell must match " + LEVEL + " but was \"" + cell + "\"");
-      }
-      if (!TAG.matcher(clientTag).matches()) {
-        throw new IllegalArgumentException(
-            "client tag must match " + TAG + " but was \"" + clientTag + "\"");
-      }
+      Texts.requireMatch("topic root", ROOT, topicRoot);
+      Texts.requireMatch("cell", LEVEL, cell);
+      Texts.requireMatch("client tag", TAG, clientTag);
     }
 
     Topics topics() {
