@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.security;
 
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.machine.Daemons;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -37,7 +37,7 @@ final class PointTables {
   private final Semaphore wideLeft = new Semaphore(WIDE_MAX);
 
   // guarded by itself; in the order of use
-  private final Map<Bytes, Kept> points = new LinkedHashMap<>(16, 0.75f, true);
+  private final Map<Bytes, Kept> points = BoundedMap.lru(POINTS_MAX);
 
   /**
    * Creates an empty set of tables.
@@ -72,9 +72,6 @@ final class PointTables {
   private Kept keep(Bytes encoded, Kept built) {
     synchronized (points) {
       Kept earlier = points.putIfAbsent(encoded, built);
-      if (points.size() > POINTS_MAX) {
-        points.remove(points.keySet().iterator().next());
-      }
       return earlier == null ? built : earlier;
     }
   }

@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Verifier;
 import io.echofield.swarmkit.machine.Daemons;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +37,7 @@ public final class PrefetchVerifier implements Verifier {
   private final ThreadPoolExecutor others;
 
   // guarded by itself; by signature
-  private final Map<Bytes, Check> ahead = new LinkedHashMap<>();
+  private final Map<Bytes, Check> ahead = BoundedMap.fifo(CHECKS_MAX);
 
   private record Check(Expected expected, Future<List<Boolean>> results, int index) {}
 
@@ -78,9 +78,6 @@ public final class PrefetchVerifier implements Verifier {
     synchronized (ahead) {
       for (int i = 0; i < portion.size(); i++) {
         ahead.put(portion.get(i).signature(), new Check(portion.get(i), results, i));
-        if (ahead.size() > CHECKS_MAX) {
-          ahead.remove(ahead.keySet().iterator().next());
-        }
       }
     }
   }

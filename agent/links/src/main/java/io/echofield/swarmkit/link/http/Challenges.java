@@ -1,12 +1,13 @@
 package io.echofield.swarmkit.link.http;
 
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.link.LinkThread;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
-import java.util.LinkedHashSet;
+import java.util.Collections;
 import java.util.Set;
 
 /**
@@ -21,7 +22,7 @@ final class Challenges {
 
   private final SecureRandom random = new SecureRandom();
   private final Bytes key;
-  private final Set<Bytes> used = new LinkedHashSet<>();
+  private final Set<Bytes> used = Collections.newSetFromMap(BoundedMap.fifo(USED_MAX));
 
   Challenges() {
     byte[] secret = new byte[32];
@@ -46,13 +47,7 @@ final class Challenges {
     in.get(fresh);
     long age = LinkThread.monoMillis() - at;
     boolean ours = MessageDigest.isEqual(made(at, fresh).toArray(), challenge.toArray());
-    if (!ours || age < 0 || age > LIFE_MILLIS || !used.add(challenge)) {
-      return false;
-    }
-    if (used.size() > USED_MAX) {
-      used.remove(used.iterator().next());
-    }
-    return true;
+    return ours && age >= 0 && age <= LIFE_MILLIS && used.add(challenge);
   }
 
   private Bytes made(long atMillis, byte[] fresh) {

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.link.http;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.wire.FrameCipher;
@@ -29,7 +30,7 @@ final class RetainedFrames {
   private boolean onlyEncrypted;
 
   /** The number up to which each caller has received all frames; the latest caller is last. */
-  private final Map<Author, Long> received = new LinkedHashMap<>();
+  private final Map<Author, Long> received = BoundedMap.fifo(READERS_MAX);
 
   private record Numbered(long number, HttpFrame frame) {}
 
@@ -62,9 +63,6 @@ final class RetainedFrames {
   synchronized void receivedBy(Author reader) {
     received.remove(reader);
     received.put(reader, newest);
-    if (received.size() > READERS_MAX) {
-      received.remove(received.keySet().iterator().next());
-    }
   }
 
   /** Returns all frames except those of the reader itself and the tail segments that it has. */

@@ -1,8 +1,7 @@
 package io.echofield.swarmkit.link.mqtt;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import io.echofield.swarmkit.core.sync.Recent;
 
 /**
  * Remembers recently published payloads, to recognise them when the broker returns them. Another
@@ -13,14 +12,10 @@ final class EchoFilter {
   static final int PAYLOADS_MAX = 1_024;
 
   // guarded by this; hash codes: a rare collision costs one frame, which peers resend
-  private final Set<Integer> sent = new LinkedHashSet<>();
+  private final Recent<Integer> sent = new Recent<>(PAYLOADS_MAX);
 
   synchronized void sent(Bytes payload) {
-    sent.remove(payload.hashCode());
     sent.add(payload.hashCode());
-    if (sent.size() > PAYLOADS_MAX) {
-      sent.remove(sent.iterator().next());
-    }
   }
 
   synchronized boolean contains(Bytes payload) {

@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 
@@ -27,7 +27,7 @@ final class PeerBeacons {
   private final String ledger;
 
   // the one that arrived last is last
-  private final Set<String> topics = new LinkedHashSet<>();
+  private final Set<String> topics = Collections.newSetFromMap(BoundedMap.lru(TOPICS_MAX));
   private boolean wildcardsSuffice;
 
   PeerBeacons(Topics topics) {
@@ -44,13 +44,7 @@ final class PeerBeacons {
       return;
     }
     if (topic.startsWith(beacons)) {
-      topics.remove(topic);
       topics.add(topic);
-      if (topics.size() > TOPICS_MAX) {
-        Iterator<String> oldest = topics.iterator();
-        oldest.next();
-        oldest.remove();
-      }
     } else if (retained && !topic.startsWith(ledger)) {
       wildcardsSuffice = true;
       topics.clear();
