@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Body.EpochStart.Cause;
 import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.wire.v1.Cancel;
@@ -107,7 +108,7 @@ final class BodyFromProto {
     return new Body.Life(
         gen(proto.getGen(), 0),
         term(proto.getTerm()),
-        phase(proto.getPhase()),
+        EnumWire.read(proto.getPhase(), Phase.values(), BodyToProto::phase, "phase"),
         Limits.text(proto.getReason(), proto.getReasonBytes(), Body.REASON_BYTES_MAX, "reason"));
   }
 
@@ -130,7 +131,8 @@ final class BodyFromProto {
     for (EpochStart.Earlier one : proto.getEarlierList()) {
       earlier.add(new Body.EpochStart.Earlier(one.getEpoch(), Limits.unsigned(one.getSeq())));
     }
-    return new Body.EpochStart(earlier, cause(proto.getCause()));
+    return new Body.EpochStart(
+        earlier, EnumWire.read(proto.getCause(), Cause.values(), BodyToProto::cause, "cause"));
   }
 
   private static int gen(int field, int min) throws InvalidBytes {
@@ -139,25 +141,5 @@ final class BodyFromProto {
 
   private static int term(int field) throws InvalidBytes {
     return Limits.between(field, 1, Body.Life.TERM_MAX, "term");
-  }
-
-  private static Phase phase(io.echofield.swarmkit.wire.v1.Phase proto) throws InvalidBytes {
-    return switch (proto) {
-      case PHASE_OPEN -> Phase.OPEN;
-      case PHASE_CLAIMED -> Phase.CLAIMED;
-      case PHASE_RUNNING -> Phase.RUNNING;
-      case PHASE_FAILED -> Phase.FAILED;
-      case PHASE_DONE -> Phase.DONE;
-      case UNRECOGNIZED -> throw new InvalidBytes("phase unknown");
-    };
-  }
-
-  private static Body.EpochStart.Cause cause(EpochStart.Cause proto) throws InvalidBytes {
-    return switch (proto) {
-      case CAUSE_UNSPECIFIED -> Body.EpochStart.Cause.UNSPECIFIED;
-      case CAUSE_NONCE -> Body.EpochStart.Cause.NONCE;
-      case CAUSE_SEEN -> Body.EpochStart.Cause.SEEN;
-      case UNRECOGNIZED -> throw new InvalidBytes("cause unknown");
-    };
   }
 }

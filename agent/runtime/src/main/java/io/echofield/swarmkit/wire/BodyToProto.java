@@ -115,7 +115,7 @@ final class BodyToProto implements Body.Visitor<Entry.Builder> {
     return proto;
   }
 
-  private static io.echofield.swarmkit.wire.v1.Phase phase(Phase phase) {
+  static io.echofield.swarmkit.wire.v1.Phase phase(Phase phase) {
     return switch (phase) {
       case OPEN -> io.echofield.swarmkit.wire.v1.Phase.PHASE_OPEN;
       case CLAIMED -> io.echofield.swarmkit.wire.v1.Phase.PHASE_CLAIMED;
@@ -125,7 +125,7 @@ final class BodyToProto implements Body.Visitor<Entry.Builder> {
     };
   }
 
-  private static EpochStart.Cause cause(Body.EpochStart.Cause cause) {
+  static EpochStart.Cause cause(Body.EpochStart.Cause cause) {
     return switch (cause) {
       case UNSPECIFIED -> EpochStart.Cause.CAUSE_UNSPECIFIED;
       case NONCE -> EpochStart.Cause.CAUSE_NONCE;

@@ -167,7 +167,8 @@ public final class CardWire {
       parameters.add(
           new Card.Parameter(
               proto.getName(),
-              kind(proto.getKind()),
+              EnumWire.find(proto.getKind(), Card.Kind.values(), CardWire::toProto)
+                  .orElse(Card.Kind.OTHER),
               proto.getMin(),
               proto.getMax(),
               proto.getChoicesList(),
@@ -187,19 +188,6 @@ public final class CardWire {
       case CHOICE -> io.echofield.swarmkit.wire.v1.Card.Kind.KIND_CHOICE;
       case ARGUMENT -> io.echofield.swarmkit.wire.v1.Card.Kind.KIND_ARGUMENT;
       case PATH -> io.echofield.swarmkit.wire.v1.Card.Kind.KIND_PATH;
-    };
-  }
-
-  private static Card.Kind kind(io.echofield.swarmkit.wire.v1.Card.Kind proto) {
-    return switch (proto) {
-      case KIND_OTHER, UNRECOGNIZED -> Card.Kind.OTHER;
-      case KIND_TEXT -> Card.Kind.TEXT;
-      case KIND_NUMBER -> Card.Kind.NUMBER;
-      case KIND_TIME -> Card.Kind.TIME;
-      case KIND_TRUTH -> Card.Kind.TRUTH;
-      case KIND_CHOICE -> Card.Kind.CHOICE;
-      case KIND_ARGUMENT -> Card.Kind.ARGUMENT;
-      case KIND_PATH -> Card.Kind.PATH;
     };
   }
 

@@ -90,20 +90,9 @@ final class ChangeFromProto {
   }
 
   private static Write counter(Counter proto) throws InvalidBytes {
-    return new Write.Counter(name(proto.getName()), proto.getValue());
-  }
-
-  private static Write.Counter.Name name(Counter.Name proto) throws InvalidBytes {
-    return switch (proto) {
-      case NAME_SESSION -> Write.Counter.Name.SESSION;
-      case NAME_EPOCH -> Write.Counter.Name.EPOCH;
-      case NAME_HYBRID_TIME -> Write.Counter.Name.HYBRID_TIME;
-      case NAME_ROSTER_VERSION -> Write.Counter.Name.ROSTER_VERSION;
-      case NAME_OWN_SEQ -> Write.Counter.Name.OWN_SEQ;
-      case NAME_NONCE -> Write.Counter.Name.NONCE;
-      case NAME_NONCE_BEFORE -> Write.Counter.Name.NONCE_BEFORE;
-      case NAME_UNSPECIFIED, UNRECOGNIZED -> throw new InvalidBytes("counter unknown");
-    };
+    return new Write.Counter(
+        EnumWire.read(proto.getName(), Write.Counter.Name.values(), ChangeToProto::name, "counter"),
+        proto.getValue());
   }
 
   private static TaskKey key(ByteString field) throws InvalidBytes {

@@ -109,7 +109,7 @@ final class ChangeToProto implements Write.Visitor<Change> {
         .build();
   }
 
-  private static Counter.Name name(Write.Counter.Name name) {
+  static Counter.Name name(Write.Counter.Name name) {
     return switch (name) {
       case SESSION -> Counter.Name.NAME_SESSION;
       case EPOCH -> Counter.Name.NAME_EPOCH;

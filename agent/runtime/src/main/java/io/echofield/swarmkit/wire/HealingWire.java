@@ -58,17 +58,6 @@ final class HealingWire {
     };
   }
 
-  private static EpisodeState.Phase phase(Healing.Phase phase) throws InvalidBytes {
-    return switch (phase) {
-      case PHASE_CALM -> EpisodeState.Phase.CALM;
-      case PHASE_OPEN -> EpisodeState.Phase.OPEN;
-      case PHASE_ACTS -> EpisodeState.Phase.ACTS;
-      case PHASE_VERIFIES -> EpisodeState.Phase.VERIFIES;
-      case PHASE_TOLD -> EpisodeState.Phase.FINISHED;
-      case UNRECOGNIZED -> throw new InvalidBytes("phase unknown");
-    };
-  }
-
   static HealingState fromProto(Healing proto) throws InvalidBytes {
     List<EpisodeState> episodes = new ArrayList<>();
     for (Healing.Episode episode : proto.getEpisodesList()) {
@@ -92,7 +81,7 @@ final class HealingWire {
     return new EpisodeState(
         proto.getRule(),
         proto.getText(),
-        phase(proto.getPhase()),
+        EnumWire.read(proto.getPhase(), EpisodeState.Phase.values(), HealingWire::phase, "phase"),
         task,
         proto.getStep(),
         proto.getFailures(),

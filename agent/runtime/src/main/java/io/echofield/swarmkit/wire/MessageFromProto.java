@@ -66,13 +66,8 @@ final class MessageFromProto {
   /** A time above a day, or a role of a later release, is read as none. */
   private static Message.Beacon.Manner manner(Beacon proto) {
     Feeding feeding =
-        switch (proto.getFeeding()) {
-          case CAN -> Feeding.CAN;
-          case SENDS -> Feeding.SENDS;
-          case NEEDS -> Feeding.NEEDS;
-          case BEGINS -> Feeding.BEGINS;
-          case NONE, UNRECOGNIZED -> Feeding.NONE;
-        };
+        EnumWire.find(proto.getFeeding(), Feeding.values(), MessageToProto::feeding)
+            .orElse(Feeding.NONE);
     long next = Integer.toUnsignedLong(proto.getNextSeconds());
     List<Message.Beacon.Trait> traits =
         Stream.of(Message.Beacon.Trait.values())
@@ -83,11 +78,8 @@ final class MessageFromProto {
 
   private static Distance distance(Far proto) {
     Distance.Reach reach =
-        switch (proto.getReach()) {
-          case LOCAL -> Distance.Reach.LOCAL;
-          case OTHER_SITE -> Distance.Reach.OTHER_SITE;
-          case REMOTE, UNRECOGNIZED -> Distance.Reach.REMOTE;
-        };
+        EnumWire.find(proto.getReach(), Distance.Reach.values(), MessageToProto::reach)
+            .orElse(Distance.Reach.REMOTE);
     return new Distance(reach, Limits.unsigned(proto.getDelaySeconds()) * 1_000);
   }
 

@@ -50,7 +50,7 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
             .setGoodbye(beacon.goodbye())
             .setVersion(beacon.version())
             .setNextSeconds(beacon.manner().nextSeconds())
-            .setFeeding(proto(beacon.manner().feeding()))
+            .setFeeding(feeding(beacon.manner().feeding()))
             .setTraits(beacon.manner().traits().stream().mapToInt(Message.Beacon.Trait::bit).sum());
     for (Message.Beacon.Lease lease : beacon.leases()) {
       proto.addLeases(Lease.newBuilder().setTask(lease.task()).setTerm(lease.term()));
@@ -61,7 +61,7 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
     return new FrameBodies.Body(FrameBodies.BEACON, proto.build().toByteArray());
   }
 
-  private static Beacon.Feeding proto(Message.Beacon.Feeding feeding) {
+  static Beacon.Feeding feeding(Message.Beacon.Feeding feeding) {
     return switch (feeding) {
       case NONE -> Beacon.Feeding.NONE;
       case CAN -> Beacon.Feeding.CAN;
@@ -71,7 +71,7 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
     };
   }
 
-  private static Far.Reach proto(Distance.Reach reach) {
+  static Far.Reach reach(Distance.Reach reach) {
     return switch (reach) {
       case LOCAL -> Far.Reach.LOCAL;
       case OTHER_SITE -> Far.Reach.OTHER_SITE;
@@ -90,7 +90,7 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
             .setVersion(far.version())
             .setGoodbye(far.goodbye())
             .setSuspect(far.suspect())
-            .setReach(proto(far.distance().reach()))
+            .setReach(reach(far.distance().reach()))
             .setDelaySeconds((int) ((far.distance().delayMillis() + 999) / 1_000));
     far.health().ifPresent(report -> proto.setHealth(PartsWire.toProto(report)));
     return proto;

@@ -108,12 +108,6 @@ final class PartsWire {
 
   private static HealthState state(io.echofield.swarmkit.wire.v1.HealthState proto)
       throws InvalidBytes {
-    return switch (proto) {
-      case HEALTH_STATE_OK -> HealthState.OK;
-      case HEALTH_STATE_DEGRADED -> HealthState.DEGRADED;
-      case HEALTH_STATE_CRITICAL -> HealthState.CRITICAL;
-      case HEALTH_STATE_OFFLINE -> HealthState.OFFLINE;
-      case HEALTH_STATE_UNSPECIFIED, UNRECOGNIZED -> throw new InvalidBytes("health state unknown");
-    };
+    return EnumWire.read(proto, HealthState.values(), PartsWire::toProto, "health state");
   }
 }

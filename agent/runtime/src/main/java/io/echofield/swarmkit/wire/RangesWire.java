@@ -82,7 +82,7 @@ final class RangesWire {
     }
     contents.end();
     return new Message.Ranges(
-        space(proto),
+        EnumWire.read(proto.getSpace(), Message.Ranges.Space.values(), RangesWire::space, "space"),
         MessageFromProto.stamp(proto.getSession(), proto.getCounter()),
         Limits.unsigned(proto.getSalt()),
         ranges);
@@ -134,14 +134,6 @@ final class RangesWire {
     return switch (space) {
       case HEADS -> Space.SPACE_HEADS;
       case LIVE -> Space.SPACE_LIVE;
-    };
-  }
-
-  private static Message.Ranges.Space space(Ranges proto) throws InvalidBytes {
-    return switch (proto.getSpace()) {
-      case SPACE_HEADS -> Message.Ranges.Space.HEADS;
-      case SPACE_LIVE -> Message.Ranges.Space.LIVE;
-      case UNRECOGNIZED -> throw new InvalidBytes("space unknown");
     };
   }
 

@@ -147,13 +147,10 @@ final class RosterWire {
 
   private static io.echofield.swarmkit.core.ledger.Capability fromProto(Capability proto)
       throws InvalidBytes {
-    return switch (proto) {
-      case CAPABILITY_R0 -> io.echofield.swarmkit.core.ledger.Capability.R0;
-      case CAPABILITY_R1 -> io.echofield.swarmkit.core.ledger.Capability.R1;
-      case CAPABILITY_R2 -> io.echofield.swarmkit.core.ledger.Capability.R2;
-      case CAPABILITY_R3 -> io.echofield.swarmkit.core.ledger.Capability.R3;
-      case CAPABILITY_OPERATOR -> io.echofield.swarmkit.core.ledger.Capability.OPERATOR;
-      case CAPABILITY_UNSPECIFIED, UNRECOGNIZED -> throw new InvalidBytes("capability unknown");
-    };
+    return EnumWire.read(
+        proto,
+        io.echofield.swarmkit.core.ledger.Capability.values(),
+        RosterWire::toProto,
+        "capability");
   }
 }

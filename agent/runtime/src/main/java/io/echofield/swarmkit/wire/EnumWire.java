@@ -1,0 +1,25 @@
+package io.echofield.swarmkit.wire;
+
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Reads an enum by the switch that writes it, so that the two directions cannot differ. */
+final class EnumWire {
+  private EnumWire() {}
+
+  /** Returns the one of {@code values} that is written as {@code proto}. */
+  static <E, P> Optional<E> find(P proto, E[] values, Function<E, P> toProto) {
+    for (E value : values) {
+      if (toProto.apply(value).equals(proto)) {
+        return Optional.of(value);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** As {@link #find}, but refuses a value that this version does not write. */
+  static <E, P> E read(P proto, E[] values, Function<E, P> toProto, String what)
+      throws InvalidBytes {
+    return find(proto, values, toProto).orElseThrow(() -> new InvalidBytes(what + " unknown"));
+  }
+}
