@@ -72,13 +72,7 @@ public final class BundleCheck {
    * @throws IOException if it cannot be read
    */
   public static Decoded<BundleHead> head(InputStream in) throws IOException {
-    try {
-      return new Decoded.Accepted<>(new BundleRecords(in).head());
-    } catch (InvalidProtocolBufferException e) {
-      return new Decoded.Rejected<>("its first record is malformed");
-    } catch (InvalidBytes refusal) {
-      return new Decoded.Rejected<>(refusal.getMessage());
-    }
+    return InvalidBytes.decode("its first record is malformed", new BundleRecords(in)::head);
   }
 
   /**

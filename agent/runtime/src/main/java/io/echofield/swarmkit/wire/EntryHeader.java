@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.wire;
 
+import com.google.protobuf.CodedOutputStream;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
@@ -31,7 +32,7 @@ record EntryHeader(LogId log, long seq, int bytes) {
       throw new IllegalArgumentException(
           "seq must be 1 to " + Entry.SEQ_MAX + " but was " + Long.toUnsignedString(seq));
     }
-    byte[] out = new byte[SEQ_AT + 1 + varintBytes(seq)];
+    byte[] out = new byte[bytes(seq)];
     out[0] = AUTHOR_TAG;
     out[1] = Author.BYTES;
     log.author().bytes().copyTo(out, 2);
@@ -81,7 +82,7 @@ record EntryHeader(LogId log, long seq, int bytes) {
 
   /** Returns the length of the header at this seq. */
   static int bytes(long seq) {
-    return SEQ_AT + 1 + varintBytes(seq);
+    return SEQ_AT + 1 + CodedOutputStream.computeUInt64SizeNoTag(seq);
   }
 
   private static EntryHeader seq(byte[] canonical, LogId log) throws InvalidBytes {
@@ -97,9 +98,5 @@ record EntryHeader(LogId log, long seq, int bytes) {
       }
     }
     throw new InvalidBytes("seq out of range");
-  }
-
-  private static int varintBytes(long value) {
-    return Math.max(1, (64 - Long.numberOfLeadingZeros(value) + 6) / 7);
   }
 }

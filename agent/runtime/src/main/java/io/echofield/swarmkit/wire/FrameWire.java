@@ -178,11 +178,7 @@ public final class FrameWire implements FrameCodec {
 
   @Override
   public Decoded<Frame> decode(Bytes frame) {
-    try {
-      return new Decoded.Accepted<>(read(frame));
-    } catch (InvalidBytes refusal) {
-      return new Decoded.Rejected<>(refusal.getMessage());
-    }
+    return InvalidBytes.decode("frame malformed", () -> read(frame));
   }
 
   @Override

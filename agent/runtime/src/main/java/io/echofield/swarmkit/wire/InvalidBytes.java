@@ -16,8 +16,8 @@ final class InvalidBytes extends Exception {
   }
 
   /** Parses and checks bytes. */
-  interface Parser<T> {
-    T parse() throws InvalidBytes, InvalidProtocolBufferException;
+  interface Parser<T, E extends Exception> {
+    T parse() throws InvalidBytes, InvalidProtocolBufferException, E;
   }
 
   /**
@@ -25,7 +25,8 @@ final class InvalidBytes extends Exception {
    *
    * @param malformed the reason if protobuf cannot parse them; the position in them would not help
    */
-  static <T> Decoded<T> decode(String malformed, Parser<T> parser) {
+  static <T, E extends Exception> Decoded<T> decode(String malformed, Parser<T, E> parser)
+      throws E {
     try {
       return new Decoded.Accepted<>(parser.parse());
     } catch (InvalidProtocolBufferException e) {

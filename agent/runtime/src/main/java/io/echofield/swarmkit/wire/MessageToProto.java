@@ -210,10 +210,6 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
     if (prefix.size() != Long.BYTES) {
       throw new IllegalArgumentException("an id prefix has 8 bytes but had " + prefix.size());
     }
-    long number = 0;
-    for (int i = 0; i < Long.BYTES; i++) {
-      number = (number << 8) | (prefix.at(i) & 0xff);
-    }
-    return number;
+    return prefix.longAt(0);
   }
 }
