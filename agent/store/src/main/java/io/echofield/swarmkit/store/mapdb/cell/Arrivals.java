@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.store.mapdb.cell;
 
+import com.google.common.primitives.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.util.Arrays;
 
 /**
  * Encodes short lists of arrival numbers: 7 bits per byte, least significant first, the last byte
@@ -26,10 +26,7 @@ public final class Arrivals {
 
   /** Returns the list with one more number. */
   public static byte[] append(byte[] list, long arrival) {
-    byte[] more = encode(arrival);
-    byte[] longer = Arrays.copyOf(list, list.length + more.length);
-    System.arraycopy(more, 0, longer, list.length, more.length);
-    return longer;
+    return Bytes.concat(list, encode(arrival));
   }
 
   /**

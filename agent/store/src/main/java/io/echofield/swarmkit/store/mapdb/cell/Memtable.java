@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.store.mapdb.cell;
 
+import com.google.common.collect.Iterators;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.Map;
@@ -64,17 +65,6 @@ public final class Memtable {
   public Iterator<Cell> from(byte[] key, boolean inclusive) {
     Iterator<Map.Entry<Key, byte[]>> entries =
         cells.tailMap(new Key(key), inclusive).entrySet().iterator();
-    return new Iterator<>() {
-      @Override
-      public boolean hasNext() {
-        return entries.hasNext();
-      }
-
-      @Override
-      public Cell next() {
-        Map.Entry<Key, byte[]> next = entries.next();
-        return new Cell(next.getKey().bytes, next.getValue());
-      }
-    };
+    return Iterators.transform(entries, entry -> new Cell(entry.getKey().bytes, entry.getValue()));
   }
 }

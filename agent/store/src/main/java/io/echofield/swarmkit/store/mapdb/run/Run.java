@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.store.mapdb.run;
 
+import com.google.common.collect.Iterators;
 import io.echofield.swarmkit.store.mapdb.cell.Bloom;
 import io.echofield.swarmkit.store.mapdb.cell.Cell;
 import io.echofield.swarmkit.store.mapdb.cell.CellKeys;
@@ -132,18 +133,7 @@ public final class Run implements AutoCloseable {
   /** Iterates from a key on, in the order of keys. */
   Iterator<Cell> from(byte[] key, boolean inclusive) {
     Iterator<Map.Entry<byte[], byte[]>> entries = cells.entryIterator(key, inclusive, null, false);
-    return new Iterator<>() {
-      @Override
-      public boolean hasNext() {
-        return entries.hasNext();
-      }
-
-      @Override
-      public Cell next() {
-        Map.Entry<byte[], byte[]> next = entries.next();
-        return new Cell(next.getKey(), next.getValue());
-      }
-    };
+    return Iterators.transform(entries, entry -> new Cell(entry.getKey(), entry.getValue()));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.store.mapdb.table;
 
+import com.google.common.collect.Iterators;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
@@ -302,18 +303,7 @@ public final class Tables {
 
   /** Iterates over the content of all state cells, in the order of keys. */
   Iterator<byte[]> states() {
-    Iterator<Cell> all = cells.table(CellKeys.STATE);
-    return new Iterator<>() {
-      @Override
-      public boolean hasNext() {
-        return all.hasNext();
-      }
-
-      @Override
-      public byte[] next() {
-        return state(all.next());
-      }
-    };
+    return Iterators.transform(cells.table(CellKeys.STATE), Tables::state);
   }
 
   /** Returns the content of a state cell. */
