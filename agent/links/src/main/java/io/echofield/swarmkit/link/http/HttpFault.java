@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.link.http;
 
-import static io.echofield.swarmkit.link.ExceptionCauses.has;
+import static io.echofield.swarmkit.machine.ExceptionCauses.has;
 
 import io.echofield.swarmkit.link.http.HttpFrame.MalformedException;
 import io.echofield.swarmkit.link.http.HttpWire.Code;

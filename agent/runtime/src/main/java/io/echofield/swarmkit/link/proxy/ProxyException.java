@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.link.proxy;
 
-import static io.echofield.swarmkit.link.ExceptionCauses.has;
+import static io.echofield.swarmkit.machine.ExceptionCauses.has;
 
 import io.echofield.swarmkit.web.LoginPage;
 import java.io.IOException;

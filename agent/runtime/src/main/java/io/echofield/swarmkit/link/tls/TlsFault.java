@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.link.tls;
 
-import static io.echofield.swarmkit.link.ExceptionCauses.has;
+import static io.echofield.swarmkit.machine.ExceptionCauses.has;
 
 import io.echofield.swarmkit.link.tls.KeyPin.WrongKeyException;
 import io.echofield.swarmkit.link.tls.Tls.FileException;

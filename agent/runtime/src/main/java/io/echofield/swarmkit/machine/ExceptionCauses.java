@@ -1,6 +1,6 @@
-package io.echofield.swarmkit.link;
+package io.echofield.swarmkit.machine;
 
-/** Finds out why a connection failed: libraries wrap the exception that says it. */
+/** Finds out why a call failed: libraries wrap the exception that says it. */
 public final class ExceptionCauses {
   private ExceptionCauses() {}
 
