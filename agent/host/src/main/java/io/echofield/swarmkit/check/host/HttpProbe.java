@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
+import io.echofield.swarmkit.machine.ExceptionCauses;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -111,12 +112,9 @@ final class HttpProbe {
 
   /** Whether the server's own part of the handshake was the reason, such as an alert. */
   private static boolean isFromTlsServer(SSLException e) {
-    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-      if (cause instanceof EOFException || cause instanceof SocketException) {
-        return false;
-      }
-    }
-    return !String.valueOf(e.getMessage()).startsWith(NO_TLS);
+    return !ExceptionCauses.has(e, EOFException.class)
+        && !ExceptionCauses.has(e, SocketException.class)
+        && !String.valueOf(e.getMessage()).startsWith(NO_TLS);
   }
 
   private static SSLSocket overTls(Socket socket, Target target) throws IOException {

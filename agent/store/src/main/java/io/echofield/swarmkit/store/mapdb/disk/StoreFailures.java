@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.store.mapdb.disk;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.machine.ExceptionCauses;
 import io.echofield.swarmkit.store.StoreException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -18,12 +19,7 @@ public final class StoreFailures {
   private static final long AMPLE_BYTES = 16L << 20;
 
   public static boolean noSpace(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof NoSpaceException) {
-        return true;
-      }
-    }
-    return false;
+    return ExceptionCauses.has(failure, NoSpaceException.class);
   }
 
   public static StoreException noSpace(Path folder, IOException cause) {
