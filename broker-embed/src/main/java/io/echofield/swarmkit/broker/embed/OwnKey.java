@@ -15,7 +15,6 @@ import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.util.Collections;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
 
 /**
  * The broker's own key, by which members recognise it.
@@ -54,16 +53,12 @@ record OwnKey(Bytes pin) {
    * @throws BrokerException if it has another one, or none
    */
   void requireServed(InetSocketAddress listener) throws BrokerException {
-    try {
-      SSLSocketFactory factory = Tls.pinned(pin).context().getSocketFactory();
-      try (Socket plain = new Socket()) {
-        plain.connect(listener, HANDSHAKE_MILLIS_MAX);
-        plain.setSoTimeout(HANDSHAKE_MILLIS_MAX);
-        String host = listener.getAddress().getHostAddress();
-        try (SSLSocket socket =
-            (SSLSocket) factory.createSocket(plain, host, listener.getPort(), true)) {
-          socket.startHandshake();
-        }
+    try (Socket plain = new Socket()) {
+      plain.connect(listener, HANDSHAKE_MILLIS_MAX);
+      plain.setSoTimeout(HANDSHAKE_MILLIS_MAX);
+      String host = listener.getAddress().getHostAddress();
+      try (SSLSocket socket = (SSLSocket) Tls.pinned(pin).over(plain, host, listener.getPort())) {
+        socket.startHandshake();
       }
     } catch (IOException e) {
       throw new BrokerException(

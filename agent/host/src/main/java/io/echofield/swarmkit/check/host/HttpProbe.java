@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
+import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.machine.ExceptionCauses;
 import java.io.EOFException;
 import java.io.IOException;
@@ -11,17 +12,11 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.cert.X509Certificate;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.X509ExtendedTrustManager;
 
 /** Requests one page from a web server and reads only the status. */
 final class HttpProbe {
@@ -54,7 +49,7 @@ final class HttpProbe {
       connected = true;
       socket.setSoTimeout(left(deadlineNanos));
       if (target.kind() == Target.Kind.HTTPS) {
-        SSLSocket secure = overTls(socket, target);
+        SSLSocket secure = (SSLSocket) Tls.anyKey().over(socket, target.host(), target.port());
         try {
           secure.startHandshake();
         } catch (SSLException e) {
@@ -115,42 +110,5 @@ final class HttpProbe {
     return !ExceptionCauses.has(e, EOFException.class)
         && !ExceptionCauses.has(e, SocketException.class)
         && !String.valueOf(e.getMessage()).startsWith(NO_TLS);
-  }
-
-  private static SSLSocket overTls(Socket socket, Target target) throws IOException {
-    try {
-      SSLContext context = SSLContext.getInstance("TLS");
-      context.init(null, new TrustManager[] {new AnyCertificate()}, null);
-      return (SSLSocket)
-          context.getSocketFactory().createSocket(socket, target.host(), target.port(), true);
-    } catch (GeneralSecurityException e) {
-      throw new IOException("this Java has no TLS", e);
-    }
-  }
-
-  /** The JDK would still refuse weak keys and signatures for a plain {@code X509TrustManager}. */
-  private static final class AnyCertificate extends X509ExtendedTrustManager {
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type) {}
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket) {}
-
-    @Override
-    public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket) {}
-
-    @Override
-    public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) {}
-
-    @Override
-    public X509Certificate[] getAcceptedIssuers() {
-      return new X509Certificate[0];
-    }
   }
 }

@@ -16,7 +16,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
 
 /**
  * Examines a broker that nothing is known about yet. Sends it no name, no password and nothing
@@ -68,8 +67,8 @@ public final class BeaconProbe {
               () -> end(socket), delayedExecutor(HANDSHAKE_MILLIS_MAX, TimeUnit.MILLISECONDS));
       try {
         socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS_MAX);
-        SSLSocketFactory factory = Tls.pinned(pin).context().getSocketFactory();
-        try (Socket tls = factory.createSocket(socket, address, port, true)) {
+
+        try (Socket tls = Tls.pinned(pin).over(socket, address, port)) {
           ((SSLSocket) tls).startHandshake();
           return true;
         }

@@ -75,6 +75,11 @@ public final class Tls {
     return new Tls(trust, () -> context(null, trust.managers()));
   }
 
+  /** Trusts every server, for a probe that sends nothing secret. Weak keys pass too. */
+  public static Tls anyKey() {
+    return pinned(Bytes.EMPTY); // every hash begins with it
+  }
+
   /**
    * Trusts a server by its key, whatever names and dates its certificate contains.
    *
