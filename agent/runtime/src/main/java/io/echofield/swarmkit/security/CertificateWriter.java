@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.security;
 
+import io.echofield.swarmkit.link.tls.Der;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
 import java.net.InetAddress;

@@ -1,17 +1,17 @@
-package io.echofield.swarmkit.security;
+package io.echofield.swarmkit.link.tls;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
 /** Encodes the few DER elements (ITU-T X.690) that a certificate needs. No state; any thread. */
-final class Der {
-  static final int BOOLEAN = 0x01;
-  static final int INTEGER = 0x02;
-  static final int BIT_STRING = 0x03;
-  static final int OCTET_STRING = 0x04;
-  static final int UTF8_STRING = 0x0c;
-  static final int UTC_TIME = 0x17;
-  static final int GENERALIZED_TIME = 0x18;
+public final class Der {
+  public static final int BOOLEAN = 0x01;
+  public static final int INTEGER = 0x02;
+  public static final int BIT_STRING = 0x03;
+  public static final int OCTET_STRING = 0x04;
+  public static final int UTF8_STRING = 0x0c;
+  public static final int UTC_TIME = 0x17;
+  public static final int GENERALIZED_TIME = 0x18;
   private static final int OBJECT_ID = 0x06;
   private static final int SEQUENCE = 0x30;
   private static final int SET = 0x31;
@@ -21,7 +21,7 @@ final class Der {
 
   private Der() {}
 
-  static byte[] value(int tag, byte... content) {
+  public static byte[] value(int tag, byte... content) {
     int length = content.length;
     if (length > CONTENT_BYTES_MAX) {
       throw new IllegalArgumentException("DER value of " + length + " bytes is too long");
@@ -37,20 +37,20 @@ final class Der {
     return join(head, content);
   }
 
-  static byte[] text(int tag, String text) {
+  public static byte[] text(int tag, String text) {
     return value(tag, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  static byte[] sequence(byte[]... parts) {
+  public static byte[] sequence(byte[]... parts) {
     return value(SEQUENCE, join(parts));
   }
 
-  static byte[] set(byte[]... parts) {
+  public static byte[] set(byte[]... parts) {
     return value(SET, join(parts));
   }
 
   /** Returns an object identifier from its encoded bytes. */
-  static byte[] objectId(int... encoded) {
+  public static byte[] objectId(int... encoded) {
     byte[] content = new byte[encoded.length];
     for (int i = 0; i < encoded.length; i++) {
       content[i] = (byte) encoded[i];
@@ -58,7 +58,7 @@ final class Der {
     return value(OBJECT_ID, content);
   }
 
-  static byte[] join(byte[]... parts) {
+  public static byte[] join(byte[]... parts) {
     ByteArrayOutputStream joined = new ByteArrayOutputStream();
     for (byte[] part : parts) {
       joined.writeBytes(part);
