@@ -3,7 +3,9 @@ package io.echofield.swarmkit.link.tls;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Encodes the few DER elements (ITU-T X.690) that a certificate needs. No state; any thread. */
+/**
+ * Encodes the few DER elements (ITU-T X.690) that certificates and keys need. No state; any thread.
+ */
 public final class Der {
   public static final int BOOLEAN = 0x01;
   public static final int INTEGER = 0x02;
@@ -13,28 +15,26 @@ public final class Der {
   public static final int UTC_TIME = 0x17;
   public static final int GENERALIZED_TIME = 0x18;
   private static final int OBJECT_ID = 0x06;
-  private static final int SEQUENCE = 0x30;
+  static final int SEQUENCE = 0x30;
   private static final int SET = 0x31;
-
-  /** Longer content needs a third length byte; no certificate here comes near this limit. */
-  private static final int CONTENT_BYTES_MAX = 0xffff;
 
   private Der() {}
 
   public static byte[] value(int tag, byte... content) {
     int length = content.length;
-    if (length > CONTENT_BYTES_MAX) {
-      throw new IllegalArgumentException("DER value of " + length + " bytes is too long");
-    }
-    byte[] head;
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    out.write(tag);
     if (length < 0x80) {
-      head = new byte[] {(byte) tag, (byte) length};
-    } else if (length < 0x100) {
-      head = new byte[] {(byte) tag, (byte) 0x81, (byte) length};
+      out.write(length);
     } else {
-      head = new byte[] {(byte) tag, (byte) 0x82, (byte) (length >> 8), (byte) length};
+      int bytes = 4 - Integer.numberOfLeadingZeros(length) / 8; // the shortest form is required
+      out.write(0x80 | bytes);
+      for (int shift = 8 * (bytes - 1); shift >= 0; shift -= 8) {
+        out.write(length >> shift);
+      }
     }
-    return join(head, content);
+    out.writeBytes(content);
+    return out.toByteArray();
   }
 
   public static byte[] text(int tag, String text) {

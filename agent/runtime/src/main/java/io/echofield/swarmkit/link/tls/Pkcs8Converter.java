@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.link.tls;
 
-import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -10,8 +9,6 @@ import java.util.Arrays;
  * reads. Source: RFC 5208 section 5 and RFC 5280 section 4.1.
  */
 final class Pkcs8Converter {
-  private static final byte SEQUENCE = 0x30;
-  private static final byte OCTET_STRING = 0x04;
   private static final byte[] VERSION_0 = {0x02, 0x01, 0x00};
 
   private Pkcs8Converter() {}
@@ -20,7 +17,7 @@ final class Pkcs8Converter {
   static boolean isComplete(byte[] der) {
     try {
       ByteBuffer in = ByteBuffer.wrap(der);
-      return in.get() == SEQUENCE && length(in) == in.remaining();
+      return in.get() == Der.SEQUENCE && length(in) == in.remaining();
     } catch (BufferUnderflowException e) {
       return false;
     }
@@ -40,26 +37,7 @@ final class Pkcs8Converter {
     in.get();
     int algorithm = length(in);
     byte[] id = Arrays.copyOfRange(publicKey, begin, in.position() + algorithm);
-    return element(SEQUENCE, VERSION_0, id, element(OCTET_STRING, key));
-  }
-
-  private static byte[] element(byte tag, byte[]... parts) {
-    int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    out.write(tag);
-    if (length < 0x80) {
-      out.write(length);
-    } else {
-      int bytes = length < 1 << 8 ? 1 : length < 1 << 16 ? 2 : 3; // the shortest form is required
-      out.write(0x80 | bytes);
-      for (int shift = 8 * (bytes - 1); shift >= 0; shift -= 8) {
-        out.write(length >> shift);
-      }
-    }
-    for (byte[] part : parts) {
-      out.writeBytes(part);
-    }
-    return out.toByteArray();
+    return Der.sequence(VERSION_0, id, Der.value(Der.OCTET_STRING, key));
   }
 
   private static int length(ByteBuffer in) {
