@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.security;
 
+import static io.echofield.swarmkit.security.CurveField.PRIME;
+
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Hashes;
 import java.math.BigInteger;
@@ -25,8 +27,6 @@ public final class X25519Keys {
   private static final Bytes BASE = little(BigInteger.valueOf(9));
 
   private static final String ALGORITHM = "X25519";
-  private static final BigInteger PRIME =
-      BigInteger.ONE.shiftLeft(255).subtract(BigInteger.valueOf(19));
 
   private X25519Keys() {}
 
@@ -92,12 +92,7 @@ public final class X25519Keys {
 
   /** Ignores the highest bit: RFC 7748 section 5. */
   private static BigInteger number(Bytes little) {
-    byte[] big = new byte[little.size()];
-    for (int i = 0; i < big.length; i++) {
-      big[i] = little.at(big.length - 1 - i);
-    }
-    big[0] &= 0x7f;
-    return new BigInteger(1, big);
+    return CurvePoint.littleEndian(little.toArray()).clearBit(Byte.SIZE * little.size() - 1);
   }
 
   private static Bytes little(BigInteger number) {
