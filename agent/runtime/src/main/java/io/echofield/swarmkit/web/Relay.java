@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.web;
 
 import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.machine.network.Sockets;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -242,8 +243,8 @@ final class Relay {
 
     void close() {
       pairs.remove(this);
-      caller.close();
-      called.close();
+      Sockets.close(caller.channel);
+      Sockets.close(called.channel);
     }
   }
 
@@ -284,14 +285,6 @@ final class Relay {
           (connected ? 0 : SelectionKey.OP_CONNECT)
               | (unsent.hasRemaining() ? SelectionKey.OP_WRITE : 0)
               | (mayRead(other) ? SelectionKey.OP_READ : 0));
-    }
-
-    void close() {
-      try {
-        channel.close();
-      } catch (IOException e) {
-        // It is closed in any case.
-      }
     }
   }
 }

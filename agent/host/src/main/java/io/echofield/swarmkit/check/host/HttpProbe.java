@@ -2,6 +2,7 @@ package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.machine.ExceptionCauses;
+import io.echofield.swarmkit.machine.network.Sockets;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,7 +13,6 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
@@ -45,9 +45,10 @@ final class HttpProbe {
     try (SocketChannel channel = SocketChannel.open()) {
       EgressInterface.bind(channel, target.via(), address);
       Socket socket = channel.socket();
-      socket.connect(new InetSocketAddress(address, target.port()), left(deadlineNanos));
+      socket.connect(
+          new InetSocketAddress(address, target.port()), Sockets.millisLeft(deadlineNanos));
       connected = true;
-      socket.setSoTimeout(left(deadlineNanos));
+      socket.setSoTimeout(Sockets.millisLeft(deadlineNanos));
       if (target.kind() == Target.Kind.HTTPS) {
         SSLSocket secure = (SSLSocket) Tls.anyKey().over(socket, target.host(), target.port());
         try {
@@ -82,7 +83,7 @@ final class HttpProbe {
     InputStream in = socket.getInputStream();
     StringBuilder line = new StringBuilder();
     while (line.length() < LINE_BYTES_MAX) {
-      socket.setSoTimeout(left(deadlineNanos));
+      socket.setSoTimeout(Sockets.millisLeft(deadlineNanos));
       int next = in.read();
       if (next < 0 || next == '\n') {
         break;
@@ -95,14 +96,6 @@ final class HttpProbe {
           line.length() == 0 ? "connection closed without an answer" : "answers, but not in HTTP");
     }
     return Integer.parseInt(status.group(1));
-  }
-
-  private static int left(long deadlineNanos) throws SocketTimeoutException {
-    long millis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
-    if (millis <= 0) {
-      throw new SocketTimeoutException();
-    }
-    return (int) millis;
   }
 
   /** Whether the server's own part of the handshake was the reason, such as an alert. */

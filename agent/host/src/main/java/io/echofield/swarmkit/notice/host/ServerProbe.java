@@ -4,6 +4,7 @@ import io.echofield.swarmkit.link.proxy.ClientProxies;
 import io.echofield.swarmkit.link.proxy.ProxyException;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
 import io.echofield.swarmkit.link.proxy.Tunnel;
+import io.echofield.swarmkit.machine.network.Sockets;
 import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.web.LoginPage;
 import java.io.IOException;
@@ -41,12 +42,7 @@ final class ServerProbe {
         }
       }
     }
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(address.host(), address.port()), CONNECT_MILLIS_MAX);
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
+    return Sockets.accepts(address.host(), address.port(), CONNECT_MILLIS_MAX);
   }
 
   private static boolean isBy(ProxyServer proxy, Address address) {

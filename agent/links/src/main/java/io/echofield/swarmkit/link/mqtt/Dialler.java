@@ -4,6 +4,7 @@ import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Address;
 import io.echofield.swarmkit.link.proxy.ProxyException;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
+import io.echofield.swarmkit.machine.network.Sockets;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -156,12 +157,12 @@ final class Dialler {
   /** Ends a search from another thread. Later searches fail. */
   void abort() {
     aborted = true;
-    close(socket);
+    Sockets.close(socket);
   }
 
   /** Closes the last connection. */
   void hangUp() {
-    close(socket);
+    Sockets.close(socket);
   }
 
   private DialledSocket dial(Address address) throws IOException {
@@ -207,7 +208,7 @@ final class Dialler {
       } catch (IOException e) {
         reason = reason == null || isSilence(reason) ? e : reason;
       }
-      close(raw);
+      Sockets.close(raw);
       if (reason instanceof ProxyException refused && refused.isLasting()) {
         break; // asked with a wrong password again and again, some proxies lock the account
       }
@@ -256,15 +257,5 @@ final class Dialler {
     return e instanceof ConnectException
         || e instanceof SocketTimeoutException
         || e instanceof NoRouteToHostException;
-  }
-
-  private static void close(Socket any) {
-    try {
-      if (any != null) {
-        any.close();
-      }
-    } catch (IOException e) {
-      // It is not used any more.
-    }
   }
 }

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.delayedExecutor;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.machine.network.Sockets;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -46,12 +47,7 @@ public final class BeaconProbe {
 
   /** Whether something accepts connections there. */
   public static boolean answers(String address, int port) {
-    try (Socket socket = new Socket()) {
-      socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS_MAX);
-      return true;
-    } catch (IOException e) {
-      return false;
-    }
+    return Sockets.accepts(address, port, CONNECT_MILLIS_MAX);
   }
 
   /**
@@ -64,10 +60,10 @@ public final class BeaconProbe {
       // A timeout for each read does not limit a handshake that arrives byte by byte.
       CompletableFuture<Void> limit =
           CompletableFuture.runAsync(
-              () -> end(socket), delayedExecutor(HANDSHAKE_MILLIS_MAX, TimeUnit.MILLISECONDS));
+              () -> Sockets.close(socket),
+              delayedExecutor(HANDSHAKE_MILLIS_MAX, TimeUnit.MILLISECONDS));
       try {
         socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS_MAX);
-
         try (Socket tls = Tls.pinned(pin).over(socket, address, port)) {
           ((SSLSocket) tls).startHandshake();
           return true;
@@ -77,14 +73,6 @@ public final class BeaconProbe {
       }
     } catch (IOException e) {
       return false;
-    }
-  }
-
-  private static void end(Socket socket) {
-    try {
-      socket.close();
-    } catch (IOException e) {
-      // It is closed anyway.
     }
   }
 
@@ -103,11 +91,7 @@ public final class BeaconProbe {
       DataInputStream in = new DataInputStream(socket.getInputStream());
       out.write(packet(CONNECT, connect()));
       for (int i = 0; i < PACKETS_MAX; i++) {
-        long leftMillis = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-        if (leftMillis <= 0) {
-          return false;
-        }
-        socket.setSoTimeout((int) leftMillis);
+        socket.setSoTimeout(Sockets.millisLeft(end));
         int kind = in.readUnsignedByte();
         byte[] body = body(in, end);
         if (kind == CONNACK) {

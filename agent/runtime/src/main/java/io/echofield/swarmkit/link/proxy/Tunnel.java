@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.proxy;
 
+import io.echofield.swarmkit.machine.network.Sockets;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -165,11 +166,7 @@ public final class Tunnel {
   }
 
   private int read() throws IOException {
-    long millis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
-    if (millis <= 0) {
-      throw new SocketTimeoutException("Read timed out");
-    }
-    socket.setSoTimeout((int) millis);
+    socket.setSoTimeout(Sockets.millisLeft(deadlineNanos));
     InputStream in = socket.getInputStream();
     int next = in.read();
     if (next < 0) {
