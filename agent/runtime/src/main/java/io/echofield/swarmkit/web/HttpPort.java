@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLContext;
 
@@ -115,16 +116,11 @@ public final class HttpPort {
     // Answers take 1 ms instead of 45: by default the JDK's server waits for delayed
     // acknowledgements.
     System.setProperty("sun.net.httpserver.nodelay", "true");
-    setDefault("jdk.httpserver.maxConnections", CONNECTIONS_MAX);
-    setDefault("sun.net.httpserver.maxReqTime", CALL_SECONDS_MAX);
-    setDefault("sun.net.httpserver.idleInterval", IDLE_SECONDS_MAX);
+    Properties given = System.getProperties();
+    given.putIfAbsent("jdk.httpserver.maxConnections", String.valueOf(CONNECTIONS_MAX));
+    given.putIfAbsent("sun.net.httpserver.maxReqTime", String.valueOf(CALL_SECONDS_MAX));
+    given.putIfAbsent("sun.net.httpserver.idleInterval", String.valueOf(IDLE_SECONDS_MAX));
     // Sessions in memory halve the bytes of a resumed TLS handshake: a ticket has 1 kB.
-    setDefault("jdk.tls.server.enableSessionTicketExtension", false);
-  }
-
-  private static void setDefault(String property, Object value) {
-    if (System.getProperty(property) == null) {
-      System.setProperty(property, value.toString());
-    }
+    given.putIfAbsent("jdk.tls.server.enableSessionTicketExtension", "false");
   }
 }

@@ -39,10 +39,8 @@ final class HttpClientCalls {
 
   static {
     // A metered link uses two connections in turn, each for minutes. Newer JDKs allow 30 s.
-    String idle = "jdk.httpclient.keepalive.timeout";
-    if (System.getProperty(idle) == null) {
-      System.setProperty(idle, String.valueOf(IDLE_SECONDS_MAX));
-    }
+    System.getProperties()
+        .putIfAbsent("jdk.httpclient.keepalive.timeout", String.valueOf(IDLE_SECONDS_MAX));
   }
 
   private final HttpLinkSettings settings;

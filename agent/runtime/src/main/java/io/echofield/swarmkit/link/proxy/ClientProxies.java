@@ -30,15 +30,9 @@ public final class ClientProxies {
 
   static {
     // Unless this is empty, the JDK sends a proxy no password for HTTPS. curl does.
-    String disabled = "jdk.http.auth.tunneling.disabledSchemes";
-    if (System.getProperty(disabled) == null) {
-      System.setProperty(disabled, "");
-    }
+    System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
     // Lets a request ask for the end of its connection. The JDK reads this once, too.
-    String allowed = "jdk.httpclient.allowRestrictedHeaders";
-    if (System.getProperty(allowed) == null) {
-      System.setProperty(allowed, "connection");
-    }
+    System.getProperties().putIfAbsent("jdk.httpclient.allowRestrictedHeaders", "connection");
   }
 
   private final Proxies proxies;
