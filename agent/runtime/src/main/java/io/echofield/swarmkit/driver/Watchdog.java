@@ -5,9 +5,7 @@ import io.echofield.swarmkit.link.StallTimer;
 import io.echofield.swarmkit.machine.Daemons;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,20 +54,9 @@ final class Watchdog {
 
   /** Starts a thread that watches until the node has ended. */
   void start(CompletableFuture<?> ended) {
-    Daemons.start("watchdog", () -> watch(ended));
-  }
-
-  private void watch(CompletableFuture<?> ended) {
-    while (true) {
-      try {
-        ended.get(StallTimer.LOOK_MILLIS, TimeUnit.MILLISECONDS);
-        return;
-      } catch (TimeoutException e) {
-        look();
-      } catch (ExecutionException | InterruptedException e) {
-        return;
-      }
-    }
+    CountDownLatch stopped = new CountDownLatch(1);
+    var unused = ended.whenComplete((cause, failure) -> stopped.countDown());
+    Daemons.start("watchdog", () -> StallTimer.watch(stopped, this::look));
   }
 
   void look() {

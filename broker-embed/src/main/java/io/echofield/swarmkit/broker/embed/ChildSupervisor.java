@@ -116,7 +116,7 @@ final class ChildSupervisor {
       last.stop(STOP_MILLIS_MAX);
     }
     if (watcher != null && watcher != Thread.currentThread()) {
-      join(watcher);
+      Daemons.awaitEnd(watcher, STOP_MILLIS_MAX); // it ends as soon as its child has
     }
     tell(BrokerState.STOPPED);
   }
@@ -232,14 +232,5 @@ final class ChildSupervisor {
 
   private synchronized ChildProcess current() {
     return child;
-  }
-
-  /** Waits for the watching thread, which ends as soon as its child has. */
-  private static void join(Thread watcher) {
-    try {
-      watcher.join(STOP_MILLIS_MAX);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

@@ -1,10 +1,8 @@
 package io.echofield.swarmkit.notice.host;
 
-import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.machine.HangGuard;
 import io.echofield.swarmkit.notice.DeliveryException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
+import java.io.IOException;
 import java.util.concurrent.TimeoutException;
 
 /**
@@ -28,18 +26,14 @@ final class CallDeadline {
    *     succeed
    */
   static <T> T call(String name, long deadlineNanos, Call<T> call) throws DeliveryException {
-    FutureTask<T> task = new FutureTask<>(call::run);
-    Daemons.start("notice", task);
     try {
-      return task.get(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+      return new HangGuard().call(call::run, deadlineNanos);
     } catch (TimeoutException e) {
-      task.cancel(true);
       throw DeliveryException.unknown(name + " did not answer in time", e);
     } catch (InterruptedException e) {
-      task.cancel(true);
       Thread.currentThread().interrupt();
       throw DeliveryException.unknown("interrupted before " + name + " answered", e);
-    } catch (ExecutionException e) {
+    } catch (IOException e) {
       if (e.getCause() instanceof DeliveryException known) {
         throw known;
       }
