@@ -4,7 +4,6 @@ import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -57,11 +56,7 @@ public record OwnedText(String text, UserPrincipal owner) {
       throw new FileSystemException(file.toString(), null, "it is no file");
     }
     try (InputStream stream = Channels.newInputStream(folder.newByteChannel(name, READ))) {
-      byte[] bytes = stream.readNBytes(bytesMax + 1);
-      if (bytes.length > bytesMax) {
-        throw new IOException(file + " has more than " + bytesMax + " bytes");
-      }
-      return new OwnedText(new String(bytes, StandardCharsets.UTF_8), attributes.owner());
+      return new OwnedText(PrivateText.read(stream, file, bytesMax), attributes.owner());
     }
   }
 }

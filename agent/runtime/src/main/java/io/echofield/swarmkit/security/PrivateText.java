@@ -116,11 +116,15 @@ public final class PrivateText {
    */
   public static String read(Path file, int bytesMax) throws IOException {
     try (InputStream stream = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
-      byte[] bytes = stream.readNBytes(bytesMax + 1);
-      if (bytes.length > bytesMax) {
-        throw new IOException(file + " has more than " + bytesMax + " bytes");
-      }
-      return new String(bytes, StandardCharsets.UTF_8);
+      return read(stream, file, bytesMax);
     }
+  }
+
+  static String read(InputStream stream, Path file, int bytesMax) throws IOException {
+    byte[] bytes = stream.readNBytes(bytesMax + 1);
+    if (bytes.length > bytesMax) {
+      throw new IOException(file + " has more than " + bytesMax + " bytes");
+    }
+    return new String(bytes, StandardCharsets.UTF_8);
   }
 }

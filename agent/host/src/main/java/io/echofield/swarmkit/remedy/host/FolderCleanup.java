@@ -260,10 +260,7 @@ final class FolderCleanup {
 
   private void visit(SecureDirectoryStream<Path> folder, Path path, int depth) throws IOException {
     Path name = path.getFileName();
-    BasicFileAttributes attributes =
-        folder
-            .getFileAttributeView(name, BasicFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
-            .readAttributes();
+    BasicFileAttributes attributes = NeededFiles.attributes(folder, name);
     if (attributes.isDirectory()) {
       if (recursive && depth < DEPTH_MAX && device.equals(device(path))) {
         try (SecureDirectoryStream<Path> below = open(folder, path)) {

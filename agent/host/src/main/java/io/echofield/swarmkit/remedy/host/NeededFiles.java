@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.remedy.host;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -204,7 +204,7 @@ final class NeededFiles {
     }
   }
 
-  private static BasicFileAttributes attributes(SecureDirectoryStream<Path> folder, Path name)
+  static BasicFileAttributes attributes(SecureDirectoryStream<Path> folder, Path name)
       throws IOException {
     return folder
         .getFileAttributeView(name, BasicFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
@@ -212,17 +212,14 @@ final class NeededFiles {
   }
 
   private static boolean hasHead(SecureDirectoryStream<Path> folder, Path name) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(HEAD_BYTES);
+    byte[] bytes;
     try (SeekableByteChannel file =
         folder.newByteChannel(name, Set.of(StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS))) {
-      int read;
-      do {
-        read = file.read(bytes);
-      } while (read > 0 && bytes.hasRemaining());
+      bytes = Channels.newInputStream(file).readNBytes(HEAD_BYTES);
     } catch (AccessDeniedException e) {
       return false; // only its name can tell
     }
-    String head = new String(bytes.array(), StandardCharsets.ISO_8859_1);
+    String head = new String(bytes, StandardCharsets.ISO_8859_1);
     return HEADS.stream().anyMatch(known -> head.startsWith(known.getValue(), known.getKey()));
   }
 

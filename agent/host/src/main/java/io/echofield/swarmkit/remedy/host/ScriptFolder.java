@@ -3,6 +3,7 @@ package io.echofield.swarmkit.remedy.host;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.machine.FileText;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.process.Program;
@@ -11,7 +12,6 @@ import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RiskClass;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +26,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * A folder in which each executable is an action of its name, with - for _.
@@ -65,7 +64,7 @@ public record ScriptFolder(Path path) {
     List<Path> files;
     try {
       files = files();
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException e) {
       found.faults().put("", cannotRead(path));
       return found;
     }
@@ -98,7 +97,7 @@ public record ScriptFolder(Path path) {
   public Optional<Path> find(String name) {
     try {
       return files().stream().filter(file -> actionOf(file).equals(name)).findFirst();
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException e) {
       return Optional.empty();
     }
   }
@@ -107,12 +106,9 @@ public record ScriptFolder(Path path) {
     if (!path.toFile().exists()) {
       return List.of(); // the usual case, which must cost no exception
     }
-    try (Stream<Path> files = Files.list(path)) {
-      return files
-          .filter(file -> !IGNORED.matcher(file.getFileName().toString()).matches())
-          .sorted()
-          .toList();
-    }
+    return FolderListing.of(path).stream()
+        .filter(file -> !IGNORED.matcher(file.getFileName().toString()).matches())
+        .toList();
   }
 
   private boolean isOfRoot() {

@@ -10,15 +10,13 @@ import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.drop.FileNames.Batch;
 import io.echofield.swarmkit.link.drop.FileNames.Kept;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.SeekableByteChannel;
+import java.io.InputStream;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -307,24 +305,20 @@ final class PeerFolder {
       finish(name, stamp, 0, Optional.of("is larger than " + bytesMax + " bytes"));
       return Optional.empty();
     }
-    ByteBuffer buffer = ByteBuffer.allocate((int) stamp.size() + 1);
+    byte[] bytes;
     // Do not follow a symbolic link that has replaced the file since the listing.
-    try (SeekableByteChannel channel =
-        Files.newByteChannel(
-            folder.resolve(name), StandardOpenOption.READ, LinkOption.NOFOLLOW_LINKS)) {
-      while (buffer.hasRemaining() && channel.read(buffer) >= 0) {
-        // read to the end, or one byte more than the listed size
-      }
+    try (InputStream in = Files.newInputStream(folder.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+      bytes = in.readNBytes((int) stamp.size() + 1); // one more shows that it grew
     } catch (NoSuchFileException e) {
       return Optional.empty(); // its writer has just removed or replaced it
     } catch (IOException e) {
       record(name, new Progress(stamp, 0, false, Optional.of("cannot be read: " + e.getMessage())));
       return Optional.empty();
     }
-    if (buffer.position() != stamp.size() || stamp.size() == 0) {
+    if (bytes.length != stamp.size() || stamp.size() == 0) {
       return Optional.empty(); // it is changing; the next call sees another stamp
     }
-    return Optional.of(Bytes.copyOf(buffer.array(), 0, buffer.position()));
+    return Optional.of(Bytes.copyOf(bytes));
   }
 
   private static Optional<BasicFileAttributes> attributes(Path file) throws IOException {

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.machine.process;
 
+import io.echofield.swarmkit.machine.KernelFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -64,13 +64,9 @@ public final class OpenFiles {
       if (System.nanoTime() - deadlineNanos >= 0) {
         break;
       }
-      try (DirectoryStream<Path> open =
-          Files.newDirectoryStream(ProcessTable.PROC.resolve(pid + "/fd"))) {
-        for (Path file : open) {
-          use(pid, file, device).ifPresent(uses::add);
-        }
-      } catch (IOException e) {
-        // It ended, or belongs to another user. The others still count.
+      // None if it ended, or belongs to another user. The others still count.
+      for (Path file : KernelFiles.list(ProcessTable.PROC.resolve(pid + "/fd"), "*")) {
+        use(pid, file, device).ifPresent(uses::add);
       }
     }
     return uses;

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.machine.service;
 
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.process.ProcessTable;
 import io.echofield.swarmkit.machine.process.Program;
@@ -185,16 +186,11 @@ final class InitScripts implements ServiceManager {
 
   @Override
   public List<String> names(long deadlineNanos) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> scripts = Files.list(folder)) {
-      return scripts
-          .filter(Files::isRegularFile)
-          .filter(Files::isExecutable)
-          .map(script -> script.getFileName().toString())
-          .toList();
-    }
+    return FolderListing.orEmpty(folder).stream()
+        .filter(Files::isRegularFile)
+        .filter(Files::isExecutable)
+        .map(script -> script.getFileName().toString())
+        .toList();
   }
 
   @Override

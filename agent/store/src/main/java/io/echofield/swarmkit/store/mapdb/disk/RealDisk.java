@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.store.mapdb.disk;
 
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -11,7 +12,6 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The machine's file system. */
 final class RealDisk implements Disk {
@@ -75,12 +75,9 @@ final class RealDisk implements Disk {
 
   @Override
   public List<Path> list(Path folder, String suffix) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(file -> StoreFolder.name(file).endsWith(suffix)).sorted().toList();
-    }
+    return FolderListing.orEmpty(folder).stream()
+        .filter(file -> StoreFolder.name(file).endsWith(suffix))
+        .toList();
   }
 
   @Override
