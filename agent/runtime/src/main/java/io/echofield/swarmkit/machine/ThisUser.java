@@ -49,14 +49,16 @@ public final class ThisUser {
    * who started this process owns the file. Nobody logs in as the user of a service.
    */
   public static String chmod(String mode, Path file) {
-    return (isPersonAndOwns(file) ? "" : "sudo ") + "chmod " + mode + " " + ShellWord.of(file);
+    boolean isPersonAndOwns = !name().equals(OF_SERVICE) && owns(file); // sudo works for any owner
+    return (isPersonAndOwns ? "" : "sudo ") + "chmod " + mode + " " + ShellWord.of(file);
   }
 
-  private static boolean isPersonAndOwns(Path file) {
+  /** Whether a file belongs to this user; false if that cannot be found out. */
+  public static boolean owns(Path file) {
     try {
-      return !name().equals(OF_SERVICE) && Files.getOwner(file).equals(principal());
+      return Files.getOwner(file).equals(principal());
     } catch (IOException | UnsupportedOperationException e) {
-      return false; // sudo works for any owner
+      return false;
     }
   }
 

@@ -73,17 +73,9 @@ final class ScriptEnvironment {
   /** sudo may pass on the caller's home, whose files must not configure root's programs. */
   static String home(Map<String, String> own) {
     return Optional.ofNullable(own.get("HOME"))
-        .filter(home -> home.startsWith("/") && isOurs(Path.of(home)))
+        .filter(home -> home.startsWith("/") && ThisUser.owns(Path.of(home)))
         .or(() -> Optional.of(System.getProperty("user.home")).filter(home -> home.startsWith("/")))
         .orElse("/");
-  }
-
-  private static boolean isOurs(Path folder) {
-    try {
-      return Files.getOwner(folder).equals(ThisUser.principal());
-    } catch (IOException e) {
-      return false;
-    }
   }
 
   /** Whether a script finds this Java without help. An upgrade of Java may remove a named one. */

@@ -125,7 +125,7 @@ public record ScriptHome(Path account) {
   /** Returns false for a link, a mount point, or what another user has put there. */
   private static boolean move(Path from, Path to) {
     try {
-      if (Files.isSymbolicLink(from) || !Files.getOwner(from).equals(ThisUser.principal())) {
+      if (Files.isSymbolicLink(from) || !ThisUser.owns(from)) {
         return false;
       }
       Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
