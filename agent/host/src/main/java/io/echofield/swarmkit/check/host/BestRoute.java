@@ -2,9 +2,9 @@ package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.machine.process.Program;
+import io.echofield.swarmkit.machine.process.ProgramFile;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -20,8 +20,6 @@ import java.util.regex.Pattern;
  * minutes, because routing rules may change too. One thread at a time.
  */
 final class BestRoute {
-  private static final List<Path> PROGRAMS =
-      List.of(Path.of("/usr/sbin/ip"), Path.of("/sbin/ip"), Path.of("/usr/bin/ip"));
 
   private static final List<Path> TABLES =
       List.of(Path.of("/proc/net/route"), Path.of("/proc/net/ipv6_route"));
@@ -57,12 +55,11 @@ final class BestRoute {
   /** Returns empty if there is no such program, or no route. */
   private static Optional<String> ask(String to, String from, long deadlineNanos)
       throws IOException, InterruptedException {
-    Optional<Path> program = PROGRAMS.stream().filter(Files::isExecutable).findFirst();
+    Optional<String> program = ProgramFile.find("/usr/sbin/ip", "/sbin/ip", "/usr/bin/ip");
     if (program.isEmpty()) {
       return Optional.empty();
     }
-    List<String> command =
-        List.of(program.get().toString(), "-o", "route", "get", to, "from", from);
+    List<String> command = List.of(program.get(), "-o", "route", "get", to, "from", from);
     Matcher used = DEVICE.matcher(Program.run(command, deadlineNanos).output());
     return used.find() ? Optional.of(used.group(1)) : Optional.empty();
   }

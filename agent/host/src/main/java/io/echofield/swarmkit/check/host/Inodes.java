@@ -1,10 +1,11 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.machine.process.Program;
+import io.echofield.swarmkit.machine.process.ProgramFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -15,8 +16,6 @@ import java.util.regex.Pattern;
  * seldom, because a program costs more than all other checks together.
  */
 final class Inodes {
-  private static final List<Path> PROGRAMS =
-      List.of(Path.of("/usr/bin/stat"), Path.of("/bin/stat"));
   private static final Pattern COUNTS = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18})\\s*");
   private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
@@ -44,18 +43,16 @@ final class Inodes {
   }
 
   private OptionalLong ask(long deadlineNanos) throws InterruptedException {
-    for (Path program : PROGRAMS) {
-      if (Files.isExecutable(program)) {
-        try {
-          List<String> command =
-              List.of(program.toString(), "-f", "-c", "%c %d", "--", folder.toString());
-          return percent(Program.run(command, deadlineNanos).output());
-        } catch (IOException e) {
-          return OptionalLong.empty(); // the free space is enough
-        }
-      }
+    Optional<String> stat = ProgramFile.find("/usr/bin/stat", "/bin/stat");
+    if (stat.isEmpty()) {
+      return OptionalLong.empty();
     }
-    return OptionalLong.empty();
+    try {
+      List<String> command = List.of(stat.get(), "-f", "-c", "%c %d", "--", folder.toString());
+      return percent(Program.run(command, deadlineNanos).output());
+    } catch (IOException e) {
+      return OptionalLong.empty(); // the free space is enough
+    }
   }
 
   private static OptionalLong percent(String output) {

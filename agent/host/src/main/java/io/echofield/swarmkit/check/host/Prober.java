@@ -3,10 +3,9 @@ package io.echofield.swarmkit.check.host;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.process.Program;
+import io.echofield.swarmkit.machine.process.ProgramFile;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -26,9 +25,6 @@ final class Prober {
 
   private static final String NO_FILES_LEFT = "Too many open files";
   static final String NO_ECHO = "no echo";
-
-  /** Where {@code ping} is, if it is. */
-  private static final List<Path> PINGS = List.of(Path.of("/usr/bin/ping"), Path.of("/bin/ping"));
 
   /** Smallest exit code that means that a program was not started. */
   private static final int NOT_STARTED = 126;
@@ -99,7 +95,7 @@ final class Prober {
   private static List<Prober> ofHost(Target target) {
     List<Prober> askers = new ArrayList<>();
     askers.add(new Prober(target, deadline -> connect(target, USUAL_PORTS, deadline)));
-    Optional<Path> ping = PINGS.stream().filter(Files::isExecutable).findFirst();
+    Optional<String> ping = ProgramFile.find("/usr/bin/ping", "/bin/ping");
     if (target.via().isEmpty() && (ThisUser.isRoot() || ping.isEmpty())) {
       askers.add(new Prober(target, deadline -> echo(target, deadline)));
     } else {
@@ -128,10 +124,10 @@ final class Prober {
   /**
    * Java sends an echo only as root, and never through an interface that is not on the best route.
    */
-  private static void ping(Path ping, Target target, long deadlineNanos)
+  private static void ping(String ping, Target target, long deadlineNanos)
       throws IOException, InterruptedException {
     long seconds = Math.max(1, TimeUnit.MILLISECONDS.toSeconds(millis(deadlineNanos)));
-    List<String> command = new ArrayList<>(List.of(ping.toString(), "-n", "-c1", "-W" + seconds));
+    List<String> command = new ArrayList<>(List.of(ping, "-n", "-c1", "-W" + seconds));
     target.via().ifPresent(device -> command.add("-I" + device));
     command.add(target.host());
     Program.Ended ended = Program.run(command, deadlineNanos);

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.machine.network;
 
 import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.machine.process.Program;
+import io.echofield.swarmkit.machine.process.ProgramFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,9 +25,6 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
   /** Words about a route's state that {@code ip} prints but does not accept. */
   private static final Set<String> STATES =
       new TreeSet<>(List.of("linkdown", "dead", "offload", "trap", "rt_offload", "rt_trap"));
-
-  private static final List<String> PROGRAMS =
-      List.of("/usr/sbin/ip", "/sbin/ip", "/usr/bin/ip", "/bin/ip");
 
   private static final String NEXT_HOP = "nexthop";
 
@@ -79,9 +76,7 @@ record NetworkSetup(String mark, List<Route> routes, List<String> addresses) {
   }
 
   private static String program() throws IOException {
-    return PROGRAMS.stream()
-        .filter(program -> Files.isExecutable(Path.of(program)))
-        .findFirst()
+    return ProgramFile.find("/usr/sbin/ip", "/sbin/ip", "/usr/bin/ip", "/bin/ip")
         .orElseThrow(() -> new IOException("there is no program ip; install iproute2"));
   }
 

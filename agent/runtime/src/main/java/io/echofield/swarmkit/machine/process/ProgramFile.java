@@ -7,13 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Decides which files may be run: only those that no one but root and this user can change. */
 public final class ProgramFile {
   private static final int OTHERS_WRITE = 0022;
-  private static final List<Path> SETSID =
-      List.of(Path.of("/usr/bin/setsid"), Path.of("/bin/setsid"));
 
   private static final long TOOL_SECONDS_MAX = 5;
 
@@ -60,10 +60,7 @@ public final class ProgramFile {
    */
   static List<String> inOwnSession(List<String> command) {
     List<String> whole = new ArrayList<>();
-    SETSID.stream()
-        .filter(Files::isExecutable)
-        .findFirst()
-        .ifPresent(setsid -> whole.add(setsid.toString()));
+    find("/usr/bin/setsid", "/bin/setsid").ifPresent(whole::add);
     whole.addAll(command);
     return whole;
   }
@@ -95,5 +92,10 @@ public final class ProgramFile {
     } finally {
       Files.delete(probe);
     }
+  }
+
+  /** Returns the first of these places that has a program. */
+  public static Optional<String> find(String... places) {
+    return Stream.of(places).filter(place -> Files.isExecutable(Path.of(place))).findFirst();
   }
 }

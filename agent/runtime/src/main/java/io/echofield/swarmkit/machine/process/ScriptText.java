@@ -74,9 +74,7 @@ public final class ScriptText {
   }
 
   private static String setpriv() throws IOException {
-    return Stream.of("/usr/bin/setpriv", "/bin/setpriv")
-        .filter(path -> Files.isExecutable(Path.of(path)))
-        .findFirst()
+    return ProgramFile.find("/usr/bin/setpriv", "/bin/setpriv")
         .orElseThrow(
             () ->
                 new IOException(
