@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.check.HealthCheck;
-import io.echofield.swarmkit.core.health.Reading;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -28,10 +27,8 @@ public record ExtraDisk(Path folder, Optional<Boolean> mount, Limit freePct)
   public String text() {
     return folder
         + mount.map(is -> is ? ", a mount" : ", no mount").orElse("")
-        + ", degraded "
-        + Reading.decimal(freePct.degradedMilli())
-        + ", critical "
-        + Reading.decimal(freePct.criticalMilli());
+        + ", "
+        + freePct.text();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
 
 /**
  * Two thresholds of one reading, in thousandths of its unit. A value equal to a threshold counts as
@@ -26,5 +27,12 @@ public record Limit(long degradedMilli, long criticalMilli) {
       return HealthState.CRITICAL;
     }
     return milli <= degradedMilli ? HealthState.DEGRADED : HealthState.OK;
+  }
+
+  String text() {
+    return "degraded "
+        + Reading.decimal(degradedMilli)
+        + ", critical "
+        + Reading.decimal(criticalMilli);
   }
 }

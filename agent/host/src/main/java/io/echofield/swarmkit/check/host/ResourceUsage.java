@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.check.HealthCheck;
-import io.echofield.swarmkit.core.health.Reading;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -51,14 +50,7 @@ public record ResourceUsage(Resource resource, Optional<Limit> limit)
 
   @Override
   public String text() {
-    return limit
-        .map(
-            given ->
-                "degraded "
-                    + Reading.decimal(given.degradedMilli())
-                    + ", critical "
-                    + Reading.decimal(given.criticalMilli()))
-        .orElse("no limits");
+    return limit.map(Limit::text).orElse("no limits");
   }
 
   @Override
