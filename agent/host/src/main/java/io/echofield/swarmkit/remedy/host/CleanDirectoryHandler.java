@@ -110,8 +110,7 @@ public final class CleanDirectoryHandler implements RemediationHandler {
     Path folder = CleanableFolder.named(path, dataFolder, home);
     if (ProgramHandler.isAsRoot(parameters) && !folder.equals(Path.of(path))) {
       // Others could change the link.
-      throw new RemedyException(
-          OneLine.result("root follows no link to " + path + "; name " + folder));
+      throw OneLine.failure("root follows no link to " + path + "; name " + folder);
     }
     refuseWithoutDisk(Path.of(path), folder);
     NeededFiles needed = CleanableFolder.needed(path, folder, dataFolder, deadlineNanos);
@@ -121,12 +120,11 @@ public final class CleanDirectoryHandler implements RemediationHandler {
             CleanableFolder.byLink(folder, CleanableFolder::realOrNamed),
             CleanableFolder.realOrNamed(dataFolder));
     if (!dryRun && rehearsal.isPresent()) {
-      throw new RemedyException(OneLine.result("refused: " + rehearsal.get()));
+      throw OneLine.failure("refused: " + rehearsal.get());
     }
     if (olderThan > 0 && !WallTime.isPossible(clock.millis())) {
-      throw new RemedyException(
-          OneLine.result(
-              "deleted nothing in " + folder + ": the clock is not set, so no age is known"));
+      throw OneLine.failure(
+          "deleted nothing in " + folder + ": the clock is not set, so no age is known");
     }
     FolderCleanup sweep =
         new FolderCleanup(
@@ -145,7 +143,7 @@ public final class CleanDirectoryHandler implements RemediationHandler {
           e);
     }
     if (sweep.nothingWorked()) {
-      throw new RemedyException(OneLine.result(sweep.result()));
+      throw OneLine.failure(sweep.result());
     }
     if (!dryRun && !CleanableFolder.isOwn(folder, dataFolder)) {
       judge(sweep, folder, deadlineNanos);
@@ -170,8 +168,7 @@ public final class CleanDirectoryHandler implements RemediationHandler {
   private void refuseWithoutDisk(Path path, Path folder) throws RemedyException {
     Optional<Path> missing = mounts.missing(path).or(() -> mounts.missing(folder));
     if (missing.isPresent()) {
-      throw new RemedyException(
-          OneLine.result("refused to clean " + path + ": " + missing.get() + " is not mounted"));
+      throw OneLine.failure("refused to clean " + path + ": " + missing.get() + " is not mounted");
     }
   }
 
@@ -188,12 +185,11 @@ public final class CleanDirectoryHandler implements RemediationHandler {
               .map(text -> "; " + text)
               .orElse("");
       String nothing = sweep.keptWritten() ? "nothing to delete in " : "nothing old enough in ";
-      throw new RemedyException(OneLine.result(nothing + folder + ", " + sweep.kept() + why));
+      throw OneLine.failure(nothing + folder + ", " + sweep.kept() + why);
     }
     if (holder.isPresent() && holder.get().bytes() > sweep.bytes() / 2) {
-      throw new RemedyException(
-          OneLine.result(
-              sweep.result() + ", but the space did not come back: " + holder.get().text()));
+      throw OneLine.failure(
+          sweep.result() + ", but the space did not come back: " + holder.get().text());
     }
   }
 

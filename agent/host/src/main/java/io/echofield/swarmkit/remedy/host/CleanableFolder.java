@@ -224,6 +224,6 @@ public final class CleanableFolder {
   }
 
   private static RemedyException refused(String text, String why) {
-    return new RemedyException(OneLine.result("refused to clean " + text + ": " + why));
+    return OneLine.failure("refused to clean " + text + ": " + why);
   }
 }

@@ -112,7 +112,7 @@ public final class NotifyHandler implements RemediationHandler {
     }
     String but = String.join("; ", faults);
     if (!faults.isEmpty() && !taken) {
-      throw new RemedyException(OneLine.result("logged, but " + but));
+      throw OneLine.failure("logged, but " + but);
     }
     // Report success if one destination has it: a retry would repeat the notice there.
     return OneLine.result("notified: " + text + (faults.isEmpty() ? "" : "; but " + but));

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.core.id.Utf8;
+import io.echofield.swarmkit.remedy.RemedyException;
 
 /** Shortens any text to one line for the log or a task's result. */
 public final class OneLine {
@@ -19,5 +20,10 @@ public final class OneLine {
 
   static String result(String text) {
     return of(text, RESULT_BYTES_MAX);
+  }
+
+  /** Returns a failure whose message fits into a task's result. */
+  static RemedyException failure(String text) {
+    return new RemedyException(result(text));
   }
 }

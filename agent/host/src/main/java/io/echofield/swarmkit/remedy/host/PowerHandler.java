@@ -63,12 +63,11 @@ public final class PowerHandler implements RemediationHandler {
     Program.Ended ended =
         MachineCall.within(deadlineNanos, end -> Program.launchScriptAndRead(command, end));
     if (ended.late() || ended.exit() != 0) {
-      throw new RemedyException(
-          OneLine.result(
-              text
-                  + (ended.late()
-                      ? " did not end in time"
-                      : " failed, exit code " + ended.exit() + ": " + ended.output().strip())));
+      throw OneLine.failure(
+          text
+              + (ended.late()
+                  ? " did not end in time"
+                  : " failed, exit code " + ended.exit() + ": " + ended.output().strip()));
     }
     return OneLine.result("asked for " + word + " by " + text);
   }

@@ -37,9 +37,8 @@ public final class ProgramHandler implements RemediationHandler {
       values.remove(AS);
     }
     if (!values.keySet().equals(line.places())) {
-      throw new RemedyException(
-          OneLine.result(
-              "the command needs the parameters " + line.places() + " but has " + values.keySet()));
+      throw OneLine.failure(
+          "the command needs the parameters " + line.places() + " but has " + values.keySet());
     }
     List<String> words = line.with(values);
     if (asRoot) {
@@ -92,12 +91,10 @@ public final class ProgramHandler implements RemediationHandler {
     String last = ended.lastLine().isEmpty() ? "" : ": " + ended.lastLine();
     if (ended.late()) {
       String hint = daemon ? "; it must start its daemon in the background, and end" : "";
-      throw new RemedyException(
-          OneLine.result(program + " did not end in time and was killed" + hint + last));
+      throw OneLine.failure(program + " did not end in time and was killed" + hint + last);
     }
     if (ended.exit() != 0) {
-      throw new RemedyException(
-          OneLine.result(program + " failed with exit code " + ended.exit() + last));
+      throw OneLine.failure(program + " failed with exit code " + ended.exit() + last);
     }
     String strays =
         ended.strays() == 0
