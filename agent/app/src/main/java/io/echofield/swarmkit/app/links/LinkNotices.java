@@ -4,7 +4,6 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.mqtt.MqttLink;
 import io.echofield.swarmkit.notice.DeliveryException;
-import io.echofield.swarmkit.remedy.NoticePublisher;
 import io.echofield.swarmkit.remedy.NoticeTopic;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.nio.charset.StandardCharsets;
@@ -22,11 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Publishes notices over the MQTT links of a node. Any thread. */
-public final class LinkNotices implements NoticePublisher {
+public final class LinkNotices {
   private static final Logger LOG = LoggerFactory.getLogger(LinkNotices.class);
-
-  /** Time limit for all brokers together, the same as for a webhook. */
-  private static final long ANSWER_SECONDS_MAX = 10;
 
   /** For notices that are sent again if no broker answers. */
   private static final long QUEUED_ANSWER_SECONDS_MAX = 60;
@@ -46,20 +42,7 @@ public final class LinkNotices implements NoticePublisher {
     links.removeIf(link -> link.name().equals(gone));
   }
 
-  @Override
-  public void publish(String topic, String json, long deadlineNanos) throws RemedyException {
-    publishUntil(topic, json, end(deadlineNanos, ANSWER_SECONDS_MAX));
-  }
-
-  private static long end(long deadlineNanos, long secondsMax) {
-    return Math.min(deadlineNanos, System.nanoTime() + TimeUnit.SECONDS.toNanos(secondsMax));
-  }
-
   private void publishUntil(String topic, String json, long end) throws RemedyException {
-    Optional<String> illegal = NoticeTopic.fault(topic, topicRoot);
-    if (illegal.isPresent()) {
-      throw new RemedyException("topic " + topic + " " + illegal.get());
-    }
     Bytes payload = Bytes.copyOf(json.getBytes(StandardCharsets.UTF_8));
     Map<LinkName, Future<Optional<String>>> answers = new TreeMap<>();
     links.forEach(link -> answers.put(link.name(), link.publish(topic, payload)));
@@ -80,13 +63,18 @@ public final class LinkNotices implements NoticePublisher {
     }
   }
 
-  /** As {@link #publish}, for notices that are kept if no broker takes them now. */
+  /**
+   * Publishes JSON once, not retained, on every broker. Returns when all have answered, or at the
+   * deadline.
+   */
   public void publishText(String topic, String json, long deadlineNanos) throws DeliveryException {
     Optional<String> illegal = NoticeTopic.fault(topic, topicRoot);
     if (illegal.isPresent()) {
       throw new DeliveryException("topic " + topic + " " + illegal.get(), true, null);
     }
-    long end = end(deadlineNanos, QUEUED_ANSWER_SECONDS_MAX);
+    long end =
+        Math.min(
+            deadlineNanos, System.nanoTime() + TimeUnit.SECONDS.toNanos(QUEUED_ANSWER_SECONDS_MAX));
     try {
       publishUntil(topic, json, end);
     } catch (RemedyException e) {
