@@ -39,7 +39,7 @@ public final class NodeDriver {
 
   // fixed
   private final NodeId name;
-  private final StoreGuard store;
+  private final NodeStore store;
   private final Inbox inbox = new Inbox();
   private final PendingFutures promises = new PendingFutures();
   private final NodeLinks links;
@@ -71,11 +71,12 @@ public final class NodeDriver {
       FrameInterceptor interceptor,
       Optional<AfterCommitHook> hook) {
     this.name = name;
-    this.store = new StoreGuard(store);
+    this.store = store;
     hook.ifPresent(companions::add);
     this.links = new NodeLinks(name, links, inbox, healthText, enrolment, interceptor);
     this.loop =
-        new CommitLoop(this.store, keeper, factory, this.links, jobs, clocks, this::attend, inbox);
+        new CommitLoop(
+            new StoreGuard(store), keeper, factory, this.links, jobs, clocks, this::attend, inbox);
   }
 
   private long attend(SwarmNode node, Now now) {

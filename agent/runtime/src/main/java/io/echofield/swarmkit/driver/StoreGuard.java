@@ -115,16 +115,6 @@ final class StoreGuard {
     return new StoreRefusedException(reason, why.reason());
   }
 
-  /** See {@link NodeStore#notices}. */
-  List<String> notices() {
-    return store.notices();
-  }
-
-  /** See {@link NodeStore#compact}. */
-  NodeStore.Compacted compact() throws StoreException {
-    return store.compact();
-  }
-
   /**
    * Makes the first writes of a session durable, without which the node cannot run.
    *
