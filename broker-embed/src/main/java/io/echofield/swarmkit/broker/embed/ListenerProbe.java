@@ -2,11 +2,11 @@ package io.echofield.swarmkit.broker.embed;
 
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerException.Reason;
-import java.io.ByteArrayOutputStream;
-import java.io.DataOutputStream;
+import io.echofield.swarmkit.broker.ProbePackets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -20,9 +20,6 @@ import java.util.concurrent.TimeUnit;
  */
 final class ListenerProbe {
   private static final int WAIT_MILLIS_MAX = 5_000;
-  private static final int CONNECT = 0x10;
-  private static final int MQTT_3_1_1 = 4;
-  private static final int CLEAN_SESSION_WITH_USER_NAME = 0x82;
   private static final int KEEP_ALIVE_SECONDS = 10;
 
   /** Neither the name of a node nor of a tool. */
@@ -46,7 +43,8 @@ final class ListenerProbe {
   void requireOwn(InetSocketAddress listener) throws BrokerException {
     try (Socket socket = new Socket()) {
       socket.connect(listener, WAIT_MILLIS_MAX);
-      socket.getOutputStream().write(packet());
+      byte[] connect = ProbePackets.connect(clientId, Optional.of(USER_NAME), KEEP_ALIVE_SECONDS);
+      socket.getOutputStream().write(connect);
       if (arrived.await(WAIT_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
         return;
       }
@@ -57,23 +55,6 @@ final class ListenerProbe {
       Thread.currentThread().interrupt();
       throw new BrokerException(Reason.FAILED, "interrupted while the broker started", e);
     }
-  }
-
-  private byte[] packet() throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (DataOutputStream body = new DataOutputStream(bytes)) {
-      body.writeUTF("MQTT");
-      body.writeByte(MQTT_3_1_1);
-      body.writeByte(CLEAN_SESSION_WITH_USER_NAME);
-      body.writeShort(KEEP_ALIVE_SECONDS);
-      body.writeUTF(clientId);
-      body.writeUTF(USER_NAME);
-    }
-    ByteArrayOutputStream packet = new ByteArrayOutputStream();
-    packet.write(CONNECT);
-    packet.write(bytes.size());
-    packet.writeBytes(bytes.toByteArray());
-    return packet.toByteArray();
   }
 
   private static BrokerException taken(InetSocketAddress listener, Throwable cause) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link.nearby;
 
 import static java.util.concurrent.CompletableFuture.delayedExecutor;
 
+import io.echofield.swarmkit.broker.ProbePackets;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.machine.network.Sockets;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.HexFormat;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +39,6 @@ public final class BeaconProbe {
 
   private static final int CONNECT_MILLIS_MAX = 1_500;
   private static final int HANDSHAKE_MILLIS_MAX = 5_000;
-  private static final int CONNECT = 0x10;
   private static final int CONNACK = 0x20;
   private static final int PUBLISH = 0x30;
   private static final int SUBSCRIBE = 0x82;
@@ -89,7 +90,7 @@ public final class BeaconProbe {
       socket.connect(new InetSocketAddress(address, port), CONNECT_MILLIS_MAX);
       DataOutputStream out = new DataOutputStream(socket.getOutputStream());
       DataInputStream in = new DataInputStream(socket.getInputStream());
-      out.write(packet(CONNECT, connect()));
+      out.write(connect());
       for (int i = 0; i < PACKETS_MAX; i++) {
         socket.setSoTimeout(Sockets.millisLeft(end));
         int kind = in.readUnsignedByte();
@@ -98,9 +99,9 @@ public final class BeaconProbe {
           if (body.length != 2 || body[1] != 0) {
             return false;
           }
-          out.write(packet(SUBSCRIBE, subscribe(filter)));
+          out.write(ProbePackets.packet(SUBSCRIBE, subscribe(filter)));
         } else if ((kind & 0xF0) == PUBLISH && wanted.test(payload(kind, body))) {
-          out.write(packet(DISCONNECT, new byte[0]));
+          out.write(ProbePackets.packet(DISCONNECT, new byte[0]));
           return true;
         }
       }
@@ -111,14 +112,9 @@ public final class BeaconProbe {
   }
 
   private static byte[] connect() throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    DataOutputStream out = new DataOutputStream(bytes);
-    out.writeUTF("MQTT");
-    out.writeByte(4); // version 3.1.1
-    out.writeByte(2); // a clean session, neither user nor password nor will
-    out.writeShort((int) TimeUnit.MILLISECONDS.toSeconds(2 * LISTEN_MILLIS_MAX));
-    out.writeUTF("probe-" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt()));
-    return bytes.toByteArray();
+    String clientId = "probe-" + HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextInt());
+    int keepAliveSeconds = (int) TimeUnit.MILLISECONDS.toSeconds(2 * LISTEN_MILLIS_MAX);
+    return ProbePackets.connect(clientId, Optional.empty(), keepAliveSeconds);
   }
 
   private static byte[] subscribe(String filter) throws IOException {
@@ -128,15 +124,6 @@ public final class BeaconProbe {
     out.writeUTF(filter);
     out.writeByte(0);
     return bytes.toByteArray();
-  }
-
-  /** Builds a packet. The bodies used here have fewer than 128 bytes. */
-  private static byte[] packet(int kind, byte[] body) {
-    byte[] packet = new byte[2 + body.length];
-    packet[0] = (byte) kind;
-    packet[1] = (byte) body.length;
-    System.arraycopy(body, 0, packet, 2, body.length);
-    return packet;
   }
 
   /**
