@@ -3,6 +3,7 @@ package io.echofield.swarmkit.check.host;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.machine.ExceptionCauses;
 import io.echofield.swarmkit.machine.network.Sockets;
+import io.echofield.swarmkit.web.HttpText;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -69,13 +70,10 @@ final class HttpProbe {
   }
 
   private static String request(Target target) {
-    String host = target.host().contains(":") ? "[" + target.host() + "]" : target.host();
     return "GET "
         + target.path()
         + " HTTP/1.1\r\nHost: "
-        + host
-        + ":"
-        + target.port()
+        + HttpText.hostPort(target.host(), target.port())
         + "\r\nUser-Agent: echofield\r\nAccept: */*\r\nConnection: close\r\n\r\n";
   }
 

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.notice.host;
 import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.web.HttpText;
 import java.net.URI;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,7 +25,7 @@ record NtfySender(WebClient web) implements DeliveryService {
     if (to.options().containsKey("token")) {
       headers.put("Authorization", "Bearer " + to.options().get("token"));
     } else if (!to.user().isEmpty() || !to.password().isEmpty()) {
-      headers.put("Authorization", WebClient.basic(to.user(), to.password()));
+      headers.put("Authorization", HttpText.basicLogin(to.user(), to.password()));
     }
     int priority = notice.urgent() ? URGENT : USUAL;
     String topic = "{\"topic\":\"" + to.path() + "\",\"priority\":" + priority;

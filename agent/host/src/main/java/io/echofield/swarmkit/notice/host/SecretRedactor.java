@@ -3,7 +3,7 @@ package io.echofield.swarmkit.notice.host;
 import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.Address.Service;
 import io.echofield.swarmkit.notice.NoticeText;
-import java.net.URLDecoder;
+import io.echofield.swarmkit.web.HttpText;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Collection;
@@ -74,21 +74,13 @@ final class SecretRedactor {
     for (String part : own.split("[/?&=#@:,]", -1)) {
       if (!OPTIONS.contains(part) && (!isWebhook || !WORD.matcher(part).matches())) {
         secrets.add(part);
-        secrets.add(decoded(part));
+        secrets.add(HttpText.decoded(part));
       }
     }
   }
 
   private static String base64(String text) {
     return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static String decoded(String part) {
-    try {
-      return URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
-      return part;
-    }
   }
 
   /** Returns a server's response as one line, with dots in place of secrets and mail addresses. */

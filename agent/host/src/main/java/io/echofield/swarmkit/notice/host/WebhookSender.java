@@ -4,6 +4,7 @@ import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.web.HttpText;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;
@@ -27,7 +28,7 @@ record WebhookSender(WebClient web, Destination form) implements DeliveryService
           Template.fill(resolved(header.getValue()), Template.Form.HEADER, notice));
     }
     if (!to.user().isEmpty() || !to.password().isEmpty()) {
-      headers.putIfAbsent("Authorization", WebClient.basic(to.user(), to.password()));
+      headers.putIfAbsent("Authorization", HttpText.basicLogin(to.user(), to.password()));
     }
     String method = form.method().isEmpty() ? "POST" : form.method();
     String body = "";

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.link.http.HttpWire.Code;
 import io.echofield.swarmkit.link.proxy.ClientProxies;
 import io.echofield.swarmkit.link.proxy.ProxyException;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
+import io.echofield.swarmkit.web.HttpText;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -14,9 +15,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -277,7 +276,6 @@ final class HttpClientCalls {
   }
 
   private static String basic(HttpLinkSettings.Account account) {
-    String both = account.userName() + ":" + new String(account.password().get());
-    return "Basic " + Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8));
+    return HttpText.basicLogin(account.userName(), new String(account.password().get()));
   }
 }

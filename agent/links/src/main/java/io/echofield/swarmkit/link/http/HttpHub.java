@@ -15,6 +15,7 @@ import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.RecordingLink;
 import io.echofield.swarmkit.link.http.HubAuthenticator.Rank;
 import io.echofield.swarmkit.web.HttpPort;
+import io.echofield.swarmkit.web.HttpText;
 import io.echofield.swarmkit.wire.EnrolWire;
 import io.echofield.swarmkit.wire.FrameCipher;
 import java.io.IOException;
@@ -93,8 +94,8 @@ public final class HttpHub extends RecordingLink {
   }
 
   private static String address(HubSettings settings) {
-    String host = settings.host().contains(":") ? "[" + settings.host() + "]" : settings.host();
-    return (settings.tls().isPresent() ? "https://" : "http://") + host + ":" + settings.port();
+    String scheme = settings.tls().isPresent() ? "https://" : "http://";
+    return scheme + HttpText.hostPort(settings.host(), settings.port());
   }
 
   @Override

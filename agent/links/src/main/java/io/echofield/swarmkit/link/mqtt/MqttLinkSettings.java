@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.web.HttpText;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
@@ -101,7 +102,7 @@ public record MqttLinkSettings(
 
     /** {@code host:port}, an IPv6 address in brackets. */
     String text() {
-      return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+      return HttpText.hostPort(host, port);
     }
   }
 

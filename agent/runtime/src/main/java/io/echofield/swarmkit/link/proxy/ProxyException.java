@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link.proxy;
 
 import static io.echofield.swarmkit.machine.ExceptionCauses.has;
 
+import io.echofield.swarmkit.web.HttpText;
 import io.echofield.swarmkit.web.LoginPage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -135,7 +136,7 @@ public final class ProxyException extends IOException {
 
   /** The proxy answered late, or not as one. */
   static ProxyException unanswered(ProxyServer proxy, String host, int port, IOException e) {
-    String target = ProxyServer.hostPort(host, port);
+    String target = HttpText.hostPort(host, port);
     return e instanceof SocketTimeoutException
         ? new ProxyException(
             proxy,
@@ -158,7 +159,7 @@ public final class ProxyException extends IOException {
    */
   static ProxyException refused(ProxyServer proxy, int status, String host, int port) {
     String name = "the proxy " + proxy.address();
-    String target = ProxyServer.hostPort(host, port);
+    String target = HttpText.hostPort(host, port);
     String shown = proxy.kind() == ProxyServer.Kind.HTTP ? " (status " + status + ")" : "";
     if (status == ClientProxies.LOGIN_WANTED || status == ClientProxies.LOGIN_REFUSED) {
       return proxy.userName().isEmpty()

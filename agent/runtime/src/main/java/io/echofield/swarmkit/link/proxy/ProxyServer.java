@@ -1,9 +1,7 @@
 package io.echofield.swarmkit.link.proxy;
 
 import io.echofield.swarmkit.core.id.Decoded;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import io.echofield.swarmkit.web.HttpText;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -75,8 +73,8 @@ public record ProxyServer(
             kind,
             form.group(3).replaceAll("[\\[\\]]", ""),
             port,
-            decoded(login[0]),
-            login.length == 1 ? "" : decoded(login[1]),
+            HttpText.decoded(login[0]),
+            login.length == 1 ? "" : HttpText.decoded(login[1]),
             variable));
   }
 
@@ -100,30 +98,17 @@ public record ProxyServer(
 
   /** Returns the login as HTTP has it. */
   String basicLogin() {
-    String both = userName + ":" + password;
-    return "Basic " + Base64.getEncoder().encodeToString(both.getBytes(StandardCharsets.UTF_8));
+    return HttpText.basicLogin(userName, password);
   }
 
   /** {@code host:port}, an IPv6 address in brackets. */
   public String address() {
-    return hostPort(host, port);
-  }
-
-  static String hostPort(String host, int port) {
-    return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
+    return HttpText.hostPort(host, port);
   }
 
   /** Returns the URL of the proxy, without a password. */
   @Override
   public String toString() {
     return kind.scheme + "://" + (userName.isEmpty() ? "" : userName + "@") + address();
-  }
-
-  private static String decoded(String text) {
-    try {
-      return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
-    } catch (IllegalArgumentException e) {
-      return text; // a lone %
-    }
   }
 }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.link.proxy;
 
 import io.echofield.swarmkit.machine.network.Sockets;
+import io.echofield.swarmkit.web.HttpText;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -63,7 +64,7 @@ public final class Tunnel {
   }
 
   private void http(String host, int port) throws IOException {
-    String target = ProxyServer.hostPort(host, port);
+    String target = HttpText.hostPort(host, port);
     String request =
         "CONNECT "
             + target

@@ -1,0 +1,30 @@
+package io.echofield.swarmkit.web;
+
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+
+/** Writes and reads the parts of URLs and headers. */
+public final class HttpText {
+  private HttpText() {}
+
+  /** Returns HOST:PORT, with brackets around an IPv6 address. */
+  public static String hostPort(String host, int port) {
+    return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+  }
+
+  /** Returns the value of the header for a user with a password. */
+  public static String basicLogin(String user, String password) {
+    byte[] both = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
+    return "Basic " + Base64.getEncoder().encodeToString(both);
+  }
+
+  /** Decodes per cent signs only: a plus is a plus. A text with a lone % stays as it is. */
+  public static String decoded(String text) {
+    try {
+      return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
+    } catch (IllegalArgumentException e) {
+      return text;
+    }
+  }
+}
