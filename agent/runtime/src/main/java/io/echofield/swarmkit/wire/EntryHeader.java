@@ -57,9 +57,7 @@ record EntryHeader(LogId log, long seq, int bytes) {
             && canonical[1] == Author.BYTES
             && canonical[EPOCH_AT] == EPOCH_TAG
             && canonical[SEQ_AT] == SEQ_TAG;
-    if (!shaped) {
-      throw new InvalidBytes("header malformed");
-    }
+    Limits.require(shaped, "header malformed");
     Author author = new Author(Bytes.copyOf(canonical, 2, EPOCH_AT));
     int epoch = 0;
     for (int i = 3; i >= 0; i--) {
@@ -91,9 +89,7 @@ record EntryHeader(LogId log, long seq, int bytes) {
       byte next = canonical[SEQ_AT + 1 + i];
       seq |= (long) (next & 0x7f) << (7 * i);
       if (next >= 0) {
-        if (next == 0 || seq > Entry.SEQ_MAX) {
-          throw new InvalidBytes("seq out of range");
-        }
+        Limits.require(next != 0 && seq <= Entry.SEQ_MAX, "seq out of range");
         return new EntryHeader(log, seq, SEQ_AT + 2 + i);
       }
     }

@@ -14,7 +14,6 @@ import io.echofield.swarmkit.wire.MessageShape.Field;
  */
 final class StrictSyntax {
   private static final int VARINT_BYTES_MAX = 10;
-  private static final long UINT32_MAX = 0xffff_ffffL;
 
   private final byte[] bytes;
   private int at;
@@ -39,19 +38,13 @@ final class StrictSyntax {
     while (at < end) {
       long tag = varint(end);
       int number = (int) (tag >>> 3);
-      Field field = tag > UINT32_MAX ? null : type.fields().get(number);
-      if (field == null) {
-        throw new InvalidBytes("unknown body or field");
-      }
+      Field field = tag > Limits.UINT32_MAX ? null : type.fields().get(number);
+      Limits.require(field != null, "unknown body or field");
       long bit = bit(number);
-      if ((fields & bit) != 0 && !field.recurs()) {
-        throw new InvalidBytes("a field comes twice");
-      }
+      Limits.require((fields & bit) == 0 || field.recurs(), "a field comes twice");
       fields |= bit;
       if (field.use() == MessageShape.Use.CHOICE) {
-        if (chosen) {
-          throw new InvalidBytes("two fields of one choice");
-        }
+        Limits.require(!chosen, "two fields of one choice");
         chosen = true;
       }
       value(field, (int) tag & 7, end);
@@ -69,28 +62,21 @@ final class StrictSyntax {
   private void value(Field field, int wireType, int end) throws InvalidBytes {
     boolean packed = field.isPacked();
     int expected = packed ? WireFormat.WIRETYPE_LENGTH_DELIMITED : field.type().wireType;
-    if (wireType != expected) {
-      throw new InvalidBytes("wrong wire type");
-    }
+    Limits.require(wireType == expected, "wrong wire type");
     switch (wireType) {
       case WireFormat.WIRETYPE_LENGTH_DELIMITED -> delimited(field, packed, end);
       default -> {
         boolean zero = element(field, end);
-        if (zero && !field.hasPresence()) {
-          throw new InvalidBytes("default value written out");
-        }
+        Limits.require(!zero || field.hasPresence(), "default value written out");
       }
     }
   }
 
   private void delimited(Field field, boolean packed, int end) throws InvalidBytes {
     long length = varint(end);
-    if (length < 0 || length > end - at) {
-      throw new InvalidBytes("cut short");
-    }
-    if (length == 0 && !field.hasPresence() && !field.recurs()) {
-      throw new InvalidBytes("default value written out");
-    }
+    Limits.require(length >= 0 && length <= end - at, "cut short");
+    Limits.require(
+        length > 0 || field.hasPresence() || field.recurs(), "default value written out");
     int inner = at + (int) length;
     if (packed) {
       while (at < inner) {
@@ -113,22 +99,18 @@ final class StrictSyntax {
     boolean inRange =
         switch (field.type()) {
           case BOOL -> value == 0 || value == 1;
-          case UINT32 -> value >= 0 && value <= UINT32_MAX;
+          case UINT32 -> value >= 0 && value <= Limits.UINT32_MAX;
           case ENUM -> value >= 0 && value <= Integer.MAX_VALUE;
           default -> true;
         };
-    if (!inRange) {
-      throw new InvalidBytes("number beyond its type");
-    }
+    Limits.require(inRange, "number beyond its type");
     return value == 0;
   }
 
   private long varint(int end) throws InvalidBytes {
     long value = 0;
     for (int i = 0; i < VARINT_BYTES_MAX; i++) {
-      if (at >= end) {
-        throw new InvalidBytes("cut short");
-      }
+      Limits.require(at < end, "cut short");
       byte next = bytes[at++];
       value |= (long) (next & 0x7f) << (7 * i);
       if (next >= 0) {
@@ -142,9 +124,7 @@ final class StrictSyntax {
   }
 
   private boolean fixed(int count, int end) throws InvalidBytes {
-    if (count > end - at) {
-      throw new InvalidBytes("cut short");
-    }
+    Limits.require(count <= end - at, "cut short");
     boolean zero = true;
     for (int i = 0; i < count; i++) {
       zero &= bytes[at++] == 0;
