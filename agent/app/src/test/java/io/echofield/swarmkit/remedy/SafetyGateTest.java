@@ -27,6 +27,7 @@ import io.echofield.swarmkit.core.node.context.ExecutionGate.Verdict;
 import io.echofield.swarmkit.core.node.context.ExecutionGate.Wait;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.fixtures.TestGates;
 import io.echofield.swarmkit.remedy.SafetyGate.Situation;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.testing.Shows;
@@ -52,10 +53,9 @@ class SafetyGateTest {
   private static final Ed25519Signer SELF = Ed25519Signer.generate(new Random(1));
   private static final Ed25519Signer OTHER = Ed25519Signer.generate(new Random(2));
   private static final Situation AUTO =
-      new Situation(RemedyMode.AUTO, FromMembers.REPAIRS, false, true);
+      TestGates.situation(RemedyMode.AUTO, FromMembers.REPAIRS, false, true);
 
-  private final SafetyGate gate =
-      new SafetyGate(catalog(), new PrecautionPolicy(new TreeMap<>()), DryRuns.NONE, () -> AUTO);
+  private final SafetyGate gate = TestGates.gate(catalog(), TestGates.NO_DRY_RUNS, () -> AUTO);
   private final People closed = new People(false);
 
   @ParameterizedTest(name = "own {0} in mode {1} -> {2}")
@@ -71,7 +71,7 @@ class SafetyGateTest {
   })
   @Shows("K-3")
   void theModeDecidesHowFarAnActionGoes(String action, RemedyMode mode, String expected) {
-    Situation situation = new Situation(mode, FromMembers.NONE, false, true);
+    Situation situation = TestGates.situation(mode, FromMembers.NONE, false, true);
     assertThat(judge(task(action, SELF), situation)).isEqualTo(expected);
   }
 
@@ -104,7 +104,7 @@ class SafetyGateTest {
     }
     closed.add("other", OTHER, capabilities.toArray(Capability[]::new));
     String verdict =
-        judge(task(action, OTHER), new Situation(mode, setting, false, true))
+        judge(task(action, OTHER), TestGates.situation(mode, setting, false, true))
             .replaceFirst(
                 "refuse: the setting accept.from_members is "
                     + setting.word()
@@ -117,7 +117,7 @@ class SafetyGateTest {
   @Test
   @Shows("K-3")
   void approvalLetsATaskRun() {
-    Situation approve = new Situation(RemedyMode.APPROVE, FromMembers.NONE, false, true);
+    Situation approve = TestGates.situation(RemedyMode.APPROVE, FromMembers.NONE, false, true);
     TaskView task = task("clean-own-temp", SELF);
     assertThat(judge(view(task, task.specEntry(), task.spec(), true), approve)).isEqualTo("run");
   }
@@ -150,7 +150,7 @@ class SafetyGateTest {
     assertThat(judge(view(own, edit, own.spec(), false), AUTO)).endsWith(".. is not a member");
     closed.add("other", OTHER, Capability.R1);
     assertThat(judge(view(own, edit, own.spec(), false), AUTO)).isEqualTo("run");
-    Situation localOnly = new Situation(RemedyMode.AUTO, FromMembers.HARMLESS, false, true);
+    Situation localOnly = TestGates.situation(RemedyMode.AUTO, FromMembers.HARMLESS, false, true);
     assertThat(judge(view(own, edit, own.spec(), false), localOnly))
         .startsWith("refuse: the setting accept.from_members is harmless");
   }
@@ -192,7 +192,7 @@ class SafetyGateTest {
     TaskView task = task("notify", SELF, until);
     assertThat(judge(task, AUTO, closed, NOW)).isEqualTo("run");
     assertThat(judge(task, AUTO, closed, NOW + 1_000)).isEqualTo("refuse: expired");
-    Situation unsure = new Situation(RemedyMode.AUTO, FromMembers.REPAIRS, false, false);
+    Situation unsure = TestGates.situation(RemedyMode.AUTO, FromMembers.REPAIRS, false, false);
     assertThat(judge(task, unsure, closed, NOW + 1_000)).isEqualTo("wait-clock");
     assertThat(judge(task("notify", SELF), unsure)).isEqualTo("run");
     assertThat(judge(task("restart", SELF), unsure)).isEqualTo("run");
@@ -211,7 +211,7 @@ class SafetyGateTest {
             true,
             restarts -> Optional.empty());
     assertThat(judge(task("notify", SELF), stopped)).isEqualTo("wait-node-paused");
-    Situation busy = new Situation(RemedyMode.AUTO, FromMembers.REPAIRS, true, true);
+    Situation busy = TestGates.situation(RemedyMode.AUTO, FromMembers.REPAIRS, true, true);
     assertThat(judge(task("clean-own-temp", SELF), busy)).isEqualTo("wait-other-action");
   }
 
@@ -252,8 +252,7 @@ class SafetyGateTest {
           }
         };
     AtomicReference<Situation> now = new AtomicReference<>(AUTO);
-    SafetyGate strict =
-        new SafetyGate(catalog(), new PrecautionPolicy(new TreeMap<>()), ofNewRule, now::get);
+    SafetyGate strict = TestGates.gate(catalog(), ofNewRule, now::get);
     ActionName clean = new ActionName("clean-own-temp");
     assertThat(strict.judge(step("new", clean), SELF.author(), closed, NOW))
         .isEqualTo(new Run(parameters(clean), true));
@@ -265,7 +264,7 @@ class SafetyGateTest {
         .contains(WaitCode.DRY_RUN_UNCONFIRMED.reason().with("text", "not sure"));
     assertThat(strict.judge(step("old", new ActionName("restart")), SELF.author(), closed, NOW))
         .isEqualTo(new Run(new TreeMap<>(), true));
-    now.set(new Situation(RemedyMode.OFF, FromMembers.NONE, false, true));
+    now.set(TestGates.situation(RemedyMode.OFF, FromMembers.NONE, false, true));
     assertThat(strict.judge(step("new", clean), SELF.author(), closed, NOW))
         .isInstanceOf(Wait.class);
   }

@@ -5,20 +5,6 @@ import java.util.SortedMap;
 
 /** Decides which rules and actions are dry runs. Any thread. */
 public interface DryRuns {
-  /** All rules have the mode of their node, and no action needs a confirmation. */
-  DryRuns NONE =
-      new DryRuns() {
-        @Override
-        public Optional<RemedyMode> mode(String rule) {
-          return Optional.empty();
-        }
-
-        @Override
-        public Optional<String> unconfirmed(Action action, SortedMap<String, String> parameters) {
-          return Optional.empty();
-        }
-      };
-
   /** Returns the mode of one rule; empty if it has that of its node. */
   Optional<RemedyMode> mode(String rule);
 

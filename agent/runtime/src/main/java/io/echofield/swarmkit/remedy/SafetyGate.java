@@ -63,16 +63,8 @@ public final class SafetyGate implements ExecutionGate {
   /**
    * @param policy decides which precautions apply to an action
    * @param situation called once for each decision, on the node's thread; must not block
+   * @param scripts knows which scripts may still arrive, with or after the orders that name them
    */
-  public SafetyGate(
-      ActionCatalog catalog,
-      PrecautionPolicy policy,
-      DryRuns rehearsals,
-      Supplier<Situation> situation) {
-    this(catalog, policy, rehearsals, situation, (task, order) -> Optional.empty());
-  }
-
-  /** For a node whose scripts may arrive with or after the orders that name them. */
   public SafetyGate(
       ActionCatalog catalog,
       PrecautionPolicy policy,
@@ -104,11 +96,6 @@ public final class SafetyGate implements ExecutionGate {
       boolean busy,
       boolean clockTrusted,
       Machine machine) {
-    /** A node that is not paused, on a machine that is not busy with anything else. */
-    public Situation(RemedyMode mode, FromMembers fromMembers, boolean busy, boolean clockTrusted) {
-      this(mode, fromMembers, Optional.empty(), busy, clockTrusted, restarts -> Optional.empty());
-    }
-
     private Situation forAction(boolean order) {
       return order && mode == RemedyMode.DRY_RUN ? in(RemedyMode.AUTO) : this;
     }

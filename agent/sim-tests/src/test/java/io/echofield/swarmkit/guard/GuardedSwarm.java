@@ -17,6 +17,7 @@ import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.fixtures.TestGates;
 import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
@@ -24,9 +25,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.remedy.ActionCatalog;
-import io.echofield.swarmkit.remedy.DryRuns;
 import io.echofield.swarmkit.remedy.FromMembers;
-import io.echofield.swarmkit.remedy.PrecautionPolicy;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.SafetyGate;
 import java.util.ArrayList;
@@ -81,11 +80,10 @@ final class GuardedSwarm implements SwarmWatcher {
     @Override
     public NodeParts parts(VirtualNode node, NodeParts parts) {
       SafetyGate gate =
-          new SafetyGate(
+          TestGates.gate(
               new ActionCatalog(ActionCatalog.builtIn("/data/tmp")),
-              new PrecautionPolicy(new TreeMap<>()),
-              DryRuns.NONE,
-              () -> new SafetyGate.Situation(RemedyMode.AUTO, FromMembers.HARMLESS, false, true));
+              TestGates.NO_DRY_RUNS,
+              () -> TestGates.situation(RemedyMode.AUTO, FromMembers.HARMLESS, false, true));
       return new NodeParts(
           parts.hash(),
           parts.entryCodec(),
