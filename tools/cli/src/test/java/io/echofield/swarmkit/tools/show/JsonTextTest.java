@@ -32,6 +32,12 @@ class JsonTextTest {
   }
 
   @Test
+  void controlCharactersAndSurrogatesAreEscaped() {
+    assertThat(JsonText.of("\u001b\u007f\ud83d\ude00ü"))
+        .isEqualTo("\"\\u001b\\u007f\\ud83d\\ude00ü\"");
+  }
+
+  @Test
   void infinityAndNanBecomeNull() {
     assertThat(JsonText.of(List.of(Double.NaN, Double.POSITIVE_INFINITY, 1.5)))
         .isEqualTo("[null,null,1.5]");
