@@ -37,7 +37,7 @@ final class RetentionFeature implements Feature {
   private final RetentionPort port;
   private final NodeClient client;
   private final ArchiveFolder archive;
-  private final ArchiveCalls archived;
+  private final ArchivedTasks archived;
   private final FloorService floors;
 
   RetentionFeature(FeatureContext node, RetentionPort port, Groups groups) {
@@ -45,7 +45,7 @@ final class RetentionFeature implements Feature {
     this.port = port;
     this.client = new NodeClient(node.driver());
     this.archive = new ArchiveFolder(node.dataDir(), node.swarmId(), node.signer());
-    this.archived = new ArchiveCalls(node, client, groups, archive);
+    this.archived = new ArchivedTasks(node, client, groups, archive);
     this.floors = new FloorService(node, client, port, groups, archive);
   }
 

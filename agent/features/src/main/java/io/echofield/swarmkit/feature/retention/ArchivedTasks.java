@@ -40,7 +40,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Answers calls about tasks from the archive. Any thread but the node's. */
-final class ArchiveCalls {
+final class ArchivedTasks {
   private static final Pattern ID = Pattern.compile("[0-9a-f]{4,32}");
   private static final Pattern PLACE = Pattern.compile("(.+\\.bundle):([0-9]{1,9})");
   private static final int KEY_DIGITS = 2 * TaskKey.BYTES;
@@ -56,7 +56,7 @@ final class ArchiveCalls {
   private final Groups groups;
   private final ArchiveFolder archive;
 
-  ArchiveCalls(FeatureContext node, NodeClient client, Groups groups, ArchiveFolder archive) {
+  ArchivedTasks(FeatureContext node, NodeClient client, Groups groups, ArchiveFolder archive) {
     this.node = node;
     this.client = client;
     this.groups = groups;
