@@ -57,10 +57,10 @@ class ListsForPeopleTest {
         new ScriptedAgent() {
           @Override
           public ApiAnswer call(String command, Map<String, Object> arguments) {
-            int at = Integer.parseInt((String) arguments.getOrDefault("after", "0"));
+            int at = (Integer) arguments.getOrDefault("after", 0);
             String action = at < 3 ? "swarm-alarm" : "notify";
             Map<String, Object> row = Map.of("id", "id" + at, "action", action, "status", "done");
-            return new ApiAnswer(Exit.OK, Map.of("tasks", List.of(row), "next", "" + (at + 1)));
+            return new ApiAnswer(Exit.OK, Map.of("tasks", List.of(row), "next", at + 1));
           }
         };
     assertThat(earlier.run("task", "list", "--limit", "2")).isZero();
