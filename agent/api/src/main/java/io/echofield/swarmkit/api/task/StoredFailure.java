@@ -1,10 +1,13 @@
 package io.echofield.swarmkit.api.task;
 
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.FromMembers;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.SafetyGate;
+import io.echofield.swarmkit.remedy.ScriptEnd;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,14 +28,14 @@ enum StoredFailure implements Reason.Code {
   FAILED_NO_MEMBER(".*" + SafetyGate.NO_MEMBER),
   // It can, perhaps after a change of the configuration.
   FAILED_UNSUPPORTED(ActionCatalog.UNSUPPORTED),
-  /** No text of its own: the one above, in a task for the order {@code upgrade}. */
-  FAILED_NO_UPGRADES("(?!)"),
+  /** The same text, in a task for the order {@code upgrade}. */
+  FAILED_NO_UPGRADES(ActionCatalog.UNSUPPORTED),
   FAILED_BY_SETTING("the setting " + FromMembers.SETTING + ".*"),
   FAILED_NO_ORDERS(Pattern.quote(Orders.NOT_ACCEPTED)),
   FAILED_NO_SERVICE(Orders.NO_SERVICE),
   FAILED_BAD_SCRIPT(Orders.BAD_SCRIPT + ".*"),
-  FAILED_SCRIPT_LATE("the script was killed after .*"),
-  FAILED_SCRIPT("the script ended with .*"),
+  FAILED_SCRIPT_LATE(ScriptEnd.KILLED + ".*"),
+  FAILED_SCRIPT(ScriptEnd.ENDED + ".*"),
   FAILED_LIMIT("refused: the limit of (\\S+) is .*"),
   FAILED_FOLDER("refused to clean.*"),
   FAILED_NO_OPERATOR(".* (?:is not an operator|may not ask for|lacks the capability)\\b.*"),
@@ -42,6 +45,14 @@ enum StoredFailure implements Reason.Code {
 
   StoredFailure(String text) {
     this.text = Pattern.compile(text, Pattern.DOTALL);
+  }
+
+  /** Like {@link #read(String, boolean)}, and more exact for some actions. */
+  static Reason read(ActionName action, String stored, boolean isOver) {
+    Reason kind = read(stored, isOver);
+    return kind.is(FAILED_UNSUPPORTED) && action.equals(Upgrades.ACTION)
+        ? FAILED_NO_UPGRADES.reason()
+        : kind;
   }
 
   /** {@code isOver}: whether the task's latest start time has passed. */

@@ -12,7 +12,6 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.BlockingJobs;
 import io.echofield.swarmkit.core.node.Cancelling;
 import io.echofield.swarmkit.core.node.RepairNote;
@@ -178,11 +177,8 @@ final class TaskReasons {
         task.target()
             .map(target -> " --on " + names.typed(target))
             .orElse(labels.isEmpty() ? " --any" : labels);
-    Reason kind = StoredFailure.read(stored, order.isOver(task));
-    boolean lacksConsent =
-        kind.is(StoredFailure.FAILED_UNSUPPORTED) && task.body().action().equals(Upgrades.ACTION);
     Reason failure =
-        about(task, lacksConsent ? StoredFailure.FAILED_NO_UPGRADES.reason() : kind)
+        about(task, StoredFailure.read(task.body().action(), stored, order.isOver(task)))
             .with("add", "echofield task add " + task.body().action() + where);
     return failure.is(StoredFailure.FAILED_NO_OPERATOR)
         ? failure.with("operators", operators())

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.app.folder.ProgramVersion;
 import io.echofield.swarmkit.app.links.Contact;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Job;
@@ -83,7 +84,7 @@ public final class UpgradeReport implements Feature {
 
   private Optional<TaskKey> upgrade(SwarmNode node) {
     return scripts.get().stream()
-        .filter(job -> job.action().text().equals("upgrade") && node.runs(job.task()))
+        .filter(job -> job.action().equals(Upgrades.ACTION) && node.runs(job.task()))
         .map(job -> job.task().key())
         .findFirst();
   }
@@ -117,7 +118,7 @@ public final class UpgradeReport implements Feature {
 
   /** Writes an entry, sees whether a peer has confirmed it, and calls root's process. */
   private void prove(TaskKey task) {
-    String text = ProgramVersion.text() + " has started and is on trial";
+    String text = Upgrades.trialNote(ProgramVersion.text());
     if (note.isEmpty() && !client.command(new Command.AddNote(task, text), "upgrade").isError()) {
       note =
           client.ask(

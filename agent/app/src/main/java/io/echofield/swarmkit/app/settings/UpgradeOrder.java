@@ -37,12 +37,17 @@ final class UpgradeOrder {
 
   static Action of(List<String> keys) {
     return ScriptHandler.ofPackage(NAME, SCRIPT, String.join(",", keys), TIMEOUT)
-        .withHelp(Upgrades.HELP + Upgrades.PACKAGE + addOn("broker") + addOn("lab"));
+        .withHelp(Upgrades.help(packages()));
   }
 
   /** Tells operators which packages this machine needs. */
-  private static String addOn(String name) {
-    return Files.isDirectory(Path.of("/usr/lib/echofield/lib", name)) ? ", echofield-" + name : "";
+  private static List<String> packages() {
+    Stream<String> addOns =
+        Stream.of("broker", "lab")
+            .filter(name -> Files.isDirectory(Path.of("/usr/lib/echofield/lib", name)));
+    return Stream.concat(
+            Stream.of(Upgrades.PACKAGE), addOns.map(name -> Upgrades.PACKAGE + "-" + name))
+        .toList();
   }
 
   /** Returns the keys of this order, if it is among these. */

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.GroupTasks;
+import io.echofield.swarmkit.core.ledger.RollStop;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.node.BlockingJobs;
 import io.echofield.swarmkit.core.node.RepairUnderWay;
@@ -155,10 +155,7 @@ public final class AlarmWatch {
             .filter(
                 head ->
                     sendsStops
-                        && node.ledger()
-                            .task(head)
-                            .filter(GroupTasks::isStoppedByFailure)
-                            .isPresent())
+                        && node.ledger().task(head).filter(RollStop::isByFailure).isPresent())
             .toList();
     List<StalledTask> blocking =
         any ? new BlockingJobs(node, now.wallMillis()).stalled(silentAfterMillis) : List.of();

@@ -8,8 +8,6 @@ import java.util.function.Function;
 
 /** How the task of one machine names the head of its group (G-1). Pure. */
 public final class GroupTasks {
-  /** Begins the cause in the note by which a failed task stops a roll. */
-  public static final String FAILED_ON = "it failed on ";
 
   /** In a salt after the head's key, so that other tasks need no look-up. */
   private static final int SALT_MARK = 0x67727570;
@@ -36,14 +34,5 @@ public final class GroupTasks {
   public static Optional<TaskView> head(
       TaskView task, Function<TaskKey, Optional<TaskView>> tasks) {
     return headOf(task).flatMap(tasks).filter(head -> head.creator().equals(task.creator()));
-  }
-
-  /** Whether a failed task has stopped the roll of this head, and nobody has continued it. */
-  public static boolean isStoppedByFailure(TaskView head) {
-    return head.remarks().stream()
-        .map(remark -> remark.body() instanceof Body.Note note ? note.text() : "")
-        .filter(text -> text.startsWith("stopped ") || text.startsWith("continued "))
-        .reduce("", (earlier, later) -> later)
-        .contains(FAILED_ON);
   }
 }

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.ledger;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -20,6 +21,11 @@ public final class Upgrades {
   /** Begins the order's help. The installed packages follow; in release 3775dedd, the folder. */
   public static final String HELP = "installs the signed packages ";
 
+  private static final String ON_TRIAL = " has started and is on trial";
+
+  /** The result of the script of release 3775dedd, which succeeds as soon as apt does. */
+  private static final Pattern INSTALLED = Pattern.compile("EchoField (\\S+) is installed\\s*\\z");
+
   /** The time and the commit at the end of a package's version. */
   private static final Pattern BUILD = Pattern.compile("[~+][0-9]{14}\\.(\\w{7,8})");
 
@@ -32,6 +38,36 @@ public final class Upgrades {
     return task.target().equals(Optional.of(machine))
         && task.body().action().equals(TransferKind.PUT.action())
         && task.spec().parameters().getOrDefault("path", "").startsWith(FOLDER + "/");
+  }
+
+  /** Returns the order's help on a machine with these packages. */
+  public static String help(List<String> packages) {
+    return HELP + String.join(", ", packages);
+  }
+
+  /** Returns the packages in {@link #help}; none if it names none. */
+  public static List<String> packages(String help) {
+    return help.startsWith(HELP + PACKAGE)
+        ? List.of(help.substring(HELP.length()).split(", ", -1))
+        : List.of();
+  }
+
+  /** Returns the note by which a new version says that its trial has begun. */
+  public static String trialNote(String version) {
+    return version + ON_TRIAL;
+  }
+
+  /** Whether a task has a {@link #trialNote}. */
+  public static boolean isOnTrial(TaskView task) {
+    return task.remarks().stream()
+        .anyMatch(one -> one.body() instanceof Body.Note note && note.text().endsWith(ON_TRIAL));
+  }
+
+  /** Returns the package's version in a result, unless the machine has checked that it runs. */
+  public static Optional<String> uncheckedVersion(String result) {
+    return Optional.of(INSTALLED.matcher(result))
+        .filter(Matcher::find)
+        .map(found -> found.group(1));
   }
 
   /** Whether the help of an action {@code upgrade} shows that it is a script of the owner. */

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.core.node;
 
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.RosterState;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -33,6 +32,8 @@ public final class Cancelling {
 
   /** Whether a task's node is known to have a release that lets a cancelled script run on. */
   public static boolean runsOn(SwarmNode node, TaskView task) {
-    return task.holder().flatMap(node.board()::peer).filter(Peer::hasFirstVersion).isPresent();
+    return task.holder()
+        .filter(holder -> new PeerAbilities(node, holder).isFirstRelease())
+        .isPresent();
   }
 }

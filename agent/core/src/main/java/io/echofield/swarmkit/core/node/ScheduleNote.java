@@ -12,15 +12,15 @@ import java.util.regex.Pattern;
 /** Writes and reads the note by which a task names the schedule that it is a run of. Pure. */
 public final class ScheduleNote {
   /** Follows the times of a schedule that holds up no other job. */
-  public static final String PARALLEL = ", parallel";
+  private static final String PARALLEL = ", parallel";
 
   private static final Pattern TEXT = Pattern.compile("schedule ([a-z0-9-]{1,32}): .*");
 
   private ScheduleNote() {}
 
   /** Returns {@code schedule update-maps: at 03:00}. */
-  public static String text(String schedule, String when) {
-    return "schedule " + schedule + ": " + when;
+  public static String text(String schedule, String when, boolean parallel) {
+    return "schedule " + schedule + ": " + when + (parallel ? PARALLEL : "");
   }
 
   /** Returns the name of a task's schedule; only its creator can give one. */

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.ledger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,5 +39,17 @@ class UpgradesTest {
         .hasValue("0.2.0+1a2b3c4d");
     assertThat(Upgrades.programVersion("0.2.0~20270101000000.1a2b3c4d5e6f.changed")).isEmpty();
     assertThat(Upgrades.programVersion("99")).isEmpty();
+  }
+
+  @Test
+  void theHelpAndTheResultAreReadAsTheyAreWritten() {
+    List<String> both = List.of("echofield", "echofield-broker");
+
+    assertThat(Upgrades.help(both))
+        .isEqualTo("installs the signed packages echofield, echofield-broker");
+    assertThat(Upgrades.packages(Upgrades.help(both))).isEqualTo(both);
+    assertThat(Upgrades.packages("installs the signed packages in " + Upgrades.FOLDER)).isEmpty();
+    assertThat(Upgrades.uncheckedVersion("done\nEchoField 0.2.0 is installed\n")).contains("0.2.0");
+    assertThat(Upgrades.uncheckedVersion("EchoField 0.2.0 is installed and runs")).isEmpty();
   }
 }

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.RollStop;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,7 +61,7 @@ record EarlierRolls(FeatureContext context, NodeClient client, GroupRunner runne
   /** Whether it has expired, and nothing else is wrong with it. */
   private static boolean ranOutOfTime(GroupReader group, Roll roll) {
     return roll.failure().filter(one -> !one.hasTask()).isPresent()
-        && group.notes().stop().stream().allMatch(why -> why.startsWith(GroupRunner.EXPIRED_BEFORE))
+        && group.notes().stop().stream().allMatch(RollStop.Cause.EXPIRED::is)
         && roll.members().stream().noneMatch(roll::holdsBatch);
   }
 

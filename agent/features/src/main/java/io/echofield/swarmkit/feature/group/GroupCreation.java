@@ -9,6 +9,7 @@ import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
@@ -16,6 +17,7 @@ import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.Upgrades;
+import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -331,15 +333,8 @@ final class GroupCreation {
 
   /** A machine behind a gateway has no card here. If it is too old, it refuses its task. */
   private static boolean mayConfirm(SwarmNode node, Author machine, long nowMillis) {
-    return node.card(machine)
-        .flatMap(
-            card ->
-                card.actions().stream()
-                    .filter(action -> action.name().text().equals(Orders.REBOOT))
-                    .findFirst())
-        .map(
-            reboot ->
-                reboot.parameters().stream().anyMatch(one -> one.name().equals(Orders.CONFIRM)))
+    return new PeerAbilities(node, machine)
+        .takes(new ActionName(Orders.REBOOT), Orders.CONFIRM)
         .orElseGet(() -> Contact.of(node, machine, nowMillis) != Contact.INDIRECT);
   }
 }

@@ -14,12 +14,14 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.Cancelling;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
 import io.echofield.swarmkit.feature.group.GroupMember.State;
 import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.remedy.ScriptEnd;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -29,8 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,8 +47,6 @@ final class GroupDocuments {
 
   /** A machine does not reboot this soon after its start. */
   private static final long REBOOT_AFTER_SECONDS = 600;
-
-  private static final Pattern EXIT = Pattern.compile("the script ended with exit code (-?[0-9]+)");
 
   private final NodeClient client;
   private final TaskCalls tasks;
@@ -318,10 +316,9 @@ final class GroupDocuments {
         .with("result", result);
   }
 
-  /** The machine writes a note when the trial of an upgrade begins. */
   private String phase(TaskView task) {
-    boolean noted = task.remarks().stream().anyMatch(one -> one.body() instanceof Body.Note);
-    return !group.plan().isUpgrade() ? "" : noted ? "on trial" : "installing";
+
+    return !group.plan().isUpgrade() ? "" : Upgrades.isOnTrial(task) ? "on trial" : "installing";
   }
 
   private String behind(SwarmNode node, GroupMember one) {
@@ -336,10 +333,10 @@ final class GroupDocuments {
   }
 
   private String failure(String reason, String output) {
-    Matcher exit = EXIT.matcher(reason);
-    String cause = exit.matches() ? "exit " + exit.group(1) : reason;
+    Optional<String> exit = ScriptEnd.exitCode(reason);
+    String cause = exit.map("exit "::concat).orElse(reason);
     // After a rollback the reason says all, and the output is the new version's log.
-    boolean isLog = group.plan().isUpgrade() && !exit.matches();
+    boolean isLog = group.plan().isUpgrade() && exit.isEmpty();
     return output.isEmpty() || output.equals(reason) || isLog ? cause : cause + ": " + output;
   }
 

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.RollStop;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -35,8 +36,7 @@ final class GroupNotes {
   static final String APPROVED = "approved";
   static final String ENDED = "ended";
 
-  /** With a machine's index: it was seen running the build that it installed. */
-  static final String RUNS = "runs ";
+  private static final String RUNS = "runs ";
 
   /** Tasks in one note, and so in one step of the node's thread. */
   static final int TASKS_MAX = 16;
@@ -44,10 +44,9 @@ final class GroupNotes {
   private static final int SKIPPED_MAX = 64;
   private static final int PAGE_ENTRIES = 256;
   private static final Pattern ADDED = Pattern.compile(" ([0-9]{1,5}):([0-9a-f]{16})");
-  private static final Pattern STOPPED =
-      Pattern.compile("stopped ([0-9]{1,9}): (.*)", Pattern.DOTALL);
+
   private static final Pattern CONTINUED =
-      Pattern.compile("continued ([0-9]{1,9})(?: without ([0-9 ]+))?");
+      Pattern.compile(RollStop.CONTINUED + "([0-9]{1,9})(?: without ([0-9 ]+))?");
   private static final String CANCELLED = "cancelled";
   private static final String TEXTS = "texts";
 
@@ -82,6 +81,11 @@ final class GroupNotes {
     return IntStream.range(0, keys.size())
         .mapToObj(i -> indexes.get(i) + ":" + keys.get(i))
         .collect(Collectors.joining(" ", "added ", ""));
+  }
+
+  /** Returns the note that a machine was seen running the build that it installed. */
+  static String runs(int index) {
+    return RUNS + index;
   }
 
   static String cancelled(String reason) {
@@ -119,9 +123,9 @@ final class GroupNotes {
         || unverified.stream().anyMatch(note -> text(note.entry()).contains(mark(script)));
   }
 
-  /** Returns the note that stops the roll. Stops are numbered, because clocks may be wrong. */
+  /** Returns the note that stops the roll. */
   String stopping(String why) {
-    return "stopped " + (Math.max(stops, continued) + 1) + ": " + why;
+    return new RollStop(Math.max(stops, continued) + 1, why).note();
   }
 
   /** Returns the notes that end the newest stop, and let the roll pass these machines. */
@@ -132,9 +136,9 @@ final class GroupNotes {
       notes.add(
           some.stream()
               .map(String::valueOf)
-              .collect(Collectors.joining(" ", "continued 0 without ", "")));
+              .collect(Collectors.joining(" ", RollStop.CONTINUED + "0 without ", "")));
     }
-    notes.add("continued " + stops);
+    notes.add(RollStop.CONTINUED + stops);
     return notes;
   }
 
@@ -164,7 +168,7 @@ final class GroupNotes {
 
   private void take(StoredEntry stored, String text) {
     boolean ofCreator = isOfCreator(stored.entry());
-    Matcher stopped = STOPPED.matcher(text);
+    Optional<RollStop> stop = RollStop.of(text).filter(one -> one.number() > stops);
     if (ofCreator) {
       epochs.add(stored.entry().log().epoch());
     }
@@ -176,9 +180,9 @@ final class GroupNotes {
           addedAt.put(index, stored.arrival());
         }
       }
-    } else if (stopped.matches() && Integer.parseInt(stopped.group(1)) > stops) {
-      stops = Integer.parseInt(stopped.group(1));
-      cause = stopped.group(2);
+    } else if (stop.isPresent()) {
+      stops = stop.get().number();
+      cause = stop.get().cause();
     } else if (text.startsWith(CANCELLED)) {
       cancelled = Optional.of(text.substring(CANCELLED.length()).replaceFirst("^: ", ""));
     } else if (ofCreator && text.equals(ENDED)) {
@@ -229,7 +233,7 @@ final class GroupNotes {
 
   /** Whether the leader has seen a machine run the build that it installed. */
   boolean hasRun(int index) {
-    return runs.contains(RUNS + index);
+    return runs.contains(runs(index));
   }
 
   /** Returns why the roll is stopped; empty if it is not. */

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.feature.group;
 
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -14,6 +13,7 @@ import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.OrphanedTasks;
+import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.feature.Groups;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
@@ -25,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -36,8 +35,6 @@ import java.util.stream.IntStream;
 final class GroupReader {
   /** Entries of a task that are searched for its DONE: enough for its 255 attempts. */
   private static final int HISTORY_MAX = 1_024;
-
-  private static final Pattern INSTALLED = Pattern.compile("EchoField (\\S+) is installed\\s*\\z");
 
   private final NodeClient client;
   private final TaskEntries entries;
@@ -216,25 +213,15 @@ final class GroupReader {
    * release 3775dedd needs this check: it succeeds as soon as apt does. On the node's thread.
    */
   Optional<String> otherBuild(SwarmNode node, int index) {
-    Author machine = plan.machines().get(index);
-    if (!plan.isUpgrade()
-        || !plan.isRoll()
-        || notes.hasRun(index)
-        || node.card(machine).stream()
-            .flatMap(card -> card.actions().stream())
-            .anyMatch(
-                one -> one.name().equals(plan.action()) && Upgrades.isOwnersScript(one.help()))) {
+    PeerAbilities machine = new PeerAbilities(node, plan.machines().get(index));
+    if (!plan.isUpgrade() || !plan.isRoll() || notes.hasRun(index) || machine.hasOwnUpgrade()) {
       return Optional.empty();
     }
-    String runs =
-        machine.equals(node.self())
-            ? node.version()
-            : node.board().peer(machine).map(Peer::version).orElse("");
     return task(node, index)
         .flatMap(GroupDocuments::result)
-        .map(INSTALLED::matcher)
-        .filter(result -> result.find() && Upgrades.isOtherBuild(runs, result.group(1)))
-        .map(result -> "installed " + result.group(1) + ", but runs " + runs);
+        .flatMap(Upgrades::uncheckedVersion)
+        .filter(installed -> Upgrades.isOtherBuild(machine.version(), installed))
+        .map(installed -> "installed " + installed + ", but runs " + machine.version());
   }
 
   boolean isPackage(TaskView task, int index) {

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.GroupTasks;
+import io.echofield.swarmkit.core.ledger.RollStop;
 import io.echofield.swarmkit.core.node.RuleNotification;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.sync.LinkView;
@@ -38,8 +38,6 @@ final class GroupRunner implements AutoCloseable {
 
   /** A new agent's first beacons, which name its build, may follow the result of its upgrade. */
   private static final long BUILD_MILLIS_MAX = 60_000;
-
-  static final String EXPIRED_BEFORE = "it expired before the turn of ";
 
   /** An unfinished group. */
   private static final class Watched {
@@ -196,7 +194,7 @@ final class GroupRunner implements AutoCloseable {
     roll.in(GroupMember.State.DONE).stream()
         .filter(any -> group.plan().isUpgrade() && group.plan().isRoll())
         .filter(one -> !notes.isPending() && !notes.hasRun(one.index()))
-        .forEach(one -> writer.note(group, GroupNotes.RUNS + one.index()));
+        .forEach(one -> writer.note(group, GroupNotes.runs(one.index())));
     Optional<String> cause =
         roll.isDone()
             ? Optional.empty()
@@ -269,11 +267,12 @@ final class GroupRunner implements AutoCloseable {
   private static String failure(SwarmNode node, GroupReader group, GroupMember one) {
     String name = node.nameOf(one.machine());
     return switch (one.state()) {
-      case FAILED -> GroupTasks.FAILED_ON + name;
+      case FAILED -> RollStop.Cause.FAILED.of(name);
       case OTHER_BUILD, UNCONFIRMED ->
           name + " " + group.otherBuild(node, one.index()).orElse("ran another build");
       case REMOVED -> name + " was removed";
-      case EXPIRED -> one.hasTask() ? "the task of " + name + " expired" : EXPIRED_BEFORE + name;
+      case EXPIRED ->
+          one.hasTask() ? "the task of " + name + " expired" : RollStop.Cause.EXPIRED.of(name);
       default -> "the task of " + name + " was " + one.state().word();
     };
   }

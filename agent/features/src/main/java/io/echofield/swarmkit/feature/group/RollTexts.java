@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.GroupTasks;
+import io.echofield.swarmkit.core.ledger.RollStop;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -24,8 +25,6 @@ import java.util.stream.Stream;
  * task, which may have waited. Any thread but the node's own.
  */
 record RollTexts(FeatureContext context, ScriptTexts scripts) implements ExecutionHook {
-  /** Ends the cause of a stop. */
-  private static final String UNTRIED = " would run an untried text of the script";
 
   /** Returns why the next batch must not begin; empty if it may. */
   Optional<String> untried(GroupReader group, List<GroupMember> next) {
@@ -33,9 +32,8 @@ record RollTexts(FeatureContext context, ScriptTexts scripts) implements Executi
         .filter(its -> !its.getValue().isEmpty())
         .filter(its -> its.getValue().stream().noneMatch(group.notes()::accepts))
         .findFirst()
-        .map(
-            its ->
-                new NodeClient(context.driver()).ask(node -> node.nameOf(its.getKey())) + UNTRIED);
+        .map(its -> new NodeClient(context.driver()).ask(node -> node.nameOf(its.getKey())))
+        .map(RollStop.Cause.UNTRIED::of);
   }
 
   /** Returns the note that goes before the first batch. */
@@ -48,7 +46,7 @@ record RollTexts(FeatureContext context, ScriptTexts scripts) implements Executi
    * only if the stop has told the operator about them.
    */
   String retried(GroupReader group, Roll roll) {
-    boolean wasTold = group.notes().stop().filter(cause -> cause.endsWith(UNTRIED)).isPresent();
+    boolean wasTold = group.notes().stop().filter(RollStop.Cause.UNTRIED::is).isPresent();
     List<GroupMember> open = roll.members().stream().filter(one -> one.state().isOpen()).toList();
     return GroupNotes.accepting(
         Stream.concat(

@@ -80,11 +80,11 @@ public record ScheduledAction(
   public String text() {
     StringBuilder text = new StringBuilder(action.text());
     parameters.forEach((key, value) -> text.append(' ').append(key).append('=').append(value));
-    return text + " " + when.text() + (parallel ? ScheduleNote.PARALLEL : "");
+    return text + " " + when.text() + (parallel ? ", parallel" : "");
   }
 
   /** Returns the note of its tasks. */
   String note() {
-    return ScheduleNote.text(name, when.text() + (parallel ? ScheduleNote.PARALLEL : ""));
+    return ScheduleNote.text(name, when.text(), parallel);
   }
 }

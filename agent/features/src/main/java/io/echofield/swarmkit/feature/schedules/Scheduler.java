@@ -218,7 +218,7 @@ final class Scheduler {
   private boolean forget(String name, Map<?, ?> stored) {
     RunLog log = new RunLog(ScheduleFile.object(stored.get("runs")));
     // Its script runs on, so operators must be able to cancel it.
-    log.running.ifPresent(run -> runs.show(run, ScheduleNote.text(name, "removed")));
+    log.running.ifPresent(run -> runs.show(run, ScheduleNote.text(name, "removed", false)));
     return Stream.concat(log.failure.stream(), log.asked.stream())
         .allMatch(task -> runs.cancel(task, "its schedule was removed"));
   }

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -136,7 +137,7 @@ final class SharedReport {
     String state =
         answer.map(one -> one.state().word()).orElseGet(() -> silence(view, member, share));
     String detail = answer.map(RolloutRemarks::forPeople).orElse("");
-    if (view.flatMap(PeerView::peer).filter(Peer::hasFirstVersion).isPresent()
+    if (new PeerAbilities(node, member.author()).isFirstRelease()
         && answer.filter(RolloutRemarks::hasReadAll).isPresent()
         && PARALLEL.matcher(content.yaml()).find()) {
       detail += (detail.isEmpty() ? "" : "; ") + "its release ignores parallel";

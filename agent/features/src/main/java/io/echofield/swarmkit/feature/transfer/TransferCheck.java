@@ -7,10 +7,10 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -71,14 +71,9 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
   }
 
   private Row machine(Author machine, SwarmNode core) {
-    // Empty while its version is unknown.
+    PeerAbilities peer = new PeerAbilities(core, machine);
     Optional<Boolean> isEarlier =
-        machine.equals(core.self())
-            ? Optional.of(false)
-            : core.board()
-                .peer(machine)
-                .filter(peer -> !peer.version().isEmpty())
-                .map(Peer::hasFirstVersion);
+        Optional.of(peer.isFirstRelease()).filter(any -> !peer.version().isEmpty());
     return new Row()
         .with("node", core.nameOf(machine))
         .with("earlier_release", isEarlier)

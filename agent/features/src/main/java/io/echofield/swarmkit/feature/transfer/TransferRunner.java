@@ -2,7 +2,6 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
@@ -10,6 +9,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Command.EndTransfers.End;
@@ -227,9 +227,7 @@ final class TransferRunner implements AutoCloseable {
       if (later != null
           && later.task().body().after().isEmpty()
           && !later.file().equals(put.file())
-          && client()
-              .ask(core -> core.board().peer(put.target()).filter(Peer::hasFirstVersion))
-              .isPresent()) {
+          && client().ask(core -> new PeerAbilities(core, put.target()).isFirstRelease())) {
         String reason = Download.REPLACED + later.key().brief();
         ApiAnswer unused = client().command(new Command.CancelTask(put.key(), reason), "task");
       }

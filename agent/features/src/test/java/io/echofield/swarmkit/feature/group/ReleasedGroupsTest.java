@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.GroupTasks;
+import io.echofield.swarmkit.core.ledger.RollStop;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.event.Command;
@@ -101,8 +102,13 @@ class ReleasedGroupsTest {
     assertThat(GroupTasks.salt(KEY, 3).hex()).isEqualTo("11223344556677886772757000000003");
     assertThat(GroupNotes.added(List.of(0, 2), List.of(KEY, KEY)))
         .isEqualTo("added 0:1122334455667788 2:1122334455667788");
+    assertThat(RollStop.of("stopped 2: van fell silent"))
+        .contains(new RollStop(2, "van fell silent"));
+    assertThat(RollStop.Cause.EXPIRED.is("it expired before the turn of van")).isTrue();
+    assertThat(RollStop.Cause.UNTRIED.is("van fell silent")).isFalse();
     assertThat(GroupNotes.cancelled("late")).isEqualTo("cancelled: late");
-    assertThat(notes.stopping("it failed on van")).isEqualTo("stopped 1: it failed on van");
+    assertThat(notes.stopping(RollStop.Cause.FAILED.of("van")))
+        .isEqualTo("stopped 1: it failed on van");
     assertThat(notes.continuing(List.of(3, 7)))
         .containsExactly("continued 0 without 3 7", "continued 0");
   }

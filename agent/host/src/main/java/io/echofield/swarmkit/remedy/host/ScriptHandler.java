@@ -8,6 +8,7 @@ import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.RiskClass;
+import io.echofield.swarmkit.remedy.ScriptEnd;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -84,10 +85,9 @@ public final class ScriptHandler implements RemediationHandler {
     }
     String output = keep(ended.output());
     if (ended.late()) {
-      throw new RemedyException(
-          "the script was killed after its timeout of " + Spans.text(millis) + "\n" + output);
+      throw new RemedyException(ScriptEnd.killed(Spans.text(millis)) + "\n" + output);
     } else if (ended.exit() != 0) {
-      throw new RemedyException("the script ended with exit code " + ended.exit() + "\n" + output);
+      throw new RemedyException(ScriptEnd.exited(ended.exit()) + "\n" + output);
     }
     return ended.strays() == 0
         ? output

@@ -13,7 +13,6 @@ import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.core.health.HealthReport;
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -24,6 +23,7 @@ import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.security.Ed25519Signer;
@@ -85,8 +85,7 @@ public final class SwarmMembership {
           self ? ownState(node.report(), live) : view.map(v -> v.state().word()).orElse("silent"));
       view.flatMap(PeerView::peer)
           .ifPresent(peer -> row.put("heard_ms", Math.max(0, now - peer.heardWallMillis())));
-      String version =
-          self ? node.version() : view.flatMap(PeerView::peer).map(Peer::version).orElse("");
+      String version = new PeerAbilities(node, member.author()).version();
       rows.add(row.withSaid("version", version).with("self", self));
     }
     return rows;
@@ -127,8 +126,7 @@ public final class SwarmMembership {
           node.roster().lost(gone.author()).isEmpty()
               || TransferKind.of(task).isPresent()
               || task.target()
-                  .flatMap(node.board()::peer)
-                  .filter(Peer::hasFirstVersion)
+                  .filter(target -> new PeerAbilities(node, target).isFirstRelease())
                   .isPresent();
       rows.add(
           new Row()

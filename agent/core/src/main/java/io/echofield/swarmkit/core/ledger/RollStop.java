@@ -1,0 +1,63 @@
+package io.echofield.swarmkit.core.ledger;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Writes and reads the note that stops a roll (G-3), and the causes by which nodes decide. Pure.
+ *
+ * @param number counts the stops of the roll, because clocks may be wrong
+ * @param cause for people
+ */
+public record RollStop(int number, String cause) {
+  /** Begins the notes that end a stop. */
+  public static final String CONTINUED = "continued ";
+
+  private static final Pattern NOTE = Pattern.compile("stopped ([0-9]{1,9}): (.*)", Pattern.DOTALL);
+
+  /** A cause that names one machine. */
+  public enum Cause {
+    FAILED("it failed on ", ""),
+    EXPIRED("it expired before the turn of ", ""),
+    UNTRIED("", " would run an untried text of the script");
+
+    private final String before;
+    private final String after;
+
+    Cause(String before, String after) {
+      this.before = before;
+      this.after = after;
+    }
+
+    public String of(String machine) {
+      return before + machine + after;
+    }
+
+    public boolean is(String cause) {
+      return cause.startsWith(before) && cause.endsWith(after);
+    }
+  }
+
+  public String note() {
+    return "stopped " + number + ": " + cause;
+  }
+
+  /** Reads a note; empty if it is no stop. */
+  public static Optional<RollStop> of(String note) {
+    return Optional.of(NOTE.matcher(note))
+        .filter(Matcher::matches)
+        .map(found -> new RollStop(Integer.parseInt(found.group(1)), found.group(2)));
+  }
+
+  /** Whether a failed task has stopped the roll of this head, and nobody has continued it. */
+  public static boolean isByFailure(TaskView head) {
+    return head.remarks().stream()
+        .map(remark -> remark.body() instanceof Body.Note note ? note.text() : "")
+        .filter(text -> of(text).isPresent() || text.startsWith(CONTINUED))
+        .reduce((earlier, later) -> later)
+        .flatMap(RollStop::of)
+        .filter(stop -> Cause.FAILED.is(stop.cause()))
+        .isPresent();
+  }
+}
