@@ -84,7 +84,7 @@ public final class NodeClient {
    * Calls {@code read} on the node's thread with each task that has this action, a few at a time.
    */
   public void eachTask(ActionName action, BiConsumer<SwarmNode, TaskView> read) {
-    eachTask(new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty()), read);
+    eachTask(TaskFilter.of(action), read);
   }
 
   /** The same for the tasks of any filter. */
@@ -97,7 +97,7 @@ public final class NodeClient {
    * {@code applies} returns false is not listed again until its task changes.
    */
   public void eachRecord(ActionName action, BiPredicate<SwarmNode, TaskView> applies) {
-    TaskFilter filter = new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty());
+    TaskFilter filter = TaskFilter.of(action);
     each(
         filter,
         after -> ask(node -> node.ledger().records(filter, after, PAGE_TASKS)),

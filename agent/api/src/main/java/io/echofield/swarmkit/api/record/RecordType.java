@@ -166,7 +166,7 @@ public record RecordType<T>(
    * thread, after {@code Ledger.recentNext}.
    */
   public List<StoredRecord<T>> recent(SwarmNode node, int tasksMax) {
-    TaskFilter filter = new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty());
+    TaskFilter filter = TaskFilter.of(action);
     return node.ledger().records(filter, Optional.empty(), tasksMax).stream()
         .flatMap(place -> node.ledger().task(place.task()).stream())
         .flatMap(task -> read(node, task).stream())

@@ -170,8 +170,7 @@ public final class AlarmIndex {
   private void list(SwarmNode node) {
     partial |= node.ledger().unreadEntries() > 0;
     while (!unlisted.isEmpty()) {
-      TaskFilter filter =
-          new TaskFilter(Optional.empty(), Optional.of(unlisted.getFirst()), Optional.empty());
+      TaskFilter filter = TaskFilter.of(unlisted.getFirst());
       List<TaskSortKey> page = node.ledger().records(filter, listed, PAGE_TASKS);
       page.stream()
           .map(TaskSortKey::task)
@@ -245,7 +244,7 @@ public final class AlarmIndex {
   /** Returns the records that still apply; call when {@link #follow} has returned true. */
   public static List<TaskKey> records(Ledger ledger) {
     return AlarmTasks.ACTIONS.stream()
-        .map(action -> new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty()))
+        .map(action -> TaskFilter.of(action))
         .flatMap(filter -> ledger.records(filter, Optional.empty(), RECORDS_MAX).stream())
         .map(TaskSortKey::task)
         .toList();

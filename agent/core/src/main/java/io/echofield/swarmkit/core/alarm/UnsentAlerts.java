@@ -16,7 +16,6 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableSet;
@@ -134,10 +133,9 @@ final class UnsentAlerts {
     sendsSinceMillis = sendsSinceMillis(node);
     unread.addAll(unsent.keySet());
     List<TaskFilter> lists = new ArrayList<>();
-    lists.add(
-        new TaskFilter(Optional.empty(), Optional.of(RuleNotification.ACTION), Optional.empty()));
+    lists.add(TaskFilter.of(RuleNotification.ACTION));
     if (causes.contains(RuleAlert.Cause.REPAIR)) {
-      lists.add(new TaskFilter(Optional.of(TaskStatus.DONE), Optional.empty(), Optional.empty()));
+      lists.add(TaskFilter.ALL.with(TaskStatus.DONE));
     }
     for (TaskFilter list : lists) {
       node.ledger().page(list, Optional.empty(), TASKS_MAX).stream()
@@ -149,11 +147,7 @@ final class UnsentAlerts {
 
   /** Returns when this node declared that it sends alerts; now, if it is about to. */
   private static long sendsSinceMillis(SwarmNode node) {
-    TaskFilter own =
-        new TaskFilter(
-            Optional.empty(),
-            Optional.of(AlarmTasks.NOTICES),
-            Optional.of(Collections.singleton(node.self().toString())));
+    TaskFilter own = TaskFilter.of(AlarmTasks.NOTICES).on(node.self());
     return node.ledger().records(own, Optional.empty(), 1).stream()
         .flatMap(place -> node.ledger().task(place.task()).stream())
         .filter(task -> AlarmTasks.notices(task).orElse(false))

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.ledger;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -28,6 +29,22 @@ public record TaskFilter(
   public TaskFilter(
       Optional<TaskStatus> status, Optional<ActionName> action, Optional<Set<String>> nodes) {
     this(status, action, nodes, true);
+  }
+
+  /** Returns the filter for the tasks with an action. */
+  public static TaskFilter of(ActionName action) {
+    return new TaskFilter(Optional.empty(), Optional.of(action), Optional.empty());
+  }
+
+  /** Returns this filter for one status. */
+  public TaskFilter with(TaskStatus only) {
+    return new TaskFilter(Optional.of(only), action, nodes, internal);
+  }
+
+  /** Returns this filter for one target or holder. */
+  public TaskFilter on(Author node) {
+    return new TaskFilter(
+        status, action, Optional.of(Collections.singleton(node.toString())), internal);
   }
 
   /** Returns this filter for the tasks that people and rules added. */

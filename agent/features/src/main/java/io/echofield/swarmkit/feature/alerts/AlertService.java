@@ -12,7 +12,6 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Now;
-import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.driver.Clocks;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.DashboardAddress;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -36,7 +34,6 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,7 +44,7 @@ import org.slf4j.LoggerFactory;
 public final class AlertService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AlertService.class);
   private static final long LOOK_MILLIS = 5_000;
-  private static final long ANSWER_SECONDS_MAX = 10;
+
   private static final long CLOSE_SECONDS_MAX = 3;
   private static final long WORKING_NANOS = TimeUnit.MINUTES.toNanos(2);
 
@@ -64,6 +61,7 @@ public final class AlertService implements AutoCloseable {
   private final FeatureContext context;
   private final String node;
   private final NodeDriver driver;
+  private final TimedNode timed;
   private final Clocks clocks = new Clocks();
   private final BooleanSupplier waitsForBroker;
   private final NoticeDispatcher dispatcher;
@@ -76,9 +74,6 @@ public final class AlertService implements AutoCloseable {
 
   /** When each message was tried first. */
   private final Map<String, Instant> tried = new HashMap<>();
-
-  /** Commands without a result yet: a slow disk must not write them twice. */
-  private final Map<Command, CompletableFuture<Reply.Result>> writing = new HashMap<>();
 
   /** Empty once everything is declared. */
   private Optional<Declarations> declarations = Optional.of(new Declarations());
@@ -97,6 +92,7 @@ public final class AlertService implements AutoCloseable {
     this.context = context;
     this.node = context.name().text();
     this.driver = context.driver();
+    this.timed = new TimedNode(driver);
     this.dispatcher = dispatcher;
     this.file = new PendingIncidentsFile(AlertsModule.folder(context));
     this.watch = new AlarmWatch(AlertsModule.alarmSettings(context), file.read());
@@ -131,46 +127,15 @@ public final class AlertService implements AutoCloseable {
     }
   }
 
-  private <T> T ask(Function<SwarmNode, T> question)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    return driver.query(question).get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
-  }
-
-  /** Repeats a query that reads a part of the ledger each time. */
-  private <T> T askUntilReady(Function<SwarmNode, Optional<T>> question)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    Optional<T> answer = Optional.empty();
-    while (answer.isEmpty()) {
-      answer = ask(question);
-    }
-    return answer.get();
-  }
-
-  /** Writes into the ledger; returns whether that was possible. */
-  @CanIgnoreReturnValue
-  private boolean write(Command command)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    CompletableFuture<Reply.Result> answer = writing.computeIfAbsent(command, driver::command);
-    boolean done = false;
-    try {
-      done = answer.get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS) instanceof Reply.Accepted;
-    } finally {
-      if (answer.isDone()) {
-        writing.remove(command);
-      }
-    }
-    return done;
-  }
-
   private void declare() throws InterruptedException, ExecutionException, TimeoutException {
     if (declarations.isPresent()) {
       List<Command> missing =
-          askUntilReady(
+          timed.askUntilReady(
               swarmNode ->
                   declarations.get().missing(swarmNode, dispatcher.hasReceivers(), comesAndGoes));
       boolean done = true;
       for (Command each : missing) {
-        done &= write(each);
+        done &= timed.write(each);
       }
       declarations = done ? Optional.empty() : declarations;
     }
@@ -180,13 +145,13 @@ public final class AlertService implements AutoCloseable {
     settle();
     OptionalLong open = dispatcher.openSinceNanos();
     AlertPlan plan =
-        askUntilReady(
+        timed.askUntilReady(
             swarmNode ->
                 watch.catchUp(swarmNode) ? Optional.of(look(swarmNode, open)) : Optional.empty());
     Instant now = Instant.now();
     file.write(watch.waiting());
     for (var record : plan.records().entrySet()) {
-      if (write(record.getValue())) {
+      if (timed.write(record.getValue())) {
         watch.recorded(record.getKey());
       }
     }
@@ -295,7 +260,7 @@ public final class AlertService implements AutoCloseable {
     LOG.warn("alarm incident={} text=\"{}\"", alert.number(), notice.text());
     Command record = watch.sent(alert, notice.text());
     file.write(watch.waiting());
-    if (write(record)) {
+    if (timed.write(record)) {
       watch.recorded(alert.key());
     }
   }
@@ -303,7 +268,7 @@ public final class AlertService implements AutoCloseable {
   /** Whether the problem for which a rule's action wrote a notice is resolved. */
   private boolean isOver(String action) {
     try {
-      return ask(swarmNode -> isOver(swarmNode, action));
+      return timed.ask(swarmNode -> isOver(swarmNode, action));
     } catch (TimeoutException | ExecutionException e) {
       return false;
     } catch (InterruptedException e) {

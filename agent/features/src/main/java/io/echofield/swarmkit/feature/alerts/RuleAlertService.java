@@ -7,16 +7,12 @@ import io.echofield.swarmkit.core.alarm.RuleWatch;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Now;
-import io.echofield.swarmkit.core.node.event.Reply;
-import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.DashboardAddress;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.notice.Notice;
 import java.time.Instant;
 import java.util.EnumSet;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -33,7 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 final class RuleAlertService {
   private static final Logger LOG = LoggerFactory.getLogger(RuleAlertService.class);
-  private static final long ANSWER_SECONDS_MAX = 10;
 
   /** A slower destination's result is collected at the next poll. */
   private static final long TELL_SECONDS_MAX = 1;
@@ -48,14 +43,11 @@ final class RuleAlertService {
 
   // fixed
   private final FeatureContext context;
-  private final NodeDriver driver;
+  private final TimedNode timed;
   private final NoticeDispatcher dispatcher;
   private final RuleTexts texts;
   private final RuleWatch watch;
   private final boolean sends;
-
-  /** Records without a result yet: a slow disk must not write them twice. */
-  private final Map<Command, Future<Reply.Result>> writing = new HashMap<>();
 
   /** The message in flight; no other one starts before its result is known. */
   private Optional<Sending> sending = Optional.empty();
@@ -69,7 +61,7 @@ final class RuleAlertService {
       causes.add(RuleAlert.Cause.REPAIR);
     }
     this.context = node;
-    this.driver = node.driver();
+    this.timed = new TimedNode(node.driver());
     this.dispatcher = dispatcher;
     this.texts = new RuleTexts(node.name().text(), new NoticeTimes());
     this.watch = new RuleWatch(causes, alarmIndex, AlertsModule.settleMillis());
@@ -85,7 +77,7 @@ final class RuleAlertService {
     Optional<List<Message>> due = Optional.empty();
     while (due.isEmpty()) {
       OptionalLong open = dispatcher.openSinceNanos();
-      due = driver.query(node -> look(node, open)).get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+      due = timed.ask(node -> look(node, open));
     }
     dispatcher.rulesWait(watch.unsent());
     if (watch.waits()) {
@@ -140,22 +132,10 @@ final class RuleAlertService {
       }
     }
     for (Command record : watch.records()) {
-      write(record);
-    }
-    return accepted;
-  }
-
-  private void write(Command record)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    Future<Reply.Result> answer = writing.computeIfAbsent(record, driver::command);
-    try {
-      if (answer.get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS) instanceof Reply.Accepted) {
+      if (timed.write(record)) {
         watch.recorded(record);
       }
-    } finally {
-      if (answer.isDone()) {
-        writing.remove(record);
-      }
     }
+    return accepted;
   }
 }

@@ -12,7 +12,6 @@ import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -29,7 +28,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -112,11 +110,7 @@ final class GroupCreation {
     return client
         .ask(
             node -> {
-              TaskFilter own =
-                  new TaskFilter(
-                      Optional.empty(),
-                      Optional.of(InternalTasks.GROUP),
-                      Optional.of(Set.of(node.self().toString())));
+              TaskFilter own = TaskFilter.of(GroupPlan.TYPE.action()).on(node.self());
               return node.ledger().page(own, Optional.empty(), LOOK_BACK_GROUPS).stream()
                   .flatMap(place -> node.ledger().task(place.task()).stream())
                   .filter(

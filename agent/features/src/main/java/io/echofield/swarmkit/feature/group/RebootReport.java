@@ -26,7 +26,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Reports in the task of a reboot that this machine is back, if the task asks for that. A file
@@ -84,11 +83,7 @@ final class RebootReport implements ExecutionHook {
   }
 
   private static Optional<TaskView> running(SwarmNode node, ActionName action) {
-    TaskFilter own =
-        new TaskFilter(
-            Optional.of(TaskStatus.RUNNING),
-            Optional.of(action),
-            Optional.of(Set.of(node.self().toString())));
+    TaskFilter own = TaskFilter.of(action).with(TaskStatus.RUNNING).on(node.self());
     return node.ledger().page(own, Optional.empty(), 1).stream()
         .flatMap(place -> node.ledger().task(place.task()).stream())
         .findFirst();

@@ -20,8 +20,8 @@ public final class ArrivingScripts {
   public static boolean include(SwarmNode node, Author target, ActionName script) {
     Optional<Member> member = node.roster().member(target);
     return member.isPresent()
-        && SharedVersions.recent(node).byLabel().values().stream()
-            .map(shares -> shares.get(0))
+        && SharedVersions.recent(node)
+            .newest()
             .filter(
                 share ->
                     share.scripts().isPresent()

@@ -22,11 +22,7 @@ record NewestScripts(FeatureContext context) implements ScriptTexts {
     NodeClient client = new NodeClient(context.driver());
     Map<Author, Set<String>> texts = new TreeMap<>();
     machines.forEach(machine -> texts.put(machine, new TreeSet<>()));
-    List<Rollout> layers =
-        SharedVersions.read(client).byLabel().values().stream()
-            .map(shares -> shares.get(0))
-            .sorted(Rollout.LAYERS)
-            .toList();
+    List<Rollout> layers = SharedVersions.read(client).newest().sorted(Rollout.LAYERS).toList();
     for (Rollout share : layers) {
       client
           .ask(share::intactContent)

@@ -7,13 +7,11 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.record.RecordType;
-import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.id.Utf8;
-import io.echofield.swarmkit.core.ledger.Capability;
-import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.node.event.Reply;
@@ -149,8 +147,8 @@ final class ShareCalls {
 
   /** Returns the labels whose settings win over new ones for a label on some of its machines. */
   private List<String> stronger(String label, Set<String> nodes, SharedVersions versions) {
-    return versions.byLabel().values().stream()
-        .map(shares -> shares.get(0))
+    return versions
+        .newest()
         .filter(share -> !share.isStop() && !share.label().isEmpty())
         .map(Rollout::label)
         .filter(
@@ -290,19 +288,16 @@ final class ShareCalls {
   }
 
   private void requireOperator() {
-    List<Member> operators =
-        client.ask(node -> node.roster().members()).stream()
-            .filter(member -> member.may(Capability.OPERATOR))
-            .toList();
-    Author self = client.ask(SwarmNode::self);
-    if (operators.stream().noneMatch(member -> member.author().equals(self))) {
+    if (!client.ask(
+        node -> node.ledger().mayWrite(node.self()) && node.ledger().operator(node.self()))) {
       throw new CallRefusal(
           Exit.DENIED,
           "only operators share settings, and this machine is none",
-          operators.stream()
-              .map(member -> member.name().text())
-              .sorted()
-              .collect(Collectors.joining(" or ", "type the same on ", "")));
+          client.ask(
+              node ->
+                  NodeNames.operators(node)
+                      .sorted()
+                      .collect(Collectors.joining(" or ", "type the same on ", ""))));
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The shared settings that a ledger announces. Equal ledgers give equal results.
@@ -60,6 +61,11 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
   SortedMap<String, List<Rollout>> byLabel() {
     return shares.stream()
         .collect(Collectors.groupingBy(Rollout::label, TreeMap::new, Collectors.toList()));
+  }
+
+  /** Returns the newest settings of each label. */
+  Stream<Rollout> newest() {
+    return byLabel().values().stream().map(ofLabel -> ofLabel.get(0));
   }
 
   /** Whether a label has something to stop, or with {@code orStopped} something to undo. */

@@ -51,46 +51,26 @@ final class TextParts {
 
   /** Returns the text. Never unpacks more than {@link SharedText#BYTES_MAX}. */
   static Decoded<String> join(List<SortedMap<String, String>> parts) {
-    try {
-      return new Decoded.Accepted<>(
-          FileText.decode(unpack(LISTED.join(parts), SharedText.BYTES_MAX)));
-    } catch (IOException e) {
-      return rejected(e);
-    }
+    return unpack(LISTED.join(parts), SharedText.BYTES_MAX, true);
   }
 
   /** Returns the text of {@link #cutChained}. */
   static Decoded<String> joinChained(String letters) {
-    try {
-      return new Decoded.Accepted<>(
-          new String(unpack(letters, CHAINED_BYTES_MAX), StandardCharsets.UTF_8));
-    } catch (IOException e) {
-      return rejected(e);
-    }
+    return unpack(letters, CHAINED_BYTES_MAX, false);
   }
 
-  private static Decoded<String> rejected(IOException e) {
-    return new Decoded.Rejected<>(e instanceof TooLong ? e.getMessage() : "the text is damaged");
-  }
-
-  private static byte[] unpack(String letters, int bytesMax) throws IOException {
+  /** {@code isFile}: whether the text is decoded as a file that a person wrote. */
+  private static Decoded<String> unpack(String letters, int bytesMax, boolean isFile) {
     try (InflaterInputStream in =
         new InflaterInputStream(new ByteArrayInputStream(Base64.getUrlDecoder().decode(letters)))) {
       byte[] bytes = in.readNBytes(bytesMax + 1);
       if (bytes.length > bytesMax) {
-        throw new TooLong(bytesMax);
+        return new Decoded.Rejected<>("the text has more than " + bytesMax + " bytes");
       }
-      return bytes;
-    } catch (IllegalArgumentException e) {
-      throw new IOException(e);
-    }
-  }
-
-  private static final class TooLong extends IOException {
-    private static final long serialVersionUID = 1L;
-
-    TooLong(int bytesMax) {
-      super("the text has more than " + bytesMax + " bytes");
+      return new Decoded.Accepted<>(
+          isFile ? FileText.decode(bytes) : new String(bytes, StandardCharsets.UTF_8));
+    } catch (IOException | IllegalArgumentException e) {
+      return new Decoded.Rejected<>("the text is damaged");
     }
   }
 }

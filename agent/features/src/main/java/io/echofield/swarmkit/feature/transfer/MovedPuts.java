@@ -59,12 +59,7 @@ final class MovedPuts implements Feature {
   private void run() {
     NodeClient client = new NodeClient(node.driver());
     List<TaskView> puts =
-        tasks(
-            client,
-            new TaskFilter(
-                Optional.of(TaskStatus.OPEN),
-                Optional.of(TransferKind.PUT.action()),
-                Optional.empty()));
+        tasks(client, TaskFilter.of(TransferKind.PUT.action()).with(TaskStatus.OPEN));
     Set<String> names = new TreeSet<>();
     for (TaskView put : puts) {
       NodeSettings.namedBy(put.body().labels()).ifPresent(names::add);

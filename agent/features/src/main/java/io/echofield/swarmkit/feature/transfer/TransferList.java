@@ -31,8 +31,7 @@ record TransferList(FeatureContext node, TransferParts parts) {
     NodeClient client = new NodeClient(node.driver());
     List<Row> rows = new ArrayList<>();
     for (TransferKind kind : TransferKind.values()) {
-      TaskFilter filter =
-          new TaskFilter(Optional.empty(), Optional.of(kind.action()), Optional.empty());
+      TaskFilter filter = TaskFilter.of(kind.action());
       client.inSlices(
           client.askList(core -> core.ledger().page(filter, Optional.empty(), TASKS_MAX)),
           (core, slice) ->
