@@ -3,21 +3,37 @@ package io.echofield.swarmkit.tools.it.releases;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.record.RecordType;
+import io.echofield.swarmkit.api.record.Records;
+import io.echofield.swarmkit.api.record.StoredRecord;
+import io.echofield.swarmkit.app.Agent;
+import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.AgentFlags;
+import io.echofield.swarmkit.app.SettingsLoader;
+import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Checkout;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.it.harness.InLab;
 import io.echofield.swarmkit.tools.it.harness.Lab;
+import io.echofield.swarmkit.wire.v1.Note;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The whole program of release 3775dedd, with its broker and libraries, beside that of today. */
 @Needs.Releases
@@ -92,6 +108,107 @@ class PreviousReleaseIT extends InLab {
     van.stop();
   }
 
+  /** Each kind of record is written by one release, and read or answered by the other. */
+  @ParameterizedTest(name = "the base has the earlier release: {0}")
+  @ValueSource(booleans = {true, false})
+  @Shows("Z-1")
+  void recordsCrossBetweenTheReleases(boolean baseIsEarlier) throws Exception {
+    String link = " --sync-path " + Files.createDirectory(folder.resolve("shared"));
+    Lab.Node base = start(baseIsEarlier ? then : now, "base", link);
+    Lab.Node van = start(baseIsEarlier ? now : then, "van", link);
+    type(baseIsEarlier ? then : now, "config accept scripts -n base");
+    type(baseIsEarlier ? now : then, "config accept scripts -n van");
+    base.ask("swarm.create", Map.of("title", "Sea"));
+    van.ask("join", Map.of("code", base.ask("swarm.invite", Map.of()).text("code")));
+
+    base.ask("swarm.keep", Map.of("tasks", 100));
+    await("the van reads encrypted messages", Lab.START_MAX)
+        .until(() -> base.ask("swarm.encrypt", Map.of()).docs("waiting_for").isEmpty());
+    for (String call : List.of("agent.pause", "agent.resume")) {
+      await(Lab.START_MAX)
+          .untilAsserted(
+              () ->
+                  assertThat(base.ask(call, Map.of("on", "van")).docs("machines"))
+                      .extracting(row -> row.text("state"))
+                      .containsExactly("applied"));
+    }
+    aSharedScriptRollsOverBoth(base, van);
+    if (baseIsEarlier) {
+      aTypedRecordOutlastsTheFloorOf(base, van, link);
+    } else {
+      String unused = forgetATask(base, van);
+      assertThat(van.ask("swarm.keep", Map.of()).number("keep")).isEqualTo(100);
+    }
+  }
+
+  /** The script needs several parts. */
+  private static void aSharedScriptRollsOverBoth(Lab.Node base, Lab.Node van) {
+    String noise = new Random(1).longs(200).mapToObj(Long::toString).collect(Collectors.joining());
+    base.ask(
+        "config.share",
+        Map.of(
+            "text",
+            "scripts: [hello]\n",
+            "scripts",
+            Map.of("hello", "#!/bin/sh\necho hello\n# " + noise + "\n")));
+    await(Lab.START_MAX)
+        .untilAsserted(
+            () ->
+                assertThat(
+                        base.ask("config.shared", Map.of()).docs("settings").get(0).docs("nodes"))
+                    .extracting(row -> row.text("state") + row.text("detail"))
+                    .containsExactly("applied", "applied"));
+    String roll =
+        base.ask("task.add", Map.of("action", "hello", "all", true, "batch", 1, "unchecked", true))
+            .text("id");
+
+    for (Lab.Node asked : List.of(base, van)) {
+      await(Lab.START_MAX)
+          .untilAsserted(
+              () ->
+                  assertThat(asked.ask("task.show", Map.of("id", roll)).docs("machines"))
+                      .extracting(row -> row.text("status") + " " + row.text("text"))
+                      .containsExactly("done hello", "done hello"));
+    }
+  }
+
+  private void aTypedRecordOutlastsTheFloorOf(Lab.Node base, Lab.Node van, String link)
+      throws Exception {
+    RecordType<Note> type =
+        RecordType.of("sign", Note.parser(), RecordType.Writers.MEMBERS, Note::getText);
+    Note value = Note.newBuilder().setText("closed ".repeat(100)).build();
+    Map<String, Object> parts = Map.of("action", type.action().text());
+    int before = base.ask("task.list", parts).docs("tasks").size();
+    van.stop();
+    try (Agent stopped = offline("van")) {
+      new Records(new NodeClient(stopped.node().driver())).write(type, "gate", value);
+    }
+    Lab.Node again = start(now, "van", link);
+    await("the base has the record", Lab.START_MAX)
+        .until(() -> base.ask("task.list", parts).docs("tasks").size() == before + 2);
+    assertThat(base.ask("task.list", Map.of()).toString()).doesNotContain("gate");
+
+    String unused = forgetATask(base, again);
+    assertThat(again.ask("swarm.keep", Map.of()).number("keep")).isEqualTo(100);
+    again.stop();
+    try (Agent stopped = offline("van")) {
+      assertThat(new Records(new NodeClient(stopped.node().driver())).current(type))
+          .extracting(StoredRecord::value)
+          .containsExactly(value);
+    }
+  }
+
+  private Agent offline(String name) throws AgentException {
+    Surroundings here =
+        new Surroundings(
+            Map.of(), folder, folder.resolve("home"), "host", folder.resolve("none.yaml"));
+    AgentFlags flags =
+        AgentFlags.none()
+            .with(AgentFlags.Flag.NODE_ID, name)
+            .with(AgentFlags.Flag.DATA_DIR, lab.data(name).toString());
+    return Agent.offline(((SettingsResult.Loaded) new SettingsLoader(here).load(flags)).settings());
+  }
+
   /** The put has the parameter for the mode, and the small file is requested with its hashes. */
   private void filesTravelBothWays(Path maps) throws Exception {
     Path large = Files.writeString(folder.resolve("large"), "0123456789".repeat(30_000));
@@ -163,8 +280,13 @@ class PreviousReleaseIT extends InLab {
   }
 
   private Lab.Node start(Path home, String name) throws IOException {
+    return start(home, name, "");
+  }
+
+  private Lab.Node start(Path home, String name, String flags) throws IOException {
     Path log = Files.createTempFile(folder, name, ".log");
-    String line = "agent run --sync-interval 1s -n " + name + " --data-dir " + lab.data(name);
+    String line =
+        "agent run --sync-interval 1s -n " + name + " --data-dir " + lab.data(name) + flags;
     return lab.answering(name, lab.data(name), lab.start(command(home, line), log, log), log);
   }
 
