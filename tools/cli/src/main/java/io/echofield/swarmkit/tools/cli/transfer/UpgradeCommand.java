@@ -196,8 +196,8 @@ public final class UpgradeCommand extends Subcommand {
       if (Upgrades.isOwnersScript(help)) {
         String next = "to leave it out, add --on '!" + name + "'";
         throw new Failure(Exit.USAGE, name + " has a script of its own named upgrade", next);
-      } else if (help.startsWith(Upgrades.HELP + Upgrades.PACKAGE)) {
-        return List.of(help.substring(Upgrades.HELP.length()).split(", ", -1));
+      } else if (!Upgrades.packages(help).isEmpty()) {
+        return Upgrades.packages(help);
       }
     }
     return List.of();
