@@ -12,7 +12,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.settings.links.LinkDraft;
 import io.echofield.swarmkit.app.settings.links.LinkTexts;
-import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.link.mqtt.BrokerProbe;
@@ -94,14 +94,11 @@ public final class BrokerCheck {
 
   private static LinkDraft draft(String address) throws AgentException {
     Surroundings here = Surroundings.ofThisProcess();
-    Decoded<LinkDraft> read =
-        LinkTexts.uri(address, Origin.flag("broker"), here.workingFolder(), here.homeFolder());
-    if (read instanceof Decoded.Accepted<LinkDraft> good) {
-      return good.value();
-    }
-    String reason = ((Decoded.Rejected<LinkDraft>) read).reason();
-    throw new AgentException(
-        Exit.USAGE, reason.startsWith("must ") ? "the broker " + reason : reason, "");
+    return Decodings.orThrow(
+        LinkTexts.uri(address, Origin.flag("broker"), here.workingFolder(), here.homeFolder()),
+        why ->
+            new AgentException(
+                Exit.USAGE, why.startsWith("must ") ? "the broker " + why : why, ""));
   }
 
   private static MqttLinkSetting setting(String typed, Settings settings) throws AgentException {

@@ -18,6 +18,7 @@ import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.settings.links.PasswordFile;
 import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.OwnLinks;
@@ -146,18 +147,15 @@ public final class LinkModule extends AbstractModule {
     Proxies chosen =
         setting
             .server()
-            .map(
-                url ->
-                    environment.always(
-                        ProxyServer.parse(url, "")
-                            .fold(
-                                proxy -> proxy,
-                                reason -> {
-                                  throw new IllegalArgumentException("the proxy " + reason);
-                                }),
-                        () -> password(setting.passwordFile())))
+            .map(LinkModule::proxy)
+            .map(proxy -> environment.always(proxy, () -> password(setting.passwordFile())))
             .orElse(environment);
     return setting.exceptions().map(DirectHosts::of).map(chosen::except).orElse(chosen);
+  }
+
+  private static ProxyServer proxy(String url) {
+    return Decodings.orThrow(
+        ProxyServer.parse(url, ""), reason -> new IllegalArgumentException("the proxy " + reason));
   }
 
   /** Creates a link that is not started yet. */

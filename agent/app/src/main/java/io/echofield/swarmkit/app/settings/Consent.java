@@ -5,6 +5,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.setting.Setting;
@@ -163,12 +164,8 @@ public record Consent(
   }
 
   private static String item(Listed kind, String text) {
-    return kind.read(text)
-        .fold(
-            good -> good,
-            reason -> {
-              throw new IllegalArgumentException(kind.word() + ": " + reason);
-            });
+    return Decodings.orThrow(
+        kind.read(text), reason -> new IllegalArgumentException(kind.word() + ": " + reason));
   }
 
   private static Decoded<String> service(String name) {

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.settings.value.UrlReader;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.Destination;
@@ -90,31 +91,28 @@ final class NoticeReader {
   }
 
   private Decoded<List<Destination>> address(String text, boolean strict) {
+    if (text.startsWith(Destination.FILE)) {
+      return ofFile(text);
+    }
     boolean tolerated = !strict && Template.isUsableUrl(text);
-    return text.startsWith(Destination.FILE)
-        ? ofFile(text)
-        : (strict ? Address.parse(text) : Address.parseTolerant(text))
-            .fold(
-                good ->
-                    (good.service() == Address.Service.WEBHOOK
-                            ? unless(Template.urlFault(text).filter(any -> !tolerated), text)
-                            : new Decoded.Accepted<>(text))
-                        .fold(
-                            url -> new Decoded.Accepted<>(List.of(Destination.of(Kind.URL, url))),
-                            Decoded.Rejected::new),
-                Decoded.Rejected::new);
+    return Decodings.flatMap(
+        strict ? Address.parse(text) : Address.parseTolerant(text),
+        good -> {
+          boolean checked = good.service() == Address.Service.WEBHOOK && !tolerated;
+          Decoded<String> url =
+              Decodings.unless(checked ? Template.urlFault(text) : Optional.empty(), text);
+          return Decodings.map(url, usable -> List.of(Destination.of(Kind.URL, usable)));
+        });
   }
 
   /** A file that this user cannot read is no fault: others run the node. */
   private Decoded<List<Destination>> ofFile(String text) {
-    return UrlReader.file(text, paths)
-        .fold(
-            path ->
-                new Decoded.Accepted<>(
-                    IntStream.rangeClosed(1, Math.max(1, addresses(path)))
-                        .mapToObj(i -> Destination.of(Kind.URL, AddressFile.address(path, i)))
-                        .toList()),
-            Decoded.Rejected::new);
+    return Decodings.map(
+        UrlReader.file(text, paths),
+        path ->
+            IntStream.rangeClosed(1, Math.max(1, addresses(path)))
+                .mapToObj(i -> Destination.of(Kind.URL, AddressFile.address(path, i)))
+                .toList());
   }
 
   private static int addresses(Path file) {
@@ -159,16 +157,10 @@ final class NoticeReader {
 
   private static Optional<List<Destination>> program(Section one, String key) {
     String method = key.equals(Destination.MAIL) ? key : "";
-    return one.given(
-        key,
-        text ->
-            CommandLine.read(text)
-                .fold(
-                    line ->
-                        new Decoded.Accepted<>(
-                            List.of(
-                                new Destination(Kind.PROGRAM, text, method, new TreeMap<>(), ""))),
-                    Decoded.Rejected::new));
+    return one.given(key, text -> Decodings.map(CommandLine.read(text), line -> text))
+        .map(
+            command ->
+                List.of(new Destination(Kind.PROGRAM, command, method, new TreeMap<>(), "")));
   }
 
   private Optional<List<Destination>> webhook(Section one) {
@@ -202,13 +194,7 @@ final class NoticeReader {
     return text.length() > TEMPLATE_CHARACTERS_MAX
         ? new Decoded.Rejected<>(
             "must have at most " + TEMPLATE_CHARACTERS_MAX + " characters; shorten it")
-        : unless(Template.fault(text, contentType).filter(any -> !tolerated), text);
-  }
-
-  private static Decoded<String> unless(Optional<String> fault, String text) {
-    return fault
-        .<Decoded<String>>map(Decoded.Rejected::new)
-        .orElseGet(() -> new Decoded.Accepted<>(text));
+        : Decodings.unless(Template.fault(text, contentType).filter(any -> !tolerated), text);
   }
 
   private static Decoded<String> method(String text) {
@@ -237,13 +223,11 @@ final class NoticeReader {
 
   private Decoded<String> header(String text, boolean strict) {
     if (text.startsWith(Destination.FILE)) {
-      return UrlReader.file(text, paths)
-          .fold(
-              path -> new Decoded.Accepted<>(AddressFile.address(path, 1)), Decoded.Rejected::new);
+      return Decodings.map(UrlReader.file(text, paths), path -> AddressFile.address(path, 1));
     }
     boolean tolerated = !strict && Template.isUsable(text, "text/plain");
     return text.length() <= HEADER_CHARACTERS_MAX && text.chars().allMatch(c -> c >= ' ' && c < 127)
-        ? unless(Template.headerFault(text).filter(any -> !tolerated), text)
+        ? Decodings.unless(Template.headerFault(text).filter(any -> !tolerated), text)
         : new Decoded.Rejected<>(
             "must be one line of at most "
                 + HEADER_CHARACTERS_MAX

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import java.nio.file.Path;
 import picocli.CommandLine.TypeConversionException;
 
@@ -14,22 +15,13 @@ public final class PathArgument {
 
   /** Converts an argument for picocli. */
   public static Path convert(String text) {
-    return read(text)
-        .fold(
-            path -> path,
-            reason -> {
-              throw new TypeConversionException(reason);
-            });
+    return Decodings.orThrow(read(text), TypeConversionException::new);
   }
 
   /** Parses a text that may also be something other than a path. */
   public static Path parse(String text) {
-    return read(text)
-        .fold(
-            path -> path,
-            reason -> {
-              throw new Failure(Exit.USAGE, "a file or folder " + reason, "");
-            });
+    return Decodings.orThrow(
+        read(text), reason -> new Failure(Exit.USAGE, "a file or folder " + reason, ""));
   }
 
   /**
@@ -38,8 +30,6 @@ public final class PathArgument {
    */
   private static Decoded<Path> read(String text) {
     Decoded<Path> absolute = Surroundings.ofThisProcess().path(text);
-    return text.startsWith(HOME)
-        ? absolute
-        : absolute.fold(path -> new Decoded.Accepted<>(Path.of(text)), Decoded.Rejected::new);
+    return text.startsWith(HOME) ? absolute : Decodings.map(absolute, path -> Path.of(text));
   }
 }

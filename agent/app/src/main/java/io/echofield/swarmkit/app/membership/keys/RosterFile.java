@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.membership.keys;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.security.KeyException;
@@ -72,11 +72,8 @@ public final class RosterFile {
   static List<Entry> decode(Path file, Bytes content, EntryCodec codec) throws KeyException {
     List<Entry> entries = new ArrayList<>();
     for (Bytes canonical : split(file, content.toArray())) {
-      Decoded<Entry> decoded = codec.decode(canonical);
-      if (decoded instanceof Decoded.Rejected<Entry> bad) {
-        throw damaged(file, "entry " + (entries.size() + 1) + ": " + bad.reason());
-      }
-      entries.add(((Decoded.Accepted<Entry>) decoded).value());
+      String which = "entry " + (entries.size() + 1) + ": ";
+      entries.add(Decodings.orThrow(codec.decode(canonical), why -> damaged(file, which + why)));
     }
     return entries;
   }

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.ServiceProbe;
 import io.echofield.swarmkit.check.host.Target;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
 import java.nio.file.Path;
@@ -83,15 +84,10 @@ final class ServiceForms {
     if (!within.matches()) {
       return answer(text);
     }
-    return ValueReader.duration(within.group(2), SPAN_MILLIS_MIN, WITHIN_MILLIS_MAX)
-        .fold(span -> written(within.group(1), span), Decoded.Rejected::new);
-  }
-
-  private Decoded<ServiceProbe> written(String file, long withinMillis) {
-    return file(file)
-        .fold(
-            path -> new Decoded.Accepted<>(new ServiceProbe.WrittenFile(path, withinMillis)),
-            Decoded.Rejected::new);
+    return Decodings.flatMap(
+        ValueReader.duration(within.group(2), SPAN_MILLIS_MIN, WITHIN_MILLIS_MAX),
+        span ->
+            Decodings.map(file(within.group(1)), path -> new ServiceProbe.WrittenFile(path, span)));
   }
 
   /** Reads a path that may be a pattern, which other paths may not be. */

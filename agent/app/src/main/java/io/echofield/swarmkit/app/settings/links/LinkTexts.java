@@ -5,6 +5,7 @@ import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.settings.value.PathText;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.link.Tariff;
@@ -49,8 +50,7 @@ public final class LinkTexts {
 
   /** Names of links follow the rule of node ids. */
   static Decoded<LinkName> name(String text) {
-    return ValueReader.nodeId(text)
-        .fold(good -> new Decoded.Accepted<>(new LinkName(text)), Decoded.Rejected::new);
+    return Decodings.map(ValueReader.nodeId(text), good -> new LinkName(text));
   }
 
   static Decoded<Profile> profile(String text) {
@@ -125,12 +125,9 @@ public final class LinkTexts {
 
   /** A PEM file that has certificates now. */
   static Decoded<Path> caFile(String text, Path base, Path home) {
-    return PathText.read(text, base, home)
-        .fold(
-            path ->
-                PemFile.certificates(path)
-                    .fold(any -> new Decoded.Accepted<>(path), Decoded.Rejected::new),
-            Decoded.Rejected::new);
+    return Decodings.flatMap(
+        PathText.read(text, base, home),
+        path -> Decodings.map(PemFile.certificates(path), any -> path));
   }
 
   /** Name of a protocol for TLS; a provider defines it. */
@@ -186,9 +183,8 @@ public final class LinkTexts {
       return new Decoded.Rejected<>(
           "must be written without %-signs, not " + Wording.shown(path) + "; write file:/DIR");
     }
-    return PathText.readOrExisting(path.startsWith("//") ? path.substring(2) : path, base, home)
-        .fold(
-            folder -> new Decoded.Accepted<>(LinkDraft.drop(at, "", Optional.empty(), folder)),
-            Decoded.Rejected::new);
+    return Decodings.map(
+        PathText.readOrExisting(path.startsWith("//") ? path.substring(2) : path, base, home),
+        folder -> LinkDraft.drop(at, "", Optional.empty(), folder));
   }
 }

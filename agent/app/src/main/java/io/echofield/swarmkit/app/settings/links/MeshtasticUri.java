@@ -6,6 +6,7 @@ import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.settings.value.PathText;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.link.RadioAddress;
@@ -67,9 +68,8 @@ final class MeshtasticUri {
     if (text.equalsIgnoreCase("usb")) {
       return new Decoded.Accepted<>(new RadioAddress.Usb());
     } else if (text.matches("/[^\\p{C}?]+")) {
-      return PathText.read(text, Path.of("/"), Path.of("/"))
-          .fold(
-              path -> new Decoded.Accepted<>(new RadioAddress.Device(path)), Decoded.Rejected::new);
+      return Decodings.map(
+          PathText.read(text, Path.of("/"), Path.of("/")), RadioAddress.Device::new);
     }
     String full = text.matches(".*:[0-9]+") ? text : text + ":" + RadioAddress.Network.PORT_DEFAULT;
     if (!text.matches("tty(ACM|USB).*|true|false|yes|no")

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Parameter;
@@ -95,14 +96,11 @@ final class ActionReader {
   /** What people on other machines read of it. */
   private static String help(Section section) {
     return section
-        .value(
+        .given(
             HELP,
             text ->
-                LINE.fault(text)
-                    .<Decoded<String>>map(
-                        fault -> new Decoded.Rejected<>(fault + "; write one short line"))
-                    .orElseGet(() -> new Decoded.Accepted<>(text)))
-        .map(SourcedValue::value)
+                Decodings.unless(
+                    LINE.fault(text).map(fault -> fault + "; write one short line"), text))
         .orElse("");
   }
 

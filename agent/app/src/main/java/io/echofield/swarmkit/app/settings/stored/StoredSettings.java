@@ -20,7 +20,7 @@ import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
-import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.OwnLinks;
@@ -445,10 +445,8 @@ public record StoredSettings(
    * @throws AgentException if it is none
    */
   public static LinkDraft draft(String text, Origin at, Path base) throws AgentException {
-    Decoded<LinkDraft> read = LinkTexts.uri(text, at, base, base);
-    if (read instanceof Decoded.Rejected<LinkDraft> rejected) {
-      throw new AgentException(Exit.CONFIG, at.text() + ": a link " + rejected.reason(), "");
-    }
-    return ((Decoded.Accepted<LinkDraft>) read).value();
+    return Decodings.orThrow(
+        LinkTexts.uri(text, at, base, base),
+        reason -> new AgentException(Exit.CONFIG, at.text() + ": a link " + reason, ""));
   }
 }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.settings.value;
 
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.function.Function;
@@ -45,12 +46,7 @@ public final class AddressReader {
 
   private static Decoded<HostPort> hostPort(
       String text, Function<String, Decoded<String>> readHost) {
-    return HostPort.parse(text)
-        .fold(
-            good ->
-                readHost
-                    .apply(good.host())
-                    .fold(host -> new Decoded.Accepted<>(good), Decoded.Rejected::new),
-            Decoded.Rejected::new);
+    return Decodings.flatMap(
+        HostPort.parse(text), good -> Decodings.map(readHost.apply(good.host()), host -> good));
   }
 }

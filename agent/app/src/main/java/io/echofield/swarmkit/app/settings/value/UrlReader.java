@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.settings.value;
 
 import io.echofield.swarmkit.app.ProxySetting;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
 import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.Destination;
@@ -22,12 +23,10 @@ public final class UrlReader {
   /** The URL of {@code notices.alive}, or the file with it. */
   static Decoded<String> alive(String text, Function<String, Decoded<Path>> paths) {
     if (text.startsWith(Destination.FILE)) {
-      return file(text, paths)
-          .fold(
-              path -> new Decoded.Accepted<>(AddressFile.address(path, 1)), Decoded.Rejected::new);
+      return Decodings.map(file(text, paths), path -> AddressFile.address(path, 1));
     }
     return isWeb(text)
-        ? Address.parse(text).fold(good -> new Decoded.Accepted<>(text), Decoded.Rejected::new)
+        ? Decodings.map(Address.parse(text), good -> text)
         : new Decoded.Rejected<>(
             "must begin with https://, http:// or file:/; write the whole URL");
   }
@@ -55,7 +54,7 @@ public final class UrlReader {
     if (text.equals(ProxySetting.NONE) || YesNo.of(text).equals(Optional.of(false))) {
       return new Decoded.Accepted<>(ProxySetting.NONE);
     }
-    return ProxyServer.parse(text, "").fold(proxy -> checked(proxy, text), Decoded.Rejected::new);
+    return Decodings.flatMap(ProxyServer.parse(text, ""), proxy -> checked(proxy, text));
   }
 
   private static Decoded<String> checked(ProxyServer proxy, String text) {
