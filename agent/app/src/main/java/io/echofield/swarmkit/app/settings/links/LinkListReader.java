@@ -9,9 +9,9 @@ import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.RadioAddress;
-import io.echofield.swarmkit.setting.ValueReader;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,42 +104,39 @@ public final class LinkListReader {
   }
 
   private void mqtt(Section link, Optional<LinkName> name, Optional<SourcedValue<MqttUri>> uri) {
-    Optional<String> user = link.given("username", ValueReader::someText);
-    Function<String, Decoded<Path>> password = link.tolerant(MqttUri.PASSWORD_FILE, this::path);
-    LinkOptions beside = LinkOptions.read(link::given, name, user, base, home, password);
+    String key = LinkOptions.PASSWORD_FILE.name();
+    LinkOptions beside =
+        LinkOptions.beside(link, name, LinkOptions.OF_MQTT, paths(link.tolerant(key, this::path)));
     if (uri.isPresent()) {
-      String option = link.name("mqtt") + ": " + MqttUri.PASSWORD_FILE;
-
+      String option = link.name("mqtt") + ": " + key;
+      LinkOptions.Paths paths = paths(link.tolerant(option, uri.get().origin(), this::path));
       Decoded<LinkDraft> read =
-          MqttDraft.of(
-                  uri.get().value(),
-                  base,
-                  home,
-                  link.tolerant(option, uri.get().origin(), this::path))
-              .fold(
-                  draft -> draft.draft(beside, link.at(), link.name() + ": "),
-                  Decoded.Rejected::new);
+          MqttDraft.of(uri.get().value(), beside, paths, link.at(), link.name() + ": ");
       accept(link, "mqtt", uri.get().origin(), read).ifPresent(drafts::add);
     }
   }
 
   private void http(Section link, Optional<LinkName> name) {
-    Optional<SourcedValue<HttpUri>> uri =
-        link.value("http", text -> HttpUri.parse(text, base, home));
-    Optional<String> user = link.given("username", ValueReader::someText);
-    LinkOptions beside = HttpUri.beside(link::given, name, user, base, home);
-    if (uri.isPresent()) {
-      Decoded<LinkDraft> read = uri.get().value().draft(beside, link.at(), link.name() + ": ");
-      accept(link, "http", uri.get().origin(), read).ifPresent(drafts::add);
-    }
+    LinkOptions.Paths paths = paths(file -> path(file, true));
+    LinkOptions beside = LinkOptions.beside(link, name, LinkOptions.OF_HTTP, paths);
+    link.given(
+            "http",
+            text ->
+                Decodings.flatMap(
+                    HttpUri.parse(text),
+                    uri -> uri.draft(beside, paths, link.at(), link.name() + ": ")))
+        .ifPresent(drafts::add);
+  }
+
+  private LinkOptions.Paths paths(Function<String, Decoded<Path>> password) {
+    return new LinkOptions.Paths(base, home, password);
   }
 
   private void meshtastic(Section link, Optional<LinkName> name) {
     Optional<RadioAddress> radio = link.given(MeshtasticUri.KIND, MeshtasticUri::address);
     // The other keys are read also beside a wrong address, so that they do not count as unknown.
     LinkDraft draft =
-        MeshtasticUri.draft(
-            radio.orElse(new RadioAddress.Usb()), name, link::given, link.at(), link.name() + ": ");
+        MeshtasticUri.draft(radio.orElse(new RadioAddress.Usb()), name, link, link.name() + ": ");
     radio.ifPresent(any -> drafts.add(draft));
   }
 

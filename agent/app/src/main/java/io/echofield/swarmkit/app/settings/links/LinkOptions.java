@@ -3,141 +3,137 @@ package io.echofield.swarmkit.app.settings.links;
 import io.echofield.swarmkit.app.MqttLinkSetting.Profile;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security;
 import io.echofield.swarmkit.app.settings.value.PathText;
+import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.setting.ValueReader;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/**
- * The parts of a link that options in its address or keys beside it may give.
- *
- * @param passwordFile absolute
- * @param caFile absolute; it was read
- * @param pin 32 bytes
- * @param clientCert absolute; read at each connection, so the link reports what is wrong with it
- * @param clientKey as {@code clientCert}
- * @param metered with an empty tariff: said that bytes cost nothing
- */
-record LinkOptions(
-    Optional<LinkName> name,
-    Optional<String> userName,
-    Optional<Path> passwordFile,
-    Optional<Boolean> swarm,
-    Optional<Path> caFile,
-    Optional<Bytes> pin,
-    Optional<Path> clientCert,
-    Optional<Path> clientKey,
-    Optional<String> alpn,
-    Optional<String> clientId,
-    Optional<String> topicPrefix,
-    Optional<Profile> profile,
-    Optional<Integer> frameBytes,
-    Optional<Integer> rate,
-    Optional<Integer> airtime,
-    Optional<Optional<Tariff>> metered,
-    Optional<Boolean> documents) {
-  static LinkOptions read(
-      UriOptions.Parts parts,
-      Optional<LinkName> name,
-      Optional<String> userName,
-      Path base,
-      Path home,
-      Function<String, Decoded<Path>> password) {
-    return new LinkOptions(
-        name,
-        userName,
-        parts.read(MqttUri.PASSWORD_FILE, password),
-        parts.read(MqttUri.SWARM, ValueReader::flag),
-        parts.read(MqttUri.CA_FILE, text -> LinkTexts.caFile(text, base, home)),
-        parts.read(MqttUri.PIN, LinkTexts::pin),
-        parts.read(MqttUri.CLIENT_CERT, text -> PathText.read(text, base, home)),
-        parts.read(MqttUri.CLIENT_KEY, text -> PathText.read(text, base, home)),
-        parts.read(MqttUri.ALPN, LinkTexts::alpn),
-        parts.read(MqttUri.CLIENT_ID, LinkTexts::clientId),
-        parts.read(MqttUri.TOPIC_PREFIX, ValueReader::topicPrefix),
-        parts.read(MqttUri.PROFILE, LinkTexts::profile),
-        parts.read(MqttUri.FRAME_BYTES, LinkTexts::frameBytes),
-        parts.read(MqttUri.RATE, LinkTexts::rate),
-        parts.read(MqttUri.AIRTIME, LinkTexts::airtime),
-        parts.read(MqttUri.METERED, LinkTexts::metered),
-        parts.read(MqttUri.DOCUMENTS, ValueReader::flag));
+/** The parts of a link that options in its address or keys beside it give. Paths are absolute. */
+record LinkOptions(Map<Part<?>, Object> given) {
+  static final LinkOptions NONE = new LinkOptions(Map.of());
+
+  private static final List<Part<?>> DECLARED = new ArrayList<>();
+
+  static final Part<LinkName> NAME = new Part<>("name", (text, paths) -> LinkTexts.name(text));
+  static final Part<String> USER_NAME =
+      new Part<>("username", (text, paths) -> ValueReader.someText(text));
+  static final Part<Path> PASSWORD_FILE =
+      file("password_file", (text, paths) -> paths.password().apply(text));
+  static final Part<Boolean> SWARM = part("swarm", ValueReader::flag);
+  static final Part<Path> CA_FILE =
+      file("ca_file", (text, paths) -> LinkTexts.caFile(text, paths.base(), paths.home()));
+  static final Part<Bytes> PIN = part("pin", LinkTexts::pin);
+
+  // Both are read at each connection, so the link reports what is wrong with them.
+  static final Part<Path> CLIENT_CERT = file("client_cert", (text, paths) -> paths.read(text));
+  static final Part<Path> CLIENT_KEY = file("client_key", (text, paths) -> paths.read(text));
+
+  static final Part<String> ALPN = part("alpn", LinkTexts::alpn);
+  static final Part<String> CLIENT_ID = part("client_id", LinkTexts::clientId);
+  static final Part<String> TOPIC_PREFIX = part("topic_prefix", ValueReader::topicPrefix);
+  static final Part<Profile> PROFILE = part("profile", LinkTexts::profile);
+  static final Part<Integer> FRAME_BYTES = part("frame_bytes", LinkTexts::frameBytes);
+  static final Part<Integer> RATE = part("rate", LinkTexts::rate);
+  static final Part<Integer> AIRTIME = part("airtime", LinkTexts::airtime);
+
+  /** With an empty tariff: said that bytes cost nothing. */
+  static final Part<Optional<Tariff>> METERED = part("metered", LinkTexts::metered);
+
+  static final Part<Boolean> DOCUMENTS = part("documents", ValueReader::flag);
+
+  /** The parts of an MQTT link besides its name and user, in the order in which they are read. */
+  static final List<Part<?>> OF_MQTT = List.copyOf(DECLARED);
+
+  /** As {@link #OF_MQTT}, for a link over HTTP. The others stay unknown there. */
+  static final List<Part<?>> OF_HTTP =
+      List.of(PASSWORD_FILE, CA_FILE, PIN, CLIENT_CERT, CLIENT_KEY, ALPN, METERED);
+
+  /** One option of an address, which is also a key beside it. */
+  record Part<T>(String name, BiFunction<String, Paths, Decoded<T>> reader) {}
+
+  /**
+   * {@code password} reads the path of a password file, of which earlier releases took more forms.
+   */
+  record Paths(Path base, Path home, Function<String, Decoded<Path>> password) {
+    Decoded<Path> read(String text) {
+      return PathText.read(text, base, home);
+    }
   }
 
-  /** Reads the options of an address. */
-  static Decoded<LinkOptions> of(
-      Map<String, String> query,
-      Optional<String> userName,
-      Path base,
-      Path home,
-      Function<String, Decoded<Path>> password) {
-    UriOptions reader = new UriOptions(query);
-    Optional<LinkName> name = reader.read(MqttUri.NAME, LinkTexts::name);
-    LinkOptions options = read(reader::read, name, userName, base, home, password);
-    return reader.fault().isPresent()
-        ? new Decoded.Rejected<>(reader.fault().get())
-        : new Decoded.Accepted<>(options);
+  private static <T> Part<T> part(String name, Function<String, Decoded<T>> reader) {
+    return file(name, (text, paths) -> reader.apply(text));
   }
 
-  private Stream<Optional<?>> all() {
-    return Stream.of(
-        name,
-        userName,
-        passwordFile,
-        swarm,
-        caFile,
-        pin,
-        clientCert,
-        clientKey,
-        alpn,
-        clientId,
-        topicPrefix,
-        profile,
-        frameBytes,
-        rate,
-        airtime,
-        metered,
-        documents);
+  private static <T> Part<T> file(String name, BiFunction<String, Paths, Decoded<T>> reader) {
+    Part<T> part = new Part<>(name, reader);
+    DECLARED.add(part);
+    return part;
   }
 
-  /** Adds the parts from keys beside the address; refuses a part that both give. */
-  Decoded<LinkOptions> with(LinkOptions other) {
-    LinkOptions both =
-        new LinkOptions(
-            name.or(other::name),
-            userName.or(other::userName),
-            passwordFile.or(other::passwordFile),
-            swarm.or(other::swarm),
-            caFile.or(other::caFile),
-            pin.or(other::pin),
-            clientCert.or(other::clientCert),
-            clientKey.or(other::clientKey),
-            alpn.or(other::alpn),
-            clientId.or(other::clientId),
-            topicPrefix.or(other::topicPrefix),
-            profile.or(other::profile),
-            frameBytes.or(other::frameBytes),
-            rate.or(other::rate),
-            airtime.or(other::airtime),
-            metered.or(other::metered),
-            documents.or(other::documents));
-    long said = Stream.concat(all(), other.all()).filter(Optional::isPresent).count();
-    return said == both.all().filter(Optional::isPresent).count()
-        ? new Decoded.Accepted<>(both)
-        : new Decoded.Rejected<>("a key says what the address says too; remove it from one");
+  /** Reads the keys beside an address; a bad one is reported and counts as missing. */
+  static LinkOptions beside(
+      Section link, Optional<LinkName> name, List<Part<?>> parts, Paths paths) {
+    Map<Part<?>, Object> given = new HashMap<>();
+    name.ifPresent(value -> given.put(NAME, value));
+    for (Part<?> part : Stream.concat(Stream.of(USER_NAME), parts.stream()).toList()) {
+      read(link, part, paths).ifPresent(value -> given.put(part, value));
+    }
+    return new LinkOptions(given);
+  }
+
+  private static <T> Optional<T> read(Section link, Part<T> part, Paths paths) {
+    return link.given(part.name(), text -> part.reader().apply(text, paths));
+  }
+
+  /**
+   * Adds the options of an address; refuses the first bad one, or else one that is here already.
+   */
+  Decoded<LinkOptions> with(UriOptions address, Paths paths) {
+    Map<Part<?>, Object> all = new HashMap<>();
+    address.userName().ifPresent(user -> all.put(USER_NAME, user));
+    List<String> faults = new ArrayList<>();
+    for (Part<?> part : address.parts()) {
+      Decoded<?> read = part.reader().apply(address.values().get(part.name()), paths);
+      if (read instanceof Decoded.Accepted<?> good) {
+        all.put(part, good.value());
+      } else if (read instanceof Decoded.Rejected<?> bad) {
+        faults.add(part.name() + ": " + bad.reason());
+      }
+    }
+    if (all.keySet().stream().anyMatch(this::has)) {
+      faults.add("a key says what the address says too; remove it from one");
+    }
+    all.putAll(given);
+    return Decodings.unless(faults.stream().findFirst(), new LinkOptions(all));
+  }
+
+  boolean has(Part<?> part) {
+    return given.containsKey(part);
+  }
+
+  @SuppressWarnings("unchecked") // each value comes from the reader of its part
+  <T> Optional<T> get(Part<T> part) {
+    return Optional.ofNullable((T) given.get(part));
   }
 
   boolean ofRadio() {
-    return profile.filter(Profile.RADIO::equals).isPresent();
+    return get(PROFILE).filter(Profile.RADIO::equals).isPresent();
   }
 
   Optional<Tariff> tariff() {
-    return metered.flatMap(said -> said);
+    return get(METERED).flatMap(said -> said);
   }
 
   /**
@@ -146,17 +142,17 @@ record LinkOptions(
    * @param tlsScheme how an address of this kind begins if it uses TLS
    */
   Optional<String> contradiction(boolean tls, String tlsScheme) {
-    if (passwordFile.isPresent() && userName.isEmpty()) {
+    if (has(PASSWORD_FILE) && !has(USER_NAME)) {
       return Optional.of("a password needs a user name; give that too");
     }
-    if (!tls && (pin.isPresent() || caFile.isPresent())) {
+    if (!tls && (has(PIN) || has(CA_FILE))) {
       return Optional.of("`pin` and `ca_file` are for TLS; write " + tlsScheme + "://");
     }
-    if (!tls && Stream.of(clientCert, clientKey, alpn).anyMatch(Optional::isPresent)) {
+    if (!tls && (has(CLIENT_CERT) || has(CLIENT_KEY) || has(ALPN))) {
       return Optional.of(
           "`client_cert`, `client_key` and `alpn` are for TLS; write " + tlsScheme + "://");
     }
-    return clientKey.isPresent() && clientCert.isEmpty()
+    return has(CLIENT_KEY) && !has(CLIENT_CERT)
         ? Optional.of("a `client_key` needs its certificate; name that as `client_cert`")
         : Optional.empty();
   }
@@ -165,9 +161,9 @@ record LinkOptions(
     if (!tls) {
       return new Security.Plain();
     }
-    Security.Client client = new Security.Client(clientCert, clientKey, alpn);
-    return pin.isPresent()
-        ? new Security.Pinned(pin.get(), client)
-        : new Security.Trusted(caFile, client);
+    Security.Client client = new Security.Client(get(CLIENT_CERT), get(CLIENT_KEY), get(ALPN));
+    return has(PIN)
+        ? new Security.Pinned(get(PIN).orElseThrow(), client)
+        : new Security.Trusted(get(CA_FILE), client);
   }
 }

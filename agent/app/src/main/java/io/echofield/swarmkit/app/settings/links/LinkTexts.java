@@ -159,19 +159,20 @@ public final class LinkTexts {
       return MeshtasticUri.flag(text.substring(MeshtasticUri.KIND.length() + 1), at);
     }
     if (HttpUri.isOne(text)) {
-      return HttpUri.parse(text, base, home)
-          .fold(uri -> uri.draft(at, ""), Decoded.Rejected<LinkDraft>::new);
+      LinkOptions.Paths paths =
+          new LinkOptions.Paths(base, home, file -> PathText.read(file, base, home));
+      return Decodings.flatMap(
+          HttpUri.parse(text), uri -> uri.draft(LinkOptions.NONE, paths, at, ""));
     }
     if (!text.contains("://")) {
       return new Decoded.Rejected<>(
           "must begin with mqtt://, https:// or file:; write it like mqtt://192.0.2.7:1883 or "
               + "file:/srv/swarm");
     }
-    return MqttUri.parse(text)
-        .fold(
-            uri -> MqttDraft.of(uri, base, home, file -> PathText.readOrExisting(file, base, home)),
-            Decoded.Rejected<MqttDraft>::new)
-        .fold(draft -> draft.draft(at, ""), Decoded.Rejected<LinkDraft>::new);
+    LinkOptions.Paths paths =
+        new LinkOptions.Paths(base, home, file -> PathText.readOrExisting(file, base, home));
+    return Decodings.flatMap(
+        MqttUri.parse(text), uri -> MqttDraft.of(uri, LinkOptions.NONE, paths, at, ""));
   }
 
   /** Also {@code file:///DIR}, as browsers write it. */

@@ -4,7 +4,10 @@ import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.MeshtasticLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.Origin;
+import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.PathText;
+import io.echofield.swarmkit.app.settings.yaml.Section;
+import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -15,7 +18,7 @@ import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -30,34 +33,25 @@ final class MeshtasticUri {
 
   /** Reads what follows {@code meshtastic:} in a flag. */
   static Decoded<LinkDraft> flag(String text, Origin at) {
-    return address(text.replaceFirst("^//", ""))
-        .fold(
-            radio ->
-                new Decoded.Accepted<>(
-                    draft(radio, Optional.empty(), new UriOptions(Map.of())::read, at, "")),
-            Decoded.Rejected::new);
+    Section noKeys = new Section("", new Yaml.Mapping(at, true, List.of()), new Faults());
+    return Decodings.map(
+        address(text.replaceFirst("^//", "")), radio -> draft(radio, Optional.empty(), noKeys, ""));
   }
 
   static LinkDraft draft(
-      RadioAddress radio,
-      Optional<LinkName> name,
-      UriOptions.Parts parts,
-      Origin at,
-      String subject) {
-    Optional<String> channel = parts.read("channel", MeshtasticUri::channel);
+      RadioAddress radio, Optional<LinkName> name, Section link, String subject) {
+    Optional<String> channel = link.given("channel", MeshtasticUri::channel);
     int frameBytes =
-        parts
-            .read(
-                MqttUri.FRAME_BYTES,
+        link.given(
+                LinkOptions.FRAME_BYTES.name(),
                 text -> ValueReader.whole(text, LinkLimits.FRAME_BYTES_MIN, Modem.FRAME_BYTES_MAX))
             .orElse(MqttLinkSetting.Radio.FRAME_BYTES_DEFAULT);
     OptionalInt airtime =
-        parts
-            .read(MqttUri.AIRTIME, text -> LinkTexts.airtime(text, AIRTIME_PERCENT_MAX))
+        link.given(LinkOptions.AIRTIME.name(), text -> LinkTexts.airtime(text, AIRTIME_PERCENT_MAX))
             .map(OptionalInt::of)
             .orElse(OptionalInt.empty());
     return new LinkDraft(
-        at,
+        link.at(),
         subject,
         name,
         "radio",

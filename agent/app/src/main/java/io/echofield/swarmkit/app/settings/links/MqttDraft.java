@@ -1,14 +1,26 @@
 package io.echofield.swarmkit.app.settings.links;
 
+import static io.echofield.swarmkit.app.settings.links.LinkOptions.AIRTIME;
+import static io.echofield.swarmkit.app.settings.links.LinkOptions.CA_FILE;
+import static io.echofield.swarmkit.app.settings.links.LinkOptions.CLIENT_CERT;
+import static io.echofield.swarmkit.app.settings.links.LinkOptions.CLIENT_ID;
+import static io.echofield.swarmkit.app.settings.links.LinkOptions.DOCUMENTS;
+import static io.echofield.swarmkit.app.settings.links.LinkOptions.FRAME_BYTES;
+import static io.echofield.swarmkit.app.settings.links.LinkOptions.NAME;
+import static io.echofield.swarmkit.app.settings.links.LinkOptions.PASSWORD_FILE;
+import static io.echofield.swarmkit.app.settings.links.LinkOptions.PIN;
+import static io.echofield.swarmkit.app.settings.links.LinkOptions.RATE;
+import static io.echofield.swarmkit.app.settings.links.LinkOptions.SWARM;
+import static io.echofield.swarmkit.app.settings.links.LinkOptions.TOPIC_PREFIX;
+import static io.echofield.swarmkit.app.settings.links.LinkOptions.USER_NAME;
+
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Radio;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.core.id.LinkName;
-import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * An MQTT link as written, before its parts are checked against each other.
@@ -17,42 +29,30 @@ import java.util.stream.Stream;
  */
 record MqttDraft(MqttUri uri, LinkOptions options) {
 
-  /** Reads the options of a URI. */
-  static Decoded<MqttDraft> of(
-      MqttUri uri, Path base, Path home, Function<String, Decoded<Path>> password) {
-    return LinkOptions.of(uri.options(), uri.userName(), base, home, password)
-        .fold(
-            options -> new Decoded.Accepted<>(new MqttDraft(uri, options)), Decoded.Rejected::new);
-  }
-
-  /** Like {@link #draft(Origin, String)}, with the parts from keys beside the address. */
-  Decoded<LinkDraft> draft(LinkOptions beside, Origin at, String subject) {
-    return options
-        .with(beside)
-        .fold(both -> new MqttDraft(uri, both).draft(at, subject), Decoded.Rejected::new);
-  }
-
   /** A link that may still lack a name, or the reason why the parts do not fit together. */
-  Decoded<LinkDraft> draft(Origin at, String subject) {
+  static Decoded<LinkDraft> of(
+      MqttUri uri, LinkOptions beside, LinkOptions.Paths paths, Origin at, String subject) {
+    return Decodings.flatMap(
+        beside.with(uri.options(), paths),
+        options -> new MqttDraft(uri, options).draft(at, subject));
+  }
+
+  private Decoded<LinkDraft> draft(Origin at, String subject) {
     String proposal = LinkDraft.proposal(uri.brokers().get(0).host());
-    return contradiction()
-        .<Decoded<LinkDraft>>map(Decoded.Rejected::new)
-        .orElseGet(
-            () ->
-                new Decoded.Accepted<>(
-                    new LinkDraft(at, subject, options.name(), proposal, this::make)));
+    return Decodings.unless(
+        contradiction(), new LinkDraft(at, subject, options.get(NAME), proposal, this::make));
   }
 
   /** Why the parts do not fit together, with what to do; empty if they do. */
   private Optional<String> contradiction() {
     boolean tls = uri.tls();
-    boolean bySwarm = options.swarm().orElse(false);
-    boolean pinned = options.pin().isPresent();
-    if (bySwarm && (options.userName().isPresent() || options.passwordFile().isPresent())) {
+    boolean bySwarm = options.get(SWARM).orElse(false);
+    boolean pinned = options.has(PIN);
+    if (bySwarm && (options.has(USER_NAME) || options.has(PASSWORD_FILE))) {
       return Optional.of(
           "a swarm's account needs neither user name nor password; leave out these or `swarm`");
     }
-    if (isOfSwarm() && (options.clientId().isPresent() || options.topicPrefix().isPresent())) {
+    if (isOfSwarm() && (options.has(CLIENT_ID) || options.has(TOPIC_PREFIX))) {
       return Optional.of(
           "a broker of the swarm itself takes neither `client_id` nor `topic_prefix`; leave them "
               + "out");
@@ -62,12 +62,11 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
     if (ofLogin.isPresent()) {
       return ofLogin;
     }
-    if (pinned && options.caFile().isPresent()) {
+    if (pinned && options.has(CA_FILE)) {
       return Optional.of("a broker with a `pin` needs no `ca_file`; leave out one of them");
     }
     if (!options.ofRadio()
-        && Stream.of(options.frameBytes(), options.rate(), options.airtime())
-            .anyMatch(Optional::isPresent)) {
+        && (options.has(FRAME_BYTES) || options.has(RATE) || options.has(AIRTIME))) {
       return Optional.of(
           "`frame_bytes`, `rate` and `airtime` are for a radio; write `profile: radio` too");
     }
@@ -87,8 +86,8 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
 
   /** Whether the node logs in as a member. A certificate is an account too. */
   private boolean isOfSwarm() {
-    boolean other = options.userName().isPresent() || options.clientCert().isPresent();
-    return options.swarm().orElseGet(() -> options.pin().isPresent() && !other);
+    boolean other = options.has(USER_NAME) || options.has(CLIENT_CERT);
+    return options.get(SWARM).orElseGet(() -> options.has(PIN) && !other);
   }
 
   private MqttLinkSetting make(LinkName chosen) {
@@ -98,17 +97,20 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
         uri.webSocketPath(),
         options.security(uri.tls()),
         new MqttLinkSetting.Login(
-            options.userName(), options.passwordFile(), isOfSwarm(), options.clientId()),
-        options.topicPrefix().orElse(""),
+            options.get(USER_NAME),
+            options.get(PASSWORD_FILE),
+            isOfSwarm(),
+            options.get(CLIENT_ID)),
+        options.get(TOPIC_PREFIX).orElse(""),
         options.ofRadio() ? Optional.of(radio()) : Optional.empty(),
         options.tariff(),
-        options.documents().orElse(true));
+        options.get(DOCUMENTS).orElse(true));
   }
 
   private Radio radio() {
     return new Radio(
-        options.frameBytes().orElse(Radio.FRAME_BYTES_DEFAULT),
-        options.rate().orElse(Radio.BITS_PER_SECOND_DEFAULT),
-        options.airtime().orElse(Radio.AIRTIME_PERCENT_DEFAULT));
+        options.get(FRAME_BYTES).orElse(Radio.FRAME_BYTES_DEFAULT),
+        options.get(RATE).orElse(Radio.BITS_PER_SECOND_DEFAULT),
+        options.get(AIRTIME).orElse(Radio.AIRTIME_PERCENT_DEFAULT));
   }
 }

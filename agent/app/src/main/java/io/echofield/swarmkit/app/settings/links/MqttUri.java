@@ -3,14 +3,11 @@ package io.echofield.swarmkit.app.settings.links;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,30 +18,10 @@ import java.util.regex.Pattern;
  * @param tls whether the connection is encrypted
  * @param brokers an IPv6 address without brackets, and with its zone behind a per cent sign
  * @param webSocketPath absent: no WebSocket
- * @param options what stands behind the question mark, decoded
+ * @param options the user, and what stands behind the question mark
  */
 record MqttUri(
-    boolean tls,
-    List<HostPort> brokers,
-    Optional<String> webSocketPath,
-    Optional<String> userName,
-    Map<String, String> options) {
-  static final String PASSWORD_FILE = "password_file";
-  static final String SWARM = "swarm";
-  static final String NAME = "name";
-  static final String PROFILE = "profile";
-  static final String CA_FILE = "ca_file";
-  static final String PIN = "pin";
-  static final String CLIENT_CERT = "client_cert";
-  static final String CLIENT_KEY = "client_key";
-  static final String ALPN = "alpn";
-  static final String CLIENT_ID = "client_id";
-  static final String TOPIC_PREFIX = "topic_prefix";
-  static final String FRAME_BYTES = "frame_bytes";
-  static final String RATE = "rate";
-  static final String AIRTIME = "airtime";
-  static final String METERED = "metered";
-  static final String DOCUMENTS = "documents";
+    boolean tls, List<HostPort> brokers, Optional<String> webSocketPath, UriOptions options) {
 
   /** A cluster has no more that are worth trying. */
   static final int BROKERS_MAX = 8;
@@ -52,25 +29,6 @@ record MqttUri(
   /** Where most brokers speak MQTT, and mosquitto everywhere. */
   private static final String PATH_USUAL = "/mqtt";
 
-  private static final SortedSet<String> KNOWN =
-      new TreeSet<>(
-          Set.of(
-              PASSWORD_FILE,
-              SWARM,
-              NAME,
-              PROFILE,
-              CA_FILE,
-              PIN,
-              CLIENT_CERT,
-              CLIENT_KEY,
-              ALPN,
-              CLIENT_ID,
-              TOPIC_PREFIX,
-              FRAME_BYTES,
-              RATE,
-              AIRTIME,
-              METERED,
-              DOCUMENTS));
   private static final Pattern COMMA = Pattern.compile(",");
 
   /** Groups: 1 ws for WebSocket, 2 an s for TLS, 3 the user, 4 the hosts, 5 the path, 6 options. */
@@ -87,7 +45,6 @@ record MqttUri(
 
   MqttUri {
     brokers = List.copyOf(brokers);
-    options = Map.copyOf(options);
   }
 
   /** A reason never shows a URI with a user: it may contain a password. */
@@ -104,9 +61,7 @@ record MqttUri(
           "has a path, which only WebSocket knows; write ws:// or wss://, or remove the path");
     }
     if (form.group(3) != null && form.group(3).contains(":")) {
-      return new Decoded.Rejected<>(
-          "must not hold a password; write it into a file (chmod 600) and name that as "
-              + "password_file");
+      return new Decoded.Rejected<>(UriOptions.HOLDS_PASSWORD);
     }
     List<HostPort> brokers = new ArrayList<>();
     for (String one : COMMA.split(form.group(4), -1)) {
@@ -127,17 +82,9 @@ record MqttUri(
     }
     Optional<String> webSocketPath =
         webSocket ? Optional.of(path.isEmpty() ? PATH_USUAL : path) : Optional.empty();
-    try {
-      Optional<String> user = Optional.ofNullable(form.group(3)).map(UriOptions::decoded);
-      Map<String, String> options = UriOptions.split(form.group(6));
-      return UriOptions.unknown(options, KNOWN)
-          .<Decoded<MqttUri>>map(Decoded.Rejected::new)
-          .orElseGet(
-              () ->
-                  new Decoded.Accepted<>(new MqttUri(tls, brokers, webSocketPath, user, options)));
-    } catch (IllegalArgumentException e) {
-      return new Decoded.Rejected<>("must not have a lone %; write it as %25");
-    }
+    return Decodings.map(
+        UriOptions.parse(form.group(3), form.group(6), LinkOptions.OF_MQTT),
+        options -> new MqttUri(tls, brokers, webSocketPath, options));
   }
 
   /** One link to all brokers of these addresses, which must agree in everything else. */
@@ -145,8 +92,7 @@ record MqttUri(
     MqttUri first = uris.get(0);
     List<HostPort> brokers = new ArrayList<>();
     for (MqttUri uri : uris) {
-      MqttUri moved =
-          new MqttUri(uri.tls, first.brokers, uri.webSocketPath, uri.userName, uri.options);
+      MqttUri moved = new MqttUri(uri.tls, first.brokers, uri.webSocketPath, uri.options);
       if (!moved.equals(first)) {
         return new Decoded.Rejected<>(
             "the addresses of one link must lead to one broker or cluster and differ in host and"
@@ -157,7 +103,7 @@ record MqttUri(
     return brokers.size() > BROKERS_MAX
         ? new Decoded.Rejected<>("names more than " + BROKERS_MAX + " brokers; leave some out")
         : new Decoded.Accepted<>(
-            new MqttUri(first.tls, brokers, first.webSocketPath, first.userName, first.options));
+            new MqttUri(first.tls, brokers, first.webSocketPath, first.options));
   }
 
   private static int usual(boolean webSocket, boolean tls) {
