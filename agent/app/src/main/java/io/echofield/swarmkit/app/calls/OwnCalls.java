@@ -7,8 +7,6 @@ import static io.echofield.swarmkit.api.call.CallSignature.Argument.number;
 import static io.echofield.swarmkit.api.call.CallSignature.Argument.text;
 
 import io.echofield.swarmkit.api.Arguments;
-import io.echofield.swarmkit.api.CallRefusal;
-import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
@@ -21,6 +19,7 @@ import io.echofield.swarmkit.app.membership.calls.SwarmLeave;
 import io.echofield.swarmkit.app.membership.calls.SwarmMembership;
 import io.echofield.swarmkit.app.membership.calls.SwarmRecovery;
 import io.echofield.swarmkit.app.node.NodeHost;
+import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.security.KeyException;
 import java.io.IOException;
 import java.util.List;
@@ -42,17 +41,7 @@ final class OwnCalls {
   private OwnCalls() {}
 
   static Call of(CallSignature signature, Handler handler) {
-    return Call.of(
-        signature,
-        arguments -> {
-          try {
-            return handler.answer(arguments);
-          } catch (AgentException e) {
-            throw new CallRefusal(e.exit(), e.getMessage(), e.next(), e);
-          } catch (KeyException e) {
-            throw new CallRefusal(Exit.CANNOT_CREATE, e.getMessage(), "", e);
-          }
-        });
+    return Call.of(signature, arguments -> RefusalMapper.inCall(() -> handler.answer(arguments)));
   }
 
   /** Returns the calls with which a machine creates, joins or leaves a swarm. */

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.app.membership.ToolAccounts;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
+import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
@@ -170,7 +171,7 @@ public final class BrokerHost implements AutoCloseable {
       certificate.renew(names());
       return certificate;
     } catch (KeyException e) {
-      throw new AgentException(Exit.CANNOT_CREATE, e.getMessage(), "", e);
+      throw RefusalMapper.of(e);
     }
   }
 

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.api.record.StoredRecord;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.Author;
@@ -146,11 +147,9 @@ public final class SharedLinksFeature implements Feature {
   private String pinned(String typed) {
     StoredLink link = new StoredLink(typed);
     List<String> known = new ArrayList<>(ownLinks.get());
-    try {
-      known.addAll(StoredSettings.read(new NodeFolders(settings.dataDir())).links());
-    } catch (AgentException e) {
-      throw new CallRefusal(e.exit(), e.getMessage(), e.next(), e);
-    }
+    known.addAll(
+        RefusalMapper.inCall(() -> StoredSettings.read(new NodeFolders(settings.dataDir())))
+            .links());
     for (String other : known) {
       link =
           link.kind().equals(new StoredLink(other).kind())

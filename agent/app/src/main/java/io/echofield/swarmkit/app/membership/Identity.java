@@ -9,6 +9,7 @@ import io.echofield.swarmkit.app.membership.keys.RosterFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
+import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.RosterState;
@@ -64,7 +65,7 @@ public record Identity(
       current.onEncryption(() -> SwarmKeyFile.markEncrypted(keys, swarm.swarmId()));
       return new Identity(signer, swarm, closed, hash, current, RosterFile.load(keys, codec));
     } catch (KeyException e) {
-      throw new AgentException(Exit.CANNOT_CREATE, e.getMessage(), "", e);
+      throw RefusalMapper.of(e);
     }
   }
 

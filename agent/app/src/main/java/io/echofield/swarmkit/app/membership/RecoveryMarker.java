@@ -1,9 +1,8 @@
 package io.echofield.swarmkit.app.membership;
 
-import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
-import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,11 +20,7 @@ public final class RecoveryMarker {
     try {
       PrivateText.write(file, Instant.now() + "\n");
     } catch (IOException e) {
-      throw new AgentException(
-          Exit.CANNOT_CREATE,
-          "cannot write " + file + ": " + FileErrors.of(e),
-          FileErrors.advice(file, e),
-          e);
+      throw RefusalMapper.cannotWrite(file, e);
     }
   }
 

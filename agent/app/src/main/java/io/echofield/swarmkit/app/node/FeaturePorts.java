@@ -3,9 +3,7 @@ package io.echofield.swarmkit.app.node;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
-import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.DataUseSource;
-import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HttpLinkSetting;
@@ -21,6 +19,7 @@ import io.echofield.swarmkit.app.links.NearbyBrokers;
 import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.app.links.SharedLinksFeature;
 import io.echofield.swarmkit.app.nearby.NearbyFeature;
+import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.app.root.RootLogs;
 import io.echofield.swarmkit.app.root.UpgradeReport;
 import io.echofield.swarmkit.app.settings.Consent;
@@ -241,13 +240,7 @@ final class FeaturePorts extends AbstractModule {
 
       @Override
       public void pauseSwarm(boolean paused) throws IOException {
-        try {
-          long unused = node.authority().pause(paused);
-        } catch (AgentException e) {
-          throw new CallRefusal(e.exit(), e.getMessage(), e.next(), e);
-        } catch (KeyException e) {
-          throw new CallRefusal(Exit.CANNOT_CREATE, e.getMessage(), "", e);
-        }
+        long unused = RefusalMapper.inCall(() -> node.authority().pause(paused));
       }
     };
   }

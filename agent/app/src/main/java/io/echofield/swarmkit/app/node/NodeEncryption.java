@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.app.node;
 
 import io.echofield.swarmkit.api.CallRefusal;
-import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.feature.encryption.EncryptionSwitch;
@@ -39,19 +39,13 @@ record NodeEncryption(AgentNode node) implements EncryptionSwitch {
       throw new CallRefusal(
           e.exit(), "only the node with the authority key can switch encryption on", e.next(), e);
     } catch (KeyException e) {
-      throw new CallRefusal(Exit.CANNOT_CREATE, e.getMessage(), "", e);
+      throw RefusalMapper.ofCall(RefusalMapper.of(e));
     }
   }
 
   @Override
   public void switchOn(Consumer<SwarmNode> check) {
-    try {
-      long unused = node.authority().encrypt(check);
-    } catch (AgentException e) {
-      throw new CallRefusal(e.exit(), e.getMessage(), e.next(), e);
-    } catch (KeyException e) {
-      throw new CallRefusal(Exit.CANNOT_CREATE, e.getMessage(), "", e);
-    }
+    long unused = RefusalMapper.inCall(() -> node.authority().encrypt(check));
   }
 
   @Override

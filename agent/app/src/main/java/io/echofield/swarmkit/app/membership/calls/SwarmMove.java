@@ -13,6 +13,7 @@ import io.echofield.swarmkit.app.membership.keys.RosterFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
+import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.feature.retention.ArchiveFolder;
 import io.echofield.swarmkit.feature.shared.SharedFile;
@@ -126,13 +127,9 @@ public final class SwarmMove {
       Files.move(draft, decided(folders));
       FolderSync.force(folders.root());
     } catch (IOException e) {
-      throw new AgentException(
-          Exit.CANNOT_CREATE,
-          "cannot write " + draft + ": " + FileErrors.of(e),
-          FileErrors.advice(draft, e),
-          e);
+      throw RefusalMapper.cannotWrite(draft, e);
     } catch (KeyException e) {
-      throw new AgentException(Exit.CANNOT_CREATE, e.getMessage(), "", e);
+      throw RefusalMapper.of(e);
     }
     return finish(folders);
   }

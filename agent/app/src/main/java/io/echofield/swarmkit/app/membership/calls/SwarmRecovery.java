@@ -22,6 +22,7 @@ import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.membership.keys.TakeoverText;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
+import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -251,7 +252,7 @@ public final class SwarmRecovery {
               TakeoverWindow.begin(folders.keys());
             }
           } catch (KeyException e) {
-            throw new AgentException(Exit.CANNOT_CREATE, e.getMessage(), "", e);
+            throw RefusalMapper.of(e);
           }
           kept.write(folders);
           return null;

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.app.settings.value.Bounds;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.feature.carry.InboxStore;
@@ -16,11 +17,7 @@ import java.util.function.Supplier;
 public record StoredInboxes(Supplier<Settings> settings) implements InboxStore {
   @Override
   public SortedMap<LinkName, Path> all() {
-    try {
-      return StoredSettings.read(folders()).inboxes(settings.get());
-    } catch (AgentException e) {
-      throw new CallRefusal(e.exit(), e.getMessage(), e.next(), e);
-    }
+    return RefusalMapper.inCall(() -> StoredSettings.read(folders()).inboxes(settings.get()));
   }
 
   @Override
@@ -33,7 +30,7 @@ public record StoredInboxes(Supplier<Settings> settings) implements InboxStore {
       }
       updated.write(folders());
     } catch (AgentException e) {
-      throw new CallRefusal(e.exit(), e.getMessage(), e.next(), e);
+      throw RefusalMapper.ofCall(e);
     }
   }
 
