@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.api;
 
 /** Ends a call with an error. The caller gets it as the answer. */
-public final class CallRefusal extends RuntimeException {
+public class CallRefusal extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   private final int exit;

@@ -5,11 +5,11 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.ledger.LedgerMaintenance;
 import io.echofield.swarmkit.feature.carry.BundleFiles;
 import io.echofield.swarmkit.feature.carry.BundleImporter;
-import io.echofield.swarmkit.feature.carry.CarryException;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.io.IOException;
@@ -239,7 +239,7 @@ class CarriedByHandIT {
     try {
       BundleImporter.Checked unused = taker.check(file, mayTake);
       throw new AssertionError("taken: " + unused);
-    } catch (CarryException e) {
+    } catch (CallRefusal e) {
       assertThat(e.exit()).isEqualTo(Exit.DENIED);
       return e.getMessage();
     }

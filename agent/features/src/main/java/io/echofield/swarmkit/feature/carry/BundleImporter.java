@@ -2,10 +2,11 @@ package io.echofield.swarmkit.feature.carry;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decodings;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
@@ -78,22 +79,21 @@ public final class BundleImporter {
    * Checks a file.
    *
    * @param mayTake whether to import the roster in the file if only that names its author
-   * @throws CarryException if it is not a file of this swarm, or its author is not a member
+   * @throws CallRefusal if it is not a file of this swarm, or its author is not a member
    * @throws IOException if it cannot be read
    */
   public Checked check(Path file, boolean mayTake) throws IOException {
-    Decoded<BundleHead> read;
+    BundleHead head;
     try (InputStream in = open(file)) {
-      read = BundleCheck.head(in);
+      head =
+          Decodings.orThrow(
+              BundleCheck.head(in),
+              reason ->
+                  new CallRefusal(
+                      Exit.FAILED,
+                      file + " cannot be used: " + reason,
+                      "copy it again, or name a file that sync export wrote"));
     }
-    if (read instanceof Decoded.Rejected<BundleHead> bad) {
-      throw new CarryException(
-          Exit.FAILED,
-          file + " cannot be used: " + bad.reason(),
-          "copy it again, or name a file that sync export wrote",
-          null);
-    }
-    BundleHead head = ((Decoded.Accepted<BundleHead>) read).value();
     ApiAnswer maker = maker(file, head);
     if (mayTake && (maker.text("state").equals("unknown") || !isReadable(maker))) {
       takeRoster(file, head);
@@ -102,23 +102,21 @@ public final class BundleImporter {
     String name = maker.text("node");
     String state = maker.text("state");
     if (state.equals("unknown") || state.equals("removed")) {
-      throw new CarryException(
+      throw new CallRefusal(
           Exit.DENIED,
           state.equals("removed")
               ? "%s was written by %s, which was removed from the swarm".formatted(file, name)
               : "%s was written by a machine with the key %s, which is not a member"
                   .formatted(file, name),
-          "export it on a member: echofield swarm members",
-          null);
+          "export it on a member: echofield swarm members");
     }
     if (!isReadable(maker)) {
-      throw new CarryException(
+      throw new CallRefusal(
           Exit.DENIED,
           file + " is encrypted with a key of the swarm that this node does not have",
           mayTake
               ? "if this node is still a member, connect it to another one, or import a complete export"
-              : "if the key is new, the file may bring it: echofield sync import",
-          null);
+              : "if the key is new, the file may bring it: echofield sync import");
     }
     boolean nameless = name.equals(head.manifest().maker().toString());
     // Only for display, and only in an open swarm: closed ones have a roster.
@@ -144,13 +142,13 @@ public final class BundleImporter {
     return !Boolean.FALSE.equals(maker.document().get("readable"));
   }
 
-  private ApiAnswer maker(Path file, BundleHead head) throws CarryException {
+  private ApiAnswer maker(Path file, BundleHead head) {
     Map<String, Object> arguments = new LinkedHashMap<>();
     arguments.put("swarm", head.swarm().bytes().hex());
     arguments.put("maker", head.manifest().maker().toString());
     arguments.put("file", file.toString());
     head.keyId().ifPresent(id -> arguments.put("key_id", id.hex()));
-    return call("sync.maker", arguments);
+    return node.call("sync.maker", arguments).orRefuse();
   }
 
   /**
@@ -166,23 +164,18 @@ public final class BundleImporter {
               .check(in)
               .goodBytes();
     }
-    Sender sender = new Sender(head, Optional.of("roster_only"));
-    try (InputStream in = open(file)) {
-      BundleCheck.pieces(in, readable, sender);
-    }
+    pieces(file, readable, new Sender(head, Optional.of("roster_only")));
   }
 
   /**
    * Imports the valid part of a file.
    *
-   * @throws CarryException if the node refuses it
+   * @throws CallRefusal if the node refuses it
    * @throws IOException if it cannot be read
    */
   public Taken take(Checked checked) throws IOException {
     Sender sender = new Sender(checked.head(), Optional.empty());
-    try (InputStream in = open(checked.file())) {
-      BundleCheck.pieces(in, checked.extent().goodBytes(), sender);
-    }
+    pieces(checked.file(), checked.extent().goodBytes(), sender);
     return new Taken(checked, sender.entries, sender.fresh, Ranges.union(sender.arrivals));
   }
 
@@ -200,23 +193,19 @@ public final class BundleImporter {
     }
     if (head.keyId().isPresent()) {
       Sender counter = new Sender(head, Optional.of("count_only"));
-      try (InputStream in = open(checked.file())) {
-        BundleCheck.pieces(in, extent.goodBytes(), counter);
-      }
+      pieces(checked.file(), extent.goodBytes(), counter);
       return counter.entries;
     }
     EntryWire codec = new EntryWire(new SwarmHash(head.swarm()));
     AtomicLong entries = new AtomicLong();
-    try (InputStream in = open(checked.file())) {
-      BundleCheck.pieces(
-          in,
-          extent.goodBytes(),
-          (payload, offset) -> {
-            entries.addAndGet(
-                BundlePiece.decode(payload, codec).fold(piece -> piece.entries().size(), why -> 0));
-            progress.at("counting entries", offset, extent.goodBytes());
-          });
-    }
+    pieces(
+        checked.file(),
+        extent.goodBytes(),
+        (payload, offset) -> {
+          entries.addAndGet(
+              BundlePiece.decode(payload, codec).fold(piece -> piece.entries().size(), why -> 0));
+          progress.at("counting entries", offset, extent.goodBytes());
+        });
     return entries.get();
   }
 
@@ -226,12 +215,10 @@ public final class BundleImporter {
         Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS), BUFFER_BYTES);
   }
 
-  private ApiAnswer call(String call, Map<String, Object> arguments) throws CarryException {
-    ApiAnswer answer = node.call(call, arguments);
-    if (answer.isError()) {
-      throw CarryException.of(answer);
+  private static void pieces(Path file, long bytes, BundleCheck.Pieces taker) throws IOException {
+    try (InputStream in = open(file)) {
+      BundleCheck.pieces(in, bytes, taker);
     }
-    return answer;
   }
 
   /** Sends the records of a file to the node. */
@@ -258,7 +245,7 @@ public final class BundleImporter {
       flag.ifPresent(name -> arguments.put(name, true));
       head.keyId().ifPresent(id -> arguments.put("key_id", id.hex()));
       link.ifPresent(name -> arguments.put("link", name.text()));
-      ApiAnswer answer = call("sync.take", arguments);
+      ApiAnswer answer = node.call("sync.take", arguments).orRefuse();
       entries += number(answer, "entries");
       fresh += number(answer, "new");
       link.ifPresent(name -> arrivals.add(Ranges.ofDocument(answer.document().get("arrivals"))));

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.carry;
 
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
@@ -192,7 +193,7 @@ final class BundleIndex {
   private boolean isWhole(Path file) {
     try {
       return taker.check(file, false).extent().whole();
-    } catch (IOException e) {
+    } catch (IOException | CallRefusal e) {
       return false; // the next step reports the error
     }
   }
@@ -209,7 +210,7 @@ final class BundleIndex {
               () ->
                   Content.good(
                       taken.arrivals(), Bytes.EMPTY, taken.checked().head().keyId().isPresent()));
-    } catch (CarryException e) {
+    } catch (CallRefusal e) {
       LOG.debug("file={} refused=\"{}\"", file, e.getMessage());
       return switch (e.exit()) {
         case Exit.DENIED -> Content.bad(SeqRanges.NONE, Quality.REFUSED, e.getMessage());

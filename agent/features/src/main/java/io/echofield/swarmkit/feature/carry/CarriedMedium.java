@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.carry;
 
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Backoff;
@@ -172,7 +173,7 @@ final class CarriedMedium {
   }
 
   private static String next(Exception e) {
-    if (e instanceof CarryException carry && !carry.next().isEmpty()) {
+    if (e instanceof CallRefusal carry && !carry.next().isEmpty()) {
       return carry.next();
     }
     return e instanceof AccessDeniedException

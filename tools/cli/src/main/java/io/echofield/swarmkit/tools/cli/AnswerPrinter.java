@@ -9,9 +9,7 @@ import io.echofield.swarmkit.tools.show.Table;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Prints answers and errors in the format that the user chose. */
@@ -72,13 +70,7 @@ public final class AnswerPrinter {
    */
   public static int print(Globals globals, Failure failure) {
     if (globals.format() != Format.TABLE) {
-      Map<String, Object> document = new LinkedHashMap<>();
-      document.put("schema", ApiAnswer.ERROR_SCHEMA);
-      document.put("error", failure.what());
-      if (!failure.next().isEmpty()) {
-        document.put("next", failure.next());
-      }
-      globals.terminal().out().println(JsonText.of(document));
+      globals.terminal().out().println(JsonText.of(failure.answer().document()));
     }
     String next = failure.next().isEmpty() ? "" : "; " + failure.next();
     complain(globals, failure.what() + next, failure);

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.machine.FileErrors;
@@ -11,11 +12,8 @@ import java.nio.file.Path;
  *
  * <p>Printed as one line; {@code --verbose} adds the stack trace.
  */
-public final class Failure extends RuntimeException {
+public final class Failure extends CallRefusal {
   private static final long serialVersionUID = 1L;
-
-  private final int exit;
-  private final String next;
 
   /**
    * Creates a failure with its cause.
@@ -25,9 +23,7 @@ public final class Failure extends RuntimeException {
    * @param next the next step; empty if {@code what} contains it
    */
   public Failure(int exit, String what, String next, Throwable cause) {
-    super(what, cause);
-    this.exit = exit;
-    this.next = next;
+    super(exit, what, next, cause);
   }
 
   public Failure(int exit, String what, String next) {
@@ -46,15 +42,7 @@ public final class Failure extends RuntimeException {
     this(refused.exit(), refused.getMessage(), refused.next(), refused);
   }
 
-  public int exit() {
-    return exit;
-  }
-
   public String what() {
     return getMessage();
-  }
-
-  public String next() {
-    return next;
   }
 }

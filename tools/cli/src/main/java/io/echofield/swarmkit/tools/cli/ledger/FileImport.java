@@ -2,11 +2,11 @@ package io.echofield.swarmkit.tools.cli.ledger;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.carry.BundleFiles;
 import io.echofield.swarmkit.feature.carry.BundleImporter;
-import io.echofield.swarmkit.feature.carry.CarryException;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -184,7 +184,7 @@ final class FileImport {
   private Row row(Path file) {
     try (ProgressLine line = ProgressDisplay.line(globals)) {
       return row(new BundleImporter(agent, Optional.empty(), line::at), file);
-    } catch (CarryException e) {
+    } catch (CallRefusal e) {
       // Any other code is a fault of the node, such as a full disk: it would refuse all files.
       if (inFolder && (e.exit() == Exit.DENIED || e.exit() == Exit.FAILED)) {
         return Row.unusable(file, e.exit(), e.getMessage(), e.next());
