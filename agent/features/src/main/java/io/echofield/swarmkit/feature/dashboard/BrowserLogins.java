@@ -5,14 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -70,7 +69,6 @@ final class BrowserLogins {
   private final Path file;
   private final InstantSource clock;
   private final LongSupplier epoch;
-  private final SecureRandom random = new SecureRandom();
 
   // by hash, the oldest first; under this object's monitor
   private final Map<String, Code> codes = new LinkedHashMap<>();
@@ -220,18 +218,14 @@ final class BrowserLogins {
     }
   }
 
-  private String secret(int bytes) {
+  /** Returns random bytes as a text that fits into a URL. */
+  static String secret(int bytes) {
     byte[] secret = new byte[bytes];
-    random.nextBytes(secret);
+    new SecureRandom().nextBytes(secret);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
   }
 
   private static String hash(String secret) {
-    try {
-      return HexFormat.of()
-          .formatHex(MessageDigest.getInstance("SHA-256").digest(secret.getBytes(UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has SHA-256", e);
-    }
+    return HexFormat.of().formatHex(SwarmHash.sha256().digest(secret.getBytes(UTF_8)));
   }
 }

@@ -1,43 +1,54 @@
 package io.echofield.swarmkit.feature.dashboard;
 
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.call.ApiServer;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.feature.HttpContext;
 import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.web.CallThreads;
+import io.echofield.swarmkit.web.HttpPort;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Serves the dashboard and the metrics for one agent, and makes its links. Any thread. */
 final class Dashboard {
+  private static final String METRICS = "/metrics";
+
   private final HttpContext http;
   private final BrowserLogins logins;
   private final AuditLog audit;
-  private final DashboardServer host;
+  private final DashboardHandler room;
+  private final CallThreads threads = new CallThreads("page");
+
+  /** Only this key opens the page. */
+  private volatile ReaderKey key;
+
+  private Optional<HttpPort> remote = Optional.empty();
 
   private Dashboard(HttpContext http, BrowserLogins logins) {
     this.http = http;
     this.logins = logins;
     this.audit = new AuditLog(http.dataDir());
-    this.host =
-        new DashboardServer(
-            http.calls(),
-            SavedDashboardLink.read(http.dataDir()).key(),
-            http.settings().get(DashboardModule.METRICS),
-            new OperatorHandler(logins, new OperatorRequests(http.calls(), audit)));
+    this.key = SavedDashboardLink.read(http.dataDir()).key();
+    OperatorHandler operators =
+        new OperatorHandler(logins, new OperatorRequests(http.calls(), audit));
+    this.room = new DashboardHandler(http.calls(), () -> key, operators);
   }
 
   /** Starts to serve; throws {@link CallRefusal} if the address for other machines is taken. */
   static Dashboard open(HttpContext http, BrowserLogins logins) {
     Dashboard dashboard = new Dashboard(http, logins);
     try {
-      dashboard.host.serve(http.server());
+      dashboard.serve(http.server());
       http.remote().ifPresent(dashboard::serve);
       dashboard.saveLink();
       return dashboard;
@@ -47,16 +58,44 @@ final class Dashboard {
     }
   }
 
-  private void serve(HttpContext.Remote remote) {
+  /** Serves this machine on the agent's own port. Any local user may read the metrics. */
+  private void serve(ApiServer server) {
+    server.room("/", room);
+    if (http.settings().get(DashboardModule.METRICS)) {
+      server.room(METRICS, metrics(ApiServer::isLocal));
+    }
+  }
+
+  /** Serves another address too. There the metrics need the reader's key as well. */
+  private void serve(HttpContext.Remote other) {
     try {
-      host.serve(remote.address(), remote.tls());
+      HttpPort server = HttpPort.bind(other.address(), other.tls(), threads);
+      server.serve("/", room);
+      if (http.settings().get(DashboardModule.METRICS)) {
+        server.serve(METRICS, metrics(room::mayRead));
+      }
+      server.start();
+      remote = Optional.of(server);
     } catch (IOException e) {
       throw new CallRefusal(
           Exit.UNAVAILABLE,
-          "cannot show the page on " + remote.text() + ": " + FileErrors.of(e),
+          "cannot show the page on " + other.text() + ": " + FileErrors.of(e),
           "choose another address with --http-page or http.page",
           e);
     }
+  }
+
+  private HttpHandler metrics(Predicate<HttpExchange> guard) {
+    return exchange -> {
+      if (!exchange.getRequestURI().getPath().equals(METRICS)) {
+        DashboardHandler.refuse(exchange, 404, "there is nothing at this address", "");
+      } else if (!guard.test(exchange)) {
+        DashboardHandler.refuse(
+            exchange, 401, "the reader's key is missing", "echofield open --print");
+      } else {
+        room.metrics(exchange);
+      }
+    };
   }
 
   /**
@@ -67,11 +106,11 @@ final class Dashboard {
    */
   Map<String, Object> link(NodeId node, String url, boolean renew) {
     if (renew) {
-      host.keyIs(ReaderKey.random(new SecureRandom()));
+      key = ReaderKey.random();
       saveLink();
       List<Row> unused = end(Optional.empty());
     }
-    return links("page.link", node, url, host.key().text());
+    return links("page.link", node, url, key.text());
   }
 
   /** Answers {@code page.login}: links that log one browser in. */
@@ -111,15 +150,18 @@ final class Dashboard {
         .with("used", Documents.time(login.used().toEpochMilli()));
   }
 
+  /** Returns the port for other machines; empty if they are not served. */
   Optional<Integer> remotePort() {
-    return host.remotePort();
+    return remote.map(HttpPort::port);
   }
 
   private void saveLink() {
-    new SavedDashboardLink(host.key(), http.server().port()).write(http.dataDir());
+    new SavedDashboardLink(key, http.server().port()).write(http.dataDir());
   }
 
   void close() {
-    host.close();
+    room.close();
+    remote.ifPresent(HttpPort::close);
+    threads.close();
   }
 }

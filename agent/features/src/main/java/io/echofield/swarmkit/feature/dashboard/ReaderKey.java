@@ -2,8 +2,7 @@ package io.echofield.swarmkit.feature.dashboard;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
-import java.util.Base64;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
@@ -20,26 +19,13 @@ public final class ReaderKey {
     this.text = text;
   }
 
-  public static ReaderKey random(SecureRandom random) {
-    byte[] bytes = new byte[BYTES];
-    random.nextBytes(bytes);
-    return new ReaderKey(Base64.getUrlEncoder().withoutPadding().encodeToString(bytes));
+  static ReaderKey random() {
+    return new ReaderKey(BrowserLogins.secret(BYTES));
   }
 
-  public static boolean isLegal(String text) {
-    return FORM.matcher(text).matches();
-  }
-
-  /**
-   * Reads the result of {@link #text}.
-   *
-   * @throws IllegalArgumentException if it is something else
-   */
-  public static ReaderKey of(String text) {
-    if (!isLegal(text)) {
-      throw new IllegalArgumentException("this is no reader's key");
-    }
-    return new ReaderKey(text);
+  /** Returns the key with this text; empty if it has not the form of one. */
+  static Optional<ReaderKey> of(String text) {
+    return Optional.of(text).filter(FORM.asMatchPredicate()).map(ReaderKey::new);
   }
 
   /** Returns 24 characters that need no escape in a URL. */

@@ -4,8 +4,8 @@ import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,14 +23,15 @@ public record SavedDashboardLink(ReaderKey key, int port) {
   public static SavedDashboardLink read(Path dataDir) {
     try {
       List<String> lines = PrivateText.read(dataDir.resolve(FILE), FILE_BYTES_MAX).lines().toList();
-      if (lines.size() == 2 && ReaderKey.isLegal(lines.get(0))) {
-        return new SavedDashboardLink(ReaderKey.of(lines.get(0)), port(lines.get(1)));
+      Optional<ReaderKey> key = lines.size() == 2 ? ReaderKey.of(lines.get(0)) : Optional.empty();
+      if (key.isPresent()) {
+        return new SavedDashboardLink(key.get(), port(lines.get(1)));
       }
     } catch (IOException e) {
       // The first start of this node, or a file that was damaged: then the dashboard has a new
       // link.
     }
-    return new SavedDashboardLink(ReaderKey.random(new SecureRandom()), 0);
+    return new SavedDashboardLink(ReaderKey.random(), 0);
   }
 
   private static int port(String text) {
