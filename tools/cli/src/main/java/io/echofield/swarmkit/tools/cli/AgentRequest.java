@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** One call of a command to its agent. */
@@ -14,7 +15,7 @@ public final class AgentRequest {
   private final Map<String, Object> arguments = new LinkedHashMap<>();
 
   private AgentRequirement effort = AgentRequirement.USUAL;
-  private String doing = "waiting";
+  private Supplier<String> doing = () -> "waiting";
   private String intent = "";
   private UnaryOperator<ApiAnswer> judge = UnaryOperator.identity();
 
@@ -44,6 +45,11 @@ public final class AgentRequest {
 
   /** Sets the progress text for a terminal, such as {@code joining}. */
   public AgentRequest doing(String text) {
+    return doing(() -> text);
+  }
+
+  /** As {@link #doing(String)}, for a text that changes meanwhile. */
+  public AgentRequest doing(Supplier<String> text) {
     doing = text;
     return this;
   }

@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Locale;
 
 /** Asks the user at the terminal. */
@@ -20,6 +21,25 @@ public final class Prompt {
   public static boolean yes(Globals globals, String question) {
     String answer = line(globals, question + " [y/N] ").strip().toLowerCase(Locale.ROOT);
     return answer.equals("y") || answer.equals("yes");
+  }
+
+  /** Ends the command unless the user answers yes. */
+  public static void require(Globals globals, String question) {
+    if (!yes(globals, question)) {
+      throw new Failure(Exit.DENIED, "nothing was changed", "");
+    }
+  }
+
+  /** Prints a warning, and ends the command unless {@code --yes} or the user confirms it. */
+  public static void confirm(Globals globals, List<String> warning, String question) {
+    HintPrinter.print(globals, warning);
+    if (globals.isYes()) {
+      return;
+    } else if (!isPossible(globals)) {
+      throw new Failure(
+          Exit.USAGE, "nothing was changed", "to continue, repeat the command with --yes");
+    }
+    require(globals, question);
   }
 
   /** Returns the typed line; empty at the end of the input. */

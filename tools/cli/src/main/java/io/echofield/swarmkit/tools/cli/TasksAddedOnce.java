@@ -2,12 +2,12 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.app.membership.keys.Secrets;
 import io.echofield.swarmkit.tools.cli.UnansweredTasks.Request;
 import io.echofield.swarmkit.tools.show.JsonText;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.temporal.ChronoUnit;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +38,10 @@ record TasksAddedOnce(AgentCalls calls, Path dataDir, UnansweredTasks unanswered
   private ApiAnswer add(Map<String, Object> arguments) {
     String command = dataDir + " " + JsonText.of(arguments);
     Optional<Request> earlier = unanswered.take(command);
-    String id = earlier.map(Request::id).orElseGet(TasksAddedOnce::newId);
+    String id =
+        earlier
+            .map(Request::id)
+            .orElseGet(() -> Secrets.random(new SecureRandom(), ID_BYTES).hex());
     Map<String, Object> request = new LinkedHashMap<>(arguments);
     request.put("request", id);
     earlier.ifPresent(e -> request.put("repeated", true));
@@ -52,26 +55,14 @@ record TasksAddedOnce(AgentCalls calls, Path dataDir, UnansweredTasks unanswered
     }
     if (answer.isUnanswered() || (earlier.isPresent() && answer.isError())) {
       boolean remembered = unanswered.add(command, id);
-      return remembered && answer.isUnanswered() ? with(answer, "next", ADVICE) : answer;
+      return remembered && answer.isUnanswered() ? Answers.with(answer, "next", ADVICE) : answer;
     }
     return earlier.isPresent()
-        ? with(
+        ? Answers.with(
             answer,
             "unanswered_at",
             earlier.get().ended().truncatedTo(ChronoUnit.SECONDS).toString())
         : answer;
-  }
-
-  private static ApiAnswer with(ApiAnswer answer, String field, String value) {
-    Map<String, Object> document = new LinkedHashMap<>(answer.document());
-    document.put(field, value);
-    return new ApiAnswer(answer.exit(), document);
-  }
-
-  private static String newId() {
-    byte[] id = new byte[ID_BYTES];
-    new SecureRandom().nextBytes(id);
-    return HexFormat.of().formatHex(id);
   }
 
   @Override

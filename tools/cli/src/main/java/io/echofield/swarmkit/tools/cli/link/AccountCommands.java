@@ -3,13 +3,13 @@ package io.echofield.swarmkit.tools.cli.link;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AccountFormatter;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -69,10 +69,7 @@ public final class AccountCommands {
       } else if (globals.isDryRun()) {
         return DryRun.say(globals, "add the account " + name);
       }
-      Map<String, Object> arguments = new LinkedHashMap<>();
-      arguments.put("name", name);
-      arguments.put("read", read);
-      arguments.put("write", write);
+      Row arguments = new Row().with("name", name).with("read", read).with("write", write);
       try (AgentCalls agent = globals.agent()) {
         ApiAnswer answer = agent.call("broker.account.add", arguments);
         AnswerFields broker =

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.link.tls.PemFile;
 import io.echofield.swarmkit.machine.FileText;
+import io.echofield.swarmkit.tools.cli.Answers;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Subcommand;
@@ -12,7 +13,6 @@ import io.echofield.swarmkit.tools.show.AccountFormatter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -48,10 +48,8 @@ public final class BrokerCertificateCommand extends Subcommand {
         return DryRun.say(globals, "write the certificate to " + file);
       }
       write(answer.text("pem"));
-      Map<String, Object> document = new LinkedHashMap<>(answer.document());
-      document.put("file", file.toString());
       return print(
-          new ApiAnswer(Exit.OK, document),
+          Answers.with(answer, "file", file.toString()),
           (doc, colours, now) -> AccountFormatter.certificate(doc));
     }
   }

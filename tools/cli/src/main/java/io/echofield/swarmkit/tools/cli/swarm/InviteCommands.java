@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.Answers;
 import io.echofield.swarmkit.tools.cli.ConsentOptions;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -232,10 +233,7 @@ public final class InviteCommands {
 
   /** Replaces a secret by the name of its file, so that it does not appear on a screen too. */
   private static ApiAnswer written(ApiAnswer answer, String secretField, Path file) {
-    Map<String, Object> document = new LinkedHashMap<>(answer.document());
-    document.remove(secretField);
-    document.put("command", "echofield join " + ShellWord.of(file.getFileName()));
-    document.put("file", file.toString());
-    return new ApiAnswer(answer.exit(), document);
+    String command = "echofield join " + ShellWord.of(file.getFileName());
+    return Answers.written(Answers.with(answer, "command", command), secretField, file);
   }
 }

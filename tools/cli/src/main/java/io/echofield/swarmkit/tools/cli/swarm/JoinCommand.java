@@ -22,7 +22,6 @@ import io.echofield.swarmkit.tools.show.Table;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -121,23 +120,16 @@ public final class JoinCommand extends Subcommand {
     try (AgentCalls agent = globals.agent(EFFORT);
         SecretText.Secret secret =
             SecretText.code(globals, Optional.ofNullable(code), !consent.isEmpty())) {
-      Map<String, Object> arguments = new LinkedHashMap<>();
-      String text = secret.text();
-      arguments.put(MembershipText.isOne(text) ? "membership" : "code", text);
-      if (!links().isEmpty()) {
-        arguments.put("links", links());
-      }
-      if (!consent.isEmpty()) {
-        arguments.put("reload_follows", true);
-      }
-      if (leave) {
-        arguments.put("leave", true);
-      }
-      if (MembershipText.isOne(text) && globals.isYes()) {
-        arguments.put("rename", true);
-      }
+      boolean isFile = MembershipText.isOne(secret.text());
       ApiAnswer answer =
-          ProgressDisplay.call(globals, agent, "join", arguments, new Tried(agent)::text);
+          request("join")
+              .with(isFile ? "membership" : "code", secret.text())
+              .withIf(!links().isEmpty(), "links", links())
+              .withIf(!consent.isEmpty(), "reload_follows", true)
+              .withIf(leave, "leave", true)
+              .withIf(isFile && globals.isYes(), "rename", true)
+              .doing(new Tried(agent)::text)
+              .send(agent);
       if (!answer.isError() && !consent.isEmpty()) {
         storeConsent.run();
         Consent before = Consent.parse(new AnswerFields(answer.document()).texts("accepts"));

@@ -2,9 +2,9 @@ package io.echofield.swarmkit.tools.cli.swarm;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.Answers;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.NewFile;
 import io.echofield.swarmkit.tools.cli.SecretText;
@@ -12,7 +12,6 @@ import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.SwarmFormatter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -52,11 +51,9 @@ public final class RecoveryCommands {
         AnswerPrinter.check(answer);
         target.write(answer.text("text"));
         AnswerPrinter.check(agent.call("swarm.backup", Map.of("written", true)));
-        Map<String, Object> document = new LinkedHashMap<>(answer.document());
-        document.remove("text");
-        document.put("file", file.toString());
         return print(
-            new ApiAnswer(Exit.OK, document), (doc, colours, now) -> SwarmFormatter.backedUp(doc));
+            Answers.written(answer, "text", file),
+            (doc, colours, now) -> SwarmFormatter.backedUp(doc));
       }
     }
   }

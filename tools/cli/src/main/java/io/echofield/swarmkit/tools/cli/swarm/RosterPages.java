@@ -2,12 +2,12 @@ package io.echofield.swarmkit.tools.cli.swarm;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.tools.cli.Answers;
 import io.echofield.swarmkit.tools.cli.NewFile;
 import io.echofield.swarmkit.tools.cli.SecretText;
 import io.echofield.swarmkit.tools.show.ProgressLine;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -36,11 +36,11 @@ final class RosterPages {
         read = call(agent, "roster.read", Map.of("after", read.document().get("last")));
       }
       file.keepAppended();
-      return with(invited, COMPLETE, true);
+      return Answers.with(invited, COMPLETE, true);
     } catch (IOException e) {
       // A part of the roster would name members that were removed later.
       file.dropAppended();
-      return with(invited, PROBLEM, e.getMessage());
+      return Answers.with(invited, PROBLEM, e.getMessage());
     }
   }
 
@@ -58,10 +58,10 @@ final class RosterPages {
         taken = call(agent, "roster.take", Map.of("page", line.substring(MARK.length())));
       }
       return lacksRoster(taken)
-          ? with(joined, PROBLEM, "the file does not have all of it")
-          : with(joined, COMPLETE, true);
+          ? Answers.with(joined, PROBLEM, "the file does not have all of it")
+          : Answers.with(joined, COMPLETE, true);
     } catch (IOException e) {
-      return with(joined, PROBLEM, e.getMessage());
+      return Answers.with(joined, PROBLEM, e.getMessage());
     }
   }
 
@@ -87,11 +87,5 @@ final class RosterPages {
       next = in.read();
     }
     return line.toString().strip();
-  }
-
-  private static ApiAnswer with(ApiAnswer answer, String field, Object value) {
-    Map<String, Object> document = new LinkedHashMap<>(answer.document());
-    document.put(field, value);
-    return new ApiAnswer(answer.exit(), document);
   }
 }

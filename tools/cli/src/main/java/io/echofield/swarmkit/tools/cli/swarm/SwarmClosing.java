@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.Answers;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
@@ -96,12 +97,7 @@ final class SwarmClosing {
   }
 
   private static ApiAnswer named(ApiAnswer answer, String schema) {
-    if (answer.isError()) {
-      return answer;
-    }
-    Map<String, Object> document = new LinkedHashMap<>(answer.document());
-    document.put(SCHEMA, schema);
-    return new ApiAnswer(answer.exit(), document);
+    return answer.isError() ? answer : Answers.with(answer, SCHEMA, schema);
   }
 
   /** Asks before nodes are disconnected: the user may have meant to change only this machine. */
@@ -111,10 +107,8 @@ final class SwarmClosing {
       return;
     }
     if (Prompt.isPossible(globals)) {
-      if (Prompt.yes(globals, "Close the swarm?")) {
-        return;
-      }
-      throw new Failure(Exit.DENIED, "nothing was changed", "");
+      Prompt.require(globals, "Close the swarm?");
+      return;
     }
     String names = cutOff.stream().map(node -> node.text("node")).collect(Collectors.joining(", "));
     throw new Failure(

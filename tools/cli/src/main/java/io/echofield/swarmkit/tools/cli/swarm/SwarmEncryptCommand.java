@@ -7,8 +7,6 @@ import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
-import io.echofield.swarmkit.tools.cli.Failure;
-import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.ProgressDisplay;
 import io.echofield.swarmkit.tools.cli.Prompt;
 import io.echofield.swarmkit.tools.cli.Subcommand;
@@ -45,25 +43,16 @@ public final class SwarmEncryptCommand extends Subcommand {
         if (globals.isDryRun()) {
           return DryRun.say(globals, "encrypt the swarm once all members can read it");
         }
-        confirm();
+        Prompt.confirm(
+            globals,
+            List.of(WARNING, "to one. Encryption cannot be switched off."),
+            "Encrypt the swarm?");
         answer = poll(agent);
       }
       int exit = AnswerPrinter.check(answer).flag("encrypted") ? Exit.OK : Exit.FAILED;
       return print(
           new ApiAnswer(exit, answer.document()),
           (doc, colours, now) -> SwarmFormatter.encryption(doc, colours));
-    }
-  }
-
-  private void confirm() {
-    HintPrinter.print(globals, List.of(WARNING, "to one. Encryption cannot be switched off."));
-    if (globals.isYes()) {
-      return;
-    } else if (!Prompt.isPossible(globals)) {
-      throw new Failure(
-          Exit.USAGE, "nothing was changed", "to continue, repeat the command with --yes");
-    } else if (!Prompt.yes(globals, "Encrypt the swarm?")) {
-      throw new Failure(Exit.DENIED, "nothing was changed", "");
     }
   }
 

@@ -9,7 +9,6 @@ import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
-import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.Prompt;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -89,19 +88,11 @@ public final class SwarmKeepCommand extends Subcommand {
   }
 
   private void confirm(long number) {
-    HintPrinter.print(
+    Prompt.confirm(
         globals,
         List.of(
             "Older tasks will only be in the archive on this machine. Once the first are",
-            "forgotten, no machine of an earlier version can join, and no member can go back."));
-    if (globals.isYes()) {
-      return;
-    } else if (!Prompt.isPossible(globals)) {
-      throw new Failure(
-          Exit.USAGE, "nothing was changed", "to continue, repeat the command with --yes");
-    } else if (!Prompt.yes(
-        globals, Texts.format("Keep only the newest %,d finished tasks?", number))) {
-      throw new Failure(Exit.DENIED, "nothing was changed", "");
-    }
+            "forgotten, no machine of an earlier version can join, and no member can go back."),
+        Texts.format("Keep only the newest %,d finished tasks?", number));
   }
 }

@@ -51,8 +51,6 @@ public final class SwarmLeaveCommand extends Subcommand {
           "to continue, type: echofield swarm leave --yes");
     }
     HintPrinter.print(globals, lines);
-    if (!Prompt.yes(globals, "Leave the swarm?")) {
-      throw new Failure(Exit.DENIED, "nothing was changed", "");
-    }
+    Prompt.require(globals, "Leave the swarm?");
   }
 }

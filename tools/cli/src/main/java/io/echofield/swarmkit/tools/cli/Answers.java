@@ -1,0 +1,25 @@
+package io.echofield.swarmkit.tools.cli;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** Makes changed copies of the agent's answers. */
+public final class Answers {
+  private Answers() {}
+
+  /** Sets a field: a new one comes last, another keeps its place. */
+  public static ApiAnswer with(ApiAnswer answer, String field, Object value) {
+    Map<String, Object> document = new LinkedHashMap<>(answer.document());
+    document.put(field, value);
+    return new ApiAnswer(answer.exit(), document);
+  }
+
+  /** Replaces a secret field by the name of the file that it was written to. */
+  public static ApiAnswer written(ApiAnswer answer, String secretField, Path file) {
+    ApiAnswer shown = with(answer, "file", file.toString());
+    shown.document().remove(secretField);
+    return shown;
+  }
+}
