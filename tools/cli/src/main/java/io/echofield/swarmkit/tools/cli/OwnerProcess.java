@@ -4,13 +4,13 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.root.RootSetup;
+import io.echofield.swarmkit.machine.ShortProgram;
 import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs a command of root again as the user who owns the node.
@@ -206,18 +206,6 @@ public final class OwnerProcess {
   }
 
   private static boolean succeeds(List<String> command) {
-    try {
-      Process trial =
-          new ProcessBuilder(command)
-              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      return trial.waitFor(TRIAL_SECONDS_MAX, TimeUnit.SECONDS) && trial.exitValue() == 0;
-    } catch (IOException e) {
-      return false; // setpriv or cat is not installed
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+    return ShortProgram.succeeds(new ProcessBuilder(command), TRIAL_SECONDS_MAX);
   }
 }

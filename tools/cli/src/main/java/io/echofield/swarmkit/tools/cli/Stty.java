@@ -1,12 +1,10 @@
 package io.echofield.swarmkit.tools.cli;
 
+import io.echofield.swarmkit.machine.ShortProgram;
 import java.io.File;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Runs {@code stty} on this process's terminal.
@@ -24,22 +22,8 @@ public final class Stty {
   public static Optional<String> run(String... arguments) {
     List<String> command = new ArrayList<>(List.of("stty"));
     command.addAll(List.of(arguments));
-    try {
-      Process process =
-          new ProcessBuilder(command)
-              .redirectInput(TERMINAL)
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      String output =
-          new String(process.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
-      boolean ended = process.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
-      return ended && process.exitValue() == 0 ? Optional.of(output) : Optional.empty();
-    } catch (IOException e) {
-      // No terminal, or no such program: callers use their defaults.
-      return Optional.empty();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Optional.empty();
-    }
+    // Without a terminal or that program, callers use their defaults.
+    return ShortProgram.output(new ProcessBuilder(command).redirectInput(TERMINAL), SECONDS_MAX)
+        .map(String::strip);
   }
 }

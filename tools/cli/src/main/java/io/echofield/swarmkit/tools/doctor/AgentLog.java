@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.tools.doctor;
 
+import io.echofield.swarmkit.machine.ShortProgram;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 
 /** Finds the latest log lines of an agent, if this user can read them. */
 public final class AgentLog {
@@ -38,22 +38,9 @@ public final class AgentLog {
 
   /** Returns the latest lines from the service manager's journal. */
   public static Optional<String> ofService() {
-    try {
-      Process journal =
-          new ProcessBuilder(
-                  "journalctl", "-u", "echofield", "-n", "3000", "--no-pager", "-o", "short-iso")
-              .redirectError(ProcessBuilder.Redirect.DISCARD)
-              .start();
-      journal.getOutputStream().close();
-      String text = new String(journal.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-      boolean ended = journal.waitFor(SECONDS_MAX, TimeUnit.SECONDS);
-      return ended && journal.exitValue() == 0 ? Optional.of(text) : Optional.empty();
-    } catch (IOException e) {
-      // journalctl is not installed.
-      return Optional.empty();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return Optional.empty();
-    }
+    return ShortProgram.output(
+        new ProcessBuilder(
+            "journalctl", "-u", "echofield", "-n", "3000", "--no-pager", "-o", "short-iso"),
+        SECONDS_MAX);
   }
 }
