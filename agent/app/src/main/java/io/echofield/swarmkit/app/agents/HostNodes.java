@@ -2,9 +2,7 @@ package io.echofield.swarmkit.app.agents;
 
 import io.echofield.swarmkit.app.folder.ContinuityText;
 import io.echofield.swarmkit.app.folder.MachineIdentity;
-import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +46,7 @@ public record HostNodes(Optional<Path> own, List<String> others) {
    * host: a clone must get its own name.
    */
   public static Optional<NodeId> nameIn(Path folder, MachineIdentity machine) {
-    return text(folder)
+    return ContinuityText.in(folder)
         .filter(text -> !isHostName(text) || !machine.differ(text.machine()))
         .flatMap(ContinuityText::node);
   }
@@ -65,16 +63,7 @@ public record HostNodes(Optional<Path> own, List<String> others) {
   /** Returns empty if there is no node, or if it was given a name other than its host's. */
   private static Optional<ContinuityText> read(Path folder) {
     String name = folder.getFileName().toString();
-    return text(folder)
+    return ContinuityText.in(folder)
         .filter(text -> text.host().map(h -> NodeId.nearest(h).text()).orElse(name).equals(name));
-  }
-
-  private static Optional<ContinuityText> text(Path folder) {
-    try {
-      Path file = new NodeFolders(folder).continuity();
-      return ContinuityText.parse(PrivateText.read(file, ContinuityText.BYTES_MAX));
-    } catch (IOException e) {
-      return Optional.empty();
-    }
   }
 }

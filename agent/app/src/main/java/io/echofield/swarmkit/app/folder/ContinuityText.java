@@ -5,7 +5,10 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.event.Continuity;
 import io.echofield.swarmkit.core.node.event.ContinuityBreak;
+import io.echofield.swarmkit.security.PrivateText;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -99,6 +102,15 @@ public record ContinuityText(
       return Optional.of(ofLines(text.substring(HEADER.length() + 1, end).lines().toList()));
     } catch (IllegalArgumentException e) {
       return Optional.empty(); // intact, but from a later version
+    }
+  }
+
+  /** Reads the file of a data folder; empty if it is missing, damaged or cannot be read. */
+  public static Optional<ContinuityText> in(Path dataDir) {
+    try {
+      return parse(PrivateText.read(new NodeFolders(dataDir).continuity(), BYTES_MAX));
+    } catch (IOException e) {
+      return Optional.empty();
     }
   }
 

@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.app.folder;
 
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.machine.KernelFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -64,16 +64,13 @@ public record MachineIdentity(SortedMap<String, String> hashes) {
   /** Returns the permanent addresses of network cards, which every user may read. */
   private static Map<String, String> cards(Path folder) {
     Map<String, String> addresses = new TreeMap<>();
-    try (DirectoryStream<Path> cards = Files.newDirectoryStream(folder)) {
-      for (Path card : cards) {
-        boolean isMade = text(card.resolve("addr_assign_type")).equals("0");
-        if (isMade && Files.exists(card.resolve("device"))) {
-          addresses.put(card.getFileName().toString(), text(card.resolve("address")));
-        }
+    for (Path card : KernelFiles.list(folder, "*")) {
+      boolean isMade = text(card.resolve("addr_assign_type")).equals("0");
+      if (isMade && Files.exists(card.resolve("device"))) {
+        addresses.put(card.getFileName().toString(), text(card.resolve("address")));
       }
-    } catch (IOException e) {
-      return Map.of(); // not Linux
     }
+
     return addresses;
   }
 

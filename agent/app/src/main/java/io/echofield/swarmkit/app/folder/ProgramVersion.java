@@ -1,8 +1,7 @@
 package io.echofield.swarmkit.app.folder;
 
 import io.echofield.swarmkit.core.sync.Message;
-import java.io.IOException;
-import java.nio.file.Files;
+import io.echofield.swarmkit.machine.KernelFiles;
 import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -42,10 +41,6 @@ public final class ProgramVersion {
 
   private static String buildLine() {
     String home = System.getProperty("echofield.home");
-    try {
-      return home == null ? "" : Files.readString(Path.of(home, "lib", "BUILD"));
-    } catch (IOException unreadable) {
-      return "";
-    }
+    return home == null ? "" : KernelFiles.whole(Path.of(home, "lib", "BUILD"));
   }
 }

@@ -9,8 +9,6 @@ import io.echofield.swarmkit.app.membership.keys.RosterFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.event.ContinuityBreak;
-import io.echofield.swarmkit.security.PrivateText;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -43,16 +41,11 @@ public final class LostKeys {
 
   /** A copy of a node gets its own identity by starting without the keys folder. */
   private static boolean isSameNode(Path root, Optional<NodeId> name) {
-    try {
-      return ContinuityText.parse(
-              PrivateText.read(new NodeFolders(root).continuity(), ContinuityText.BYTES_MAX))
-          .filter(last -> last.path().equals(root.toString()))
-          .filter(last -> name.isEmpty() || last.node().equals(name))
-          .filter(last -> last.record().lastBreak().filter(LostKeys::isCopy).isEmpty())
-          .isPresent();
-    } catch (IOException e) {
-      return false; // a new folder
-    }
+    return ContinuityText.in(root)
+        .filter(last -> last.path().equals(root.toString()))
+        .filter(last -> name.isEmpty() || last.node().equals(name))
+        .filter(last -> last.record().lastBreak().filter(LostKeys::isCopy).isEmpty())
+        .isPresent();
   }
 
   private static boolean isCopy(ContinuityBreak seen) {

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.root;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.mount.MountTable;
 import io.echofield.swarmkit.machine.process.PackageLocks;
@@ -10,7 +11,6 @@ import io.echofield.swarmkit.machine.process.Uptime;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.SafetyGate;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -97,7 +97,9 @@ public final class MachineBusy implements SafetyGate.Machine {
       return Optional.of("held back while this machine reboots");
     }
     Path lock = root.resolve(SCRIPT_LOCK);
-    return !parallel && Files.exists(lock) && locked(lock, read("proc/locks").orElse(""))
+    return !parallel
+            && Files.exists(lock)
+            && locked(lock, KernelFiles.whole(root.resolve("proc/locks")))
         ? Optional.of("held back while an earlier script still runs as root")
         : Optional.empty();
   }
@@ -108,7 +110,7 @@ public final class MachineBusy implements SafetyGate.Machine {
   }
 
   private Optional<String> update() {
-    String locks = read("proc/locks").orElse("");
+    String locks = KernelFiles.whole(root.resolve("proc/locks"));
     return PackageLocks.FILES.stream()
         .map(root::resolve)
         .filter(file -> locked(file, locks))
@@ -158,13 +160,5 @@ public final class MachineBusy implements SafetyGate.Machine {
                 + TimeUnit.MILLISECONDS.toMinutes(millis.getAsLong())
                 + " min ago; not before 10 min")
         : Optional.empty();
-  }
-
-  private Optional<String> read(String file) {
-    try {
-      return Optional.of(Files.readString(root.resolve(file), StandardCharsets.US_ASCII));
-    } catch (IOException e) {
-      return Optional.empty(); // not Linux
-    }
   }
 }

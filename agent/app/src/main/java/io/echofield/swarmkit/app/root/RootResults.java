@@ -7,12 +7,12 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.feature.transfer.TaskOutputs;
+import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.store.AtomicFile;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -124,17 +124,11 @@ public final class RootResults {
 
   /** Returns the text that {@link #store} has stored with this title; empty if there is none. */
   Optional<String> text(String kind, String title) {
-    for (Path file : files(kind + TEXT)) {
-      try (InputStream in = Files.newInputStream(file)) {
-        String text = new String(in.readNBytes(TaskOutputs.TEXT_BYTES_MAX), UTF_8);
-        if (text.startsWith(title + "\n") && text.length() > title.length() + 1) {
-          return Optional.of(text.substring(title.length() + 1, text.length() - 1));
-        }
-      } catch (IOException e) {
-        // The other folder may have it.
-      }
-    }
-    return Optional.empty();
+    return files(kind + TEXT).stream()
+        .flatMap(file -> KernelFiles.text(file, TaskOutputs.TEXT_BYTES_MAX).stream())
+        .filter(text -> text.startsWith(title + "\n") && text.length() > title.length() + 1)
+        .map(text -> text.substring(title.length() + 1, text.length() - 1))
+        .findFirst();
   }
 
   /** Returns the whole output of a script, or the report before a restart, if root has one. */

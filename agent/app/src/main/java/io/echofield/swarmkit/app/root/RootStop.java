@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.root;
 
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.io.IOException;
@@ -101,10 +102,7 @@ public final class RootStop {
   }
 
   private boolean isAsked(Attempt attempt) {
-    try {
-      return Files.exists(file) && Files.readAllLines(file).contains(attempt.text());
-    } catch (IOException e) {
-      return false; // it is read again in a moment
-    }
+    // A file that cannot be read is read again in a moment.
+    return KernelFiles.whole(file).lines().anyMatch(attempt.text()::equals);
   }
 }

@@ -1,11 +1,8 @@
 package io.echofield.swarmkit.app.root;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.remedy.RemedyException;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -84,10 +81,6 @@ final class UpgradeGuard {
   }
 
   private Optional<String> read(String name) {
-    try {
-      return Optional.of(new String(Files.readAllBytes(folder.resolve(name)), UTF_8).strip());
-    } catch (IOException e) {
-      return Optional.empty();
-    }
+    return KernelFiles.text(folder.resolve(name), Integer.MAX_VALUE).map(String::strip);
   }
 }

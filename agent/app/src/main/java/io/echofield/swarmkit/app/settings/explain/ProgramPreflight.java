@@ -7,6 +7,7 @@ import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.Plugin;
 import io.echofield.swarmkit.check.host.ServiceProbe;
 import io.echofield.swarmkit.machine.CommandLine;
+import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.process.Program;
@@ -134,10 +135,6 @@ final class ProgramPreflight {
   }
 
   private static boolean gainsNoRights() {
-    try {
-      return Files.readAllLines(STATUS).stream().anyMatch(line -> line.matches("NoNewPrivs:\\s*1"));
-    } catch (IOException e) {
-      return false; // not Linux
-    }
+    return KernelFiles.whole(STATUS).lines().anyMatch(line -> line.matches("NoNewPrivs:\\s*1"));
   }
 }
