@@ -8,7 +8,6 @@ import io.echofield.swarmkit.remedy.RemedyException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.SocketChannel;
@@ -68,10 +67,7 @@ final class RootCall {
 
   private static String bySocket(String text) throws IOException {
     try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(SOCKET))) {
-      ByteBuffer bytes = UTF_8.encode(text);
-      while (bytes.hasRemaining()) {
-        channel.write(bytes);
-      }
+      Channels.newOutputStream(channel).write(text.getBytes(UTF_8));
       channel.shutdownOutput(); // the other side reads to the end
       InputStream answer = Channels.newInputStream(channel);
       return new String(answer.readNBytes(ANSWER_BYTES_MAX), UTF_8).strip();

@@ -13,7 +13,6 @@ import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.store.AtomicFile;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -107,10 +106,7 @@ public final class RootResults {
   }
 
   private static void append(FileChannel file, String line) throws IOException {
-    ByteBuffer bytes = UTF_8.encode(line + "\n");
-    while (bytes.hasRemaining()) {
-      file.write(bytes);
-    }
+    Channels.newOutputStream(file).write((line + "\n").getBytes(UTF_8));
     file.force(true); // the action may have begun a reboot
   }
 

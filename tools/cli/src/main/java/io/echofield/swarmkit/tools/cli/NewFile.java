@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.security.UnixPermissions;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -53,10 +53,7 @@ public final class NewFile implements AutoCloseable {
   /** Writes zeros, because a sparse file reserves no space. */
   private void reserve(int bytes) throws IOException {
     for (int done = 0; done < bytes; done += PAGE_BYTES) {
-      ByteBuffer page = ByteBuffer.allocate(Math.min(PAGE_BYTES, bytes - done));
-      while (page.hasRemaining()) {
-        channel.write(page);
-      }
+      Channels.newOutputStream(channel).write(new byte[Math.min(PAGE_BYTES, bytes - done)]);
     }
     channel.force(true);
   }
@@ -96,10 +93,7 @@ public final class NewFile implements AutoCloseable {
 
   /** Adds text after the secret; no space is reserved for it. */
   public void append(String text) throws IOException {
-    ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
-    while (bytes.hasRemaining()) {
-      channel.write(bytes);
-    }
+    Channels.newOutputStream(channel).write(text.getBytes(StandardCharsets.UTF_8));
   }
 
   /** Makes what was appended durable. */
