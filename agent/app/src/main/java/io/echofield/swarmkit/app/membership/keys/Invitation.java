@@ -4,16 +4,12 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * A secret with which machines can become members, until it is used up or expires.
@@ -34,7 +30,6 @@ public record Invitation(
   public static final int USES_MAX = 100;
   static final int ID_BYTES = 8;
   static final int NONCE_BYTES = 12;
-  private static final int TAG_BITS = 128;
 
   /** The expiry that marks a withdrawn invitation. */
   private static final long WITHDRAWN_MILLIS = 0;
@@ -123,11 +118,8 @@ public record Invitation(
 
   /** Encrypts a message; decryption needs the same nonce and the same bound data. */
   public Bytes seal(Purpose purpose, Bytes nonce, Bytes bound, Bytes message) {
-    try {
-      return run(Cipher.ENCRYPT_MODE, purpose, nonce, bound, message);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("AES-GCM is part of every JDK", e);
-    }
+    return Secrets.aesGcm(Cipher.ENCRYPT_MODE, derive(purpose.name()), nonce, bound, message)
+        .orElseThrow();
   }
 
   /** Decrypts the result of {@link #seal}; empty for anything else. */
@@ -135,22 +127,7 @@ public record Invitation(
     if (nonce.size() != NONCE_BYTES) {
       return Optional.empty();
     }
-    try {
-      return Optional.of(run(Cipher.DECRYPT_MODE, purpose, nonce, bound, sealed));
-    } catch (AEADBadTagException e) {
-      return Optional.empty();
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("AES-GCM is part of every JDK", e);
-    }
-  }
-
-  private Bytes run(int mode, Purpose purpose, Bytes nonce, Bytes bound, Bytes input)
-      throws GeneralSecurityException {
-    Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-    SecretKeySpec key = new SecretKeySpec(derive(purpose.name()).toArray(), "AES");
-    cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, nonce.toArray()));
-    cipher.updateAAD(bound.toArray());
-    return Bytes.copyOf(cipher.doFinal(input.toArray()));
+    return Secrets.aesGcm(Cipher.DECRYPT_MODE, derive(purpose.name()), nonce, bound, sealed);
   }
 
   private Bytes derive(String purpose) {

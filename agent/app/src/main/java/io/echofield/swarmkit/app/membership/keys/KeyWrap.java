@@ -7,13 +7,10 @@ import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.security.X25519Keys;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.security.InvalidKeyException;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
 import javax.crypto.Cipher;
-import javax.crypto.spec.GCMParameterSpec;
-import javax.crypto.spec.SecretKeySpec;
 
 /**
  * A swarm key encrypted for one member, whose Ed25519 key serves as X25519 key.
@@ -29,7 +26,6 @@ public final class KeyWrap {
 
   private static final String DOMAIN = "echofield key wrap v1";
 
-  private static final int TAG_BITS = 128;
   private static final int NONCE_BYTES = 12;
 
   private KeyWrap() {}
@@ -52,12 +48,10 @@ public final class KeyWrap {
     Bytes sender = X25519Keys.publicOf(secret);
     try {
       Bytes shared = X25519Keys.agree(secret, X25519Keys.ofEd25519(member));
-      SecretKeySpec key = derive(shared, swarm, version, sender, member);
-      return sender.concat(Bytes.copyOf(cipher(Cipher.ENCRYPT_MODE, key, swarmKey)));
+      Bytes key = derive(shared, swarm, version, sender, member);
+      return sender.concat(cipher(Cipher.ENCRYPT_MODE, key, swarmKey).orElseThrow());
     } catch (InvalidKeyException e) {
       throw new KeyException("cannot encrypt a key for " + member.hex(), e);
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("AES-GCM is part of every JDK", e);
     }
   }
 
@@ -69,23 +63,20 @@ public final class KeyWrap {
     Bytes sender = wrapped.slice(0, X25519Keys.KEY_BYTES);
     try {
       Bytes shared = X25519Keys.agree(X25519Keys.secretOfSeed(member.seed()), sender);
-      SecretKeySpec key = derive(shared, swarm, version, sender, member.publicKey());
+      Bytes key = derive(shared, swarm, version, sender, member.publicKey());
       Bytes sealed = wrapped.slice(X25519Keys.KEY_BYTES, BYTES);
-      return Optional.of(Bytes.copyOf(cipher(Cipher.DECRYPT_MODE, key, sealed)));
-    } catch (GeneralSecurityException e) {
+      return cipher(Cipher.DECRYPT_MODE, key, sealed);
+    } catch (InvalidKeyException e) {
       return Optional.empty(); // not for this node
     }
   }
 
-  private static byte[] cipher(int mode, SecretKeySpec key, Bytes content)
-      throws GeneralSecurityException {
-    Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-    cipher.init(mode, key, new GCMParameterSpec(TAG_BITS, new byte[NONCE_BYTES]));
-    return cipher.doFinal(content.toArray());
+  private static Optional<Bytes> cipher(int mode, Bytes key, Bytes content) {
+    return Secrets.aesGcm(mode, key, Bytes.copyOf(new byte[NONCE_BYTES]), Bytes.EMPTY, content);
   }
 
   /** HKDF with the swarm id as salt and one block of output. */
-  private static SecretKeySpec derive(
+  private static Bytes derive(
       Bytes shared, SwarmId swarm, int version, Bytes sender, Bytes member) {
     Bytes extracted = Secrets.hmac(swarm.bytes(), shared.toArray());
     byte[] domain = DOMAIN.getBytes(StandardCharsets.US_ASCII);
@@ -97,6 +88,6 @@ public final class KeyWrap {
             .put(sender.toArray())
             .put(member.toArray())
             .put((byte) 1);
-    return new SecretKeySpec(Secrets.hmac(extracted, info.array()).toArray(), "AES");
+    return Secrets.hmac(extracted, info.array());
   }
 }

@@ -2,12 +2,17 @@ package io.echofield.swarmkit.app.membership.keys;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import java.security.GeneralSecurityException;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
+import javax.crypto.AEADBadTagException;
+import javax.crypto.Cipher;
 import javax.crypto.Mac;
+import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Makes secrets, and derives others from them. */
 public final class Secrets {
+  private static final int TAG_BITS = 128;
   private static final String HMAC = "HmacSHA256";
 
   private Secrets() {}
@@ -26,6 +31,28 @@ public final class Secrets {
       return Bytes.copyOf(mac.doFinal(message));
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException(HMAC + " is part of every JDK", e);
+    }
+  }
+
+  /**
+   * Encrypts or decrypts with AES-GCM; empty if what is to be decrypted is not authentic.
+   *
+   * @param mode of {@link Cipher}
+   * @param bound authenticated, but not encrypted
+   */
+  static Optional<Bytes> aesGcm(int mode, Bytes key, Bytes nonce, Bytes bound, Bytes input) {
+    try {
+      Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
+      cipher.init(
+          mode,
+          new SecretKeySpec(key.toArray(), "AES"),
+          new GCMParameterSpec(TAG_BITS, nonce.toArray()));
+      cipher.updateAAD(bound.toArray());
+      return Optional.of(Bytes.copyOf(cipher.doFinal(input.toArray())));
+    } catch (AEADBadTagException e) {
+      return Optional.empty();
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("AES-GCM is part of every JDK", e);
     }
   }
 }
