@@ -152,7 +152,7 @@ class RunningAgentsTest {
     List<RunningAgent> seen = elsewhere().list();
     assertThat(seen).hasSize(1);
     assertThat(seen.get(0).tokenFile()).hasParent(service);
-    assertThat(ApiToken.read(seen.get(0).tokenFile()).matches(token.hex())).isTrue();
+    assertThat(ApiToken.read(seen.get(0).tokenFile()).hex()).isEqualTo(token.hex());
     known.unregister(a);
     assertThat(files(service)).isEmpty();
   }

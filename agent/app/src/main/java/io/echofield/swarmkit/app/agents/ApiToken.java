@@ -4,10 +4,8 @@ import io.echofield.swarmkit.app.membership.keys.Secrets;
 import io.echofield.swarmkit.security.OwnedText;
 import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.nio.file.attribute.UserPrincipal;
-import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.regex.Pattern;
 
@@ -81,12 +79,6 @@ public final class ApiToken {
   /** Returns the 64 hexadecimal digits to send with a request. */
   public String hex() {
     return hex;
-  }
-
-  /** Returns whether a request has the right token, in constant time. */
-  public boolean matches(String given) {
-    return MessageDigest.isEqual(
-        hex.getBytes(StandardCharsets.US_ASCII), given.getBytes(StandardCharsets.UTF_8));
   }
 
   @Override

@@ -53,16 +53,8 @@ public final class HubAccessControl implements HubAuthenticator {
    *
    * @param swarmKey the newest; in an open swarm its account key
    * @param guestKeys the account keys of the open invitations
-   */
-  HubAccessControl(
-      Bytes swarmId, Supplier<Bytes> swarmKey, Supplier<List<Bytes>> guestKeys, Fellows fellows) {
-    this(swarmId, swarmKey, guestKeys, fellows, (entry, key) -> false);
-  }
-
-  /**
-   * Guards a hub that also admits members who joined after its roster.
-   *
-   * @param enrols whether an entry is the authority's, and makes a public key a member
+   * @param enrols for members who joined after the hub's roster: whether an entry is the
+   *     authority's, and makes a public key a member
    */
   public HubAccessControl(
       Bytes swarmId,

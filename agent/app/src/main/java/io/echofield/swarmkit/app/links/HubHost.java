@@ -68,7 +68,8 @@ public final class HubHost implements AutoCloseable {
                 invitations.atTheDoor(System.currentTimeMillis()).stream()
                     .map(Invitation::accountKey)
                     .toList(),
-            driver.query(Fellows::of).join());
+            driver.query(Fellows::of).join(),
+            (entry, key) -> false);
     guard.takesOver(takeover.isOpen(driver, System.currentTimeMillis()));
     HostPort address = settings.hub().address().orElseThrow();
     this.hub =

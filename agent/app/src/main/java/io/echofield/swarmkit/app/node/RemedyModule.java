@@ -57,11 +57,8 @@ import java.util.Set;
 /** The allow-list, the gate in front of it, and the handlers by name. */
 final class RemedyModule extends AbstractModule {
   private final Settings settings;
-  private final Interfaces interfaces;
-  private final Mounts mounts;
+  private final Memory memory;
   private final RootActions rootActions;
-  private final MachineBusy machine;
-  private final AgentJobs agent;
 
   /** What a node has learnt about its machine. It outlasts a change of the settings. */
   record Memory(Interfaces interfaces, Mounts mounts, MachineBusy busy, AgentJobs jobs) {
@@ -76,11 +73,8 @@ final class RemedyModule extends AbstractModule {
 
   RemedyModule(Settings settings, Memory memory) {
     this.settings = settings;
-    this.interfaces = memory.interfaces();
-    this.mounts = memory.mounts();
-    this.machine = memory.busy();
-    this.agent = memory.jobs();
-    this.rootActions = new RootActions(mounts);
+    this.memory = memory;
+    this.rootActions = new RootActions(memory.mounts());
   }
 
   @Override
@@ -100,11 +94,11 @@ final class RemedyModule extends AbstractModule {
     handlers.addBinding(CollectDiagnosticsHandler.NAME).toInstance(diagnostics);
     handlers
         .addBinding(CleanDirectoryHandler.NAME)
-        .toInstance(new CleanDirectoryHandler(data, home, clock, mounts));
+        .toInstance(new CleanDirectoryHandler(data, home, clock, memory.mounts()));
     Path root = Path.of("/");
     handlers
         .addBinding(RestartHandler.NAME)
-        .toInstance(new RestartHandler(new Services(), interfaces));
+        .toInstance(new RestartHandler(new Services(), memory.interfaces()));
     handlers.addBinding(ProgramHandler.NAME).toInstance(new ProgramHandler());
     handlers.addBinding(PowerHandler.REBOOT).toInstance(PowerHandler.reboot(root));
     handlers.addBinding(PowerHandler.POWEROFF).toInstance(PowerHandler.poweroff(root));
@@ -133,14 +127,16 @@ final class RemedyModule extends AbstractModule {
   private List<Reading> remember(long deadlineNanos) throws CheckException {
     for (Action action : settings.remediation().actions()) {
       try {
-        interfaces.remember(action.fixed().getOrDefault("service", ""), deadlineNanos);
+        memory.interfaces().remember(action.fixed().getOrDefault("service", ""), deadlineNanos);
       } catch (IOException e) {
         throw new CheckException("cannot read routes: " + e.getMessage(), e);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new CheckException("interrupted", e);
       }
-      Optional.ofNullable(action.fixed().get("path")).map(Path::of).ifPresent(mounts::remember);
+      Optional.ofNullable(action.fixed().get("path"))
+          .map(Path::of)
+          .ifPresent(memory.mounts()::remember);
     }
     return List.of();
   }
@@ -194,7 +190,8 @@ final class RemedyModule extends AbstractModule {
           }
         };
     Jobs jobs =
-        new HostJobs(checks, catalog, all, agent.scripts(), settings.healthIntervalMillis());
+        new HostJobs(
+            checks, catalog, all, memory.jobs().scripts(), settings.healthIntervalMillis());
     for (ExecutionHook hook : hooks) {
       jobs = hook.jobs(jobs);
     }
@@ -243,7 +240,7 @@ final class RemedyModule extends AbstractModule {
     return (parameters, dryRun, deadlineNanos) -> {
       String result = reboot.run(parameters, dryRun, deadlineNanos);
       if (!dryRun) {
-        machine.reboots();
+        memory.busy().reboots();
       }
       return result;
     };
@@ -258,7 +255,7 @@ final class RemedyModule extends AbstractModule {
         paused,
         false,
         clockTrusted,
-        agent.on(machine));
+        memory.jobs().on(memory.busy()));
   }
 
   private String summary() {

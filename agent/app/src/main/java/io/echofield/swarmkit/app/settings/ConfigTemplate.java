@@ -65,17 +65,12 @@ public final class ConfigTemplate {
   }
 
   /**
-   * Writes the sample.
+   * Writes a text of the sample.
    *
    * @throws FileAlreadyExistsException if there is a file already, which is left as it is; its
    *     message is a line for the user
    * @throws IOException if it cannot be written
    */
-  public static void write(Path file) throws IOException {
-    write(file, text());
-  }
-
-  /** As {@link #write(Path)}, with this text. */
   public static void write(Path file, String text) throws IOException {
     try {
       Files.writeString(file, text, StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);

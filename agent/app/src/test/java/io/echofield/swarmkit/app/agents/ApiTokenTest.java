@@ -21,9 +21,7 @@ class ApiTokenTest {
   void aTokenIsReadAsItWasWritten() throws IOException {
     ApiToken token = ApiToken.renew(folder, RANDOM);
     assertThat(token.hex()).matches("[0-9a-f]{64}");
-    assertThat(ApiToken.read(ApiToken.file(folder)).matches(token.hex())).isTrue();
-    assertThat(token.matches("")).isFalse();
-    assertThat(token.matches(token.hex() + "0")).isFalse();
+    assertThat(ApiToken.read(ApiToken.file(folder)).hex()).isEqualTo(token.hex());
     assertThat(token.toString()).doesNotContain(token.hex());
   }
 
@@ -32,8 +30,8 @@ class ApiTokenTest {
     ApiToken before = ApiToken.renew(folder, RANDOM);
     Files.writeString(folder.resolve("http.token.new"), "left by a crash");
     ApiToken after = ApiToken.renew(folder, RANDOM);
-    assertThat(after.matches(before.hex())).isFalse();
-    assertThat(ApiToken.read(ApiToken.file(folder)).matches(after.hex())).isTrue();
+    assertThat(after.hex()).isNotEqualTo(before.hex());
+    assertThat(ApiToken.read(ApiToken.file(folder)).hex()).isEqualTo(after.hex());
     assertThat(folder.resolve("http.token.new")).doesNotExist();
   }
 

@@ -25,7 +25,8 @@ class HubAccessControlTest {
 
   private final Ed25519Signer caller = Ed25519Signer.generate(new Random(1));
   private final HubAccessControl guard =
-      new HubAccessControl(SWARM, () -> KEY, () -> List.of(INVITATION), NOBODY);
+      new HubAccessControl(
+          SWARM, () -> KEY, () -> List.of(INVITATION), NOBODY, (entry, key) -> false);
 
   private Proof proof(Bytes swarm, Bytes secret) {
     Bytes covered = HubLogin.covered(swarm, STATEMENT);

@@ -129,10 +129,10 @@ class ConfigTemplateTest {
   @Test
   void initDoesNotOverwrite() throws IOException {
     Path file = folder.resolve("c.yaml");
-    ConfigTemplate.write(file);
+    ConfigTemplate.write(file, ConfigTemplate.text());
     assertThat(file).hasContent(ConfigTemplate.text());
     SettingsFixture.write(file, "mine");
-    assertThatThrownBy(() -> ConfigTemplate.write(file))
+    assertThatThrownBy(() -> ConfigTemplate.write(file, ConfigTemplate.text()))
         .isInstanceOf(FileAlreadyExistsException.class)
         .hasMessage(
             file + ": is there already and was left as it is; name another file, or move it away");

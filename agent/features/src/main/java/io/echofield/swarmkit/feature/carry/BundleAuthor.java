@@ -16,11 +16,6 @@ import java.util.function.Supplier;
  */
 public record BundleAuthor(
     Signer signer, SwarmId swarm, String name, Supplier<Optional<BundleKey>> key) {
-  /** Creates an author that neither stores its name nor encrypts. */
-  public BundleAuthor(Signer signer, SwarmId swarm) {
-    this(signer, swarm, "", Optional::empty);
-  }
-
   BundleAuthor named(NodeId node) {
     return new BundleAuthor(signer, swarm, node.text(), key);
   }

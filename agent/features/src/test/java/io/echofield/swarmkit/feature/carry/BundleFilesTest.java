@@ -39,7 +39,9 @@ final class BundleFilesTest {
   private static final BundleAuthor MAKER =
       new BundleAuthor(
           Ed25519Signer.ofSeed(Bytes.ofHex("01".repeat(32))),
-          new SwarmId(Bytes.ofHex("00".repeat(16))));
+          new SwarmId(Bytes.ofHex("00".repeat(16))),
+          "",
+          Optional::empty);
   private static final EntryWire CODEC = new EntryWire(MAKER.hash());
   private static final int VOLUME_BYTES = 40_000;
 

@@ -6,7 +6,6 @@ import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.ResourceText;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
@@ -108,17 +107,12 @@ public final class Globals implements Runnable {
   /** Returns the options of a process that runs a node with these flags. */
   public static Globals ofNode(AgentFlags flags, boolean verbose, boolean quiet) {
     Globals globals = ofProcess();
-    globals.config = value(flags, Flag.CONFIG);
-    globals.nodeId = value(flags, Flag.NODE_ID);
-    globals.dataDir = value(flags, Flag.DATA_DIR);
+    globals.config = flags.last(Flag.CONFIG).orElse(null);
+    globals.nodeId = flags.last(Flag.NODE_ID).orElse(null);
+    globals.dataDir = flags.last(Flag.DATA_DIR).orElse(null);
     globals.verbose = verbose;
     globals.quiet = quiet;
     return globals;
-  }
-
-  private static String value(AgentFlags flags, Flag flag) {
-    List<String> values = flags.given().getOrDefault(flag, List.of());
-    return values.isEmpty() ? null : values.get(0);
   }
 
   /**

@@ -10,36 +10,18 @@ import java.util.Optional;
 
 /**
  * A swarm that {@link SwarmGenesis} has created, ready to be written to the nodes' keys folders.
+ *
+ * @param roster the roster of version 1: the authority's log from sequence number 1
  */
-public final class NewSwarm {
+public record NewSwarm(
+    SwarmCredentials credentials, List<Entry> roster, Ed25519Signer authority, boolean encrypted) {
   /** The authority's key in a keys folder. Its holder decides who is a member. */
   public static final String AUTHORITY_FILE = "authority.key";
 
   private static final String AUTHORITY_KIND = "echofield-authority-key";
 
-  private final SwarmCredentials credentials;
-  private final List<Entry> roster;
-  private final Ed25519Signer authority;
-  private final boolean encrypted;
-
-  NewSwarm(
-      SwarmCredentials credentials,
-      List<Entry> roster,
-      Ed25519Signer authority,
-      boolean encrypted) {
-    this.encrypted = encrypted;
-    this.credentials = credentials;
-    this.roster = List.copyOf(roster);
-    this.authority = authority;
-  }
-
-  public SwarmCredentials credentials() {
-    return credentials;
-  }
-
-  /** The roster of version 1: the authority's log from sequence number 1. */
-  public List<Entry> roster() {
-    return roster;
+  public NewSwarm {
+    roster = List.copyOf(roster);
   }
 
   /**

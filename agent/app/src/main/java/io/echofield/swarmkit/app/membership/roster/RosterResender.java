@@ -105,7 +105,7 @@ public final class RosterResender {
   private long askMono = NEVER;
   private long askedMono = -PAUSE_MILLIS_MAX;
   private long pauseMillis = PAUSE_MILLIS;
-  private volatile boolean removed;
+  private boolean removed;
   private volatile long awaitMono = NEVER;
 
   // answers of this node
@@ -147,11 +147,6 @@ public final class RosterResender {
   /** Whether this node has asked for the roster just now. */
   public boolean awaitsAnswer() {
     return awaitMono != NEVER;
-  }
-
-  /** Whether the current roster removed this node from the swarm. */
-  public boolean removed() {
-    return removed;
   }
 
   /** Whether this node received the roster by a request, so that the others use its key already. */

@@ -118,10 +118,6 @@ public final class Section {
     return value(key, ValueReader::flag);
   }
 
-  Optional<SourcedValue<Integer>> whole(String key, int min, int max) {
-    return value(key, text -> ValueReader.whole(text, min, max));
-  }
-
   public Optional<SourcedValue<Long>> duration(String key, long minMillis, long maxMillis) {
     return value(key, text -> ValueReader.duration(text, minMillis, maxMillis));
   }

@@ -29,6 +29,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -193,7 +194,9 @@ class CarryCommandsTest {
     BundleAuthor maker =
         new BundleAuthor(
             Ed25519Signer.ofSeed(Bytes.ofHex("01".repeat(32))),
-            new SwarmId(Bytes.ofHex(swarm.repeat(16))));
+            new SwarmId(Bytes.ofHex(swarm.repeat(16))),
+            "",
+            Optional::empty);
     new BundleFiles(maker, empty, BundleFiles.FAT_BYTES_MAX, (doing, done, total) -> {})
         .write(SeqRanges.NONE, number -> file);
   }
