@@ -421,7 +421,7 @@ public final class AgentNode implements AutoCloseable {
   }
 
   /** For new members: each address at which others can reach this node, with its full key. */
-  private List<String> ownLinks() {
+  List<String> ownLinks() {
     List<String> links = new ArrayList<>();
     broker.ifPresent(here -> links.addAll(here.links()));
     hub.ifPresent(here -> links.addAll(here.links()));

@@ -6,14 +6,12 @@ import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.NoticeSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.links.AddressWatch;
 import io.echofield.swarmkit.app.links.BrokerHost;
-import io.echofield.swarmkit.app.links.HubHost;
 import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.links.NearbyBrokers;
 import io.echofield.swarmkit.app.links.OwnAddresses;
@@ -23,6 +21,7 @@ import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.app.root.RootLogs;
 import io.echofield.swarmkit.app.root.UpgradeReport;
 import io.echofield.swarmkit.app.settings.Consent;
+import io.echofield.swarmkit.app.settings.links.LinkSecrets;
 import io.echofield.swarmkit.app.settings.stored.StoredInboxes;
 import io.echofield.swarmkit.broker.LocalClient;
 import io.echofield.swarmkit.check.host.NamedCheck;
@@ -56,7 +55,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Binds the context of features, and the ports through which some reach what only the composition
@@ -105,14 +103,7 @@ final class FeaturePorts extends AbstractModule {
         node.driver(),
         node.links().filter(any -> node.closed().isPresent()),
         dataUse,
-        this::ownLinks);
-  }
-
-  private List<String> ownLinks() {
-    return Stream.concat(
-            node.broker().map(BrokerHost::links).stream(), node.hub().map(HubHost::links).stream())
-        .flatMap(List::stream)
-        .toList();
+        node::ownLinks);
   }
 
   @ProvidesIntoSet
@@ -182,13 +173,8 @@ final class FeaturePorts extends AbstractModule {
     return () -> {
       List<Optional<Path>> files = new ArrayList<>(List.of(node.settings().proxy().passwordFile()));
       for (LinkSetting link : node.settings().links()) {
-        if (link instanceof MqttLinkSetting mqtt) {
-          MqttLinkSetting.Security.Client client = mqtt.security().client();
-          files.addAll(List.of(mqtt.passwordFile(), client.key(), client.certificate()));
-        } else if (link instanceof HttpLinkSetting http) {
-          MqttLinkSetting.Security.Client client = http.security().client();
-          files.addAll(List.of(http.passwordFile(), client.key(), client.certificate()));
-        }
+        MqttLinkSetting.Security.Client client = LinkSecrets.client(link);
+        files.addAll(List.of(LinkSecrets.passwordFile(link), client.key(), client.certificate()));
       }
       return files.stream().flatMap(Optional::stream).toList();
     };

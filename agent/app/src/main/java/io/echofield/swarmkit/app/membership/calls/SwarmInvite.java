@@ -5,8 +5,6 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HostPort;
-import io.echofield.swarmkit.app.LinkSetting;
-import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
@@ -15,6 +13,7 @@ import io.echofield.swarmkit.app.membership.keys.Invitations;
 import io.echofield.swarmkit.app.membership.keys.InviteCode;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
+import io.echofield.swarmkit.app.settings.links.LinkSecrets;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.security.Ed25519Signer;
@@ -103,12 +102,7 @@ public final class SwarmInvite {
     List<String> others = new ArrayList<>();
     // A hub's link has a whole key, so the code names only the first addresses.
     node.hub().ifPresent(hub -> hub.links().stream().limit(HUB_ADDRESSES_MAX).forEach(others::add));
-    for (LinkSetting link : node.settings().links()) {
-      // Accounts belong to this node only, so a link with one is of no use to other machines.
-      if (link instanceof MqttLinkSetting mqtt && !mqtt.swarm() && mqtt.userName().isEmpty()) {
-        others.add(mqtt.address());
-      }
-    }
+    others.addAll(LinkSecrets.withoutAccount(node.settings().links()));
     return new InviteCode(
         InviteCode.wordOf(swarm.title()),
         invitation.secret(),

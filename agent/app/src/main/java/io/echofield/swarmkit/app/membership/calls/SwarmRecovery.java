@@ -7,7 +7,6 @@ import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.BrokerSetting;
 import io.echofield.swarmkit.app.HostPort;
-import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
@@ -23,6 +22,7 @@ import io.echofield.swarmkit.app.membership.keys.TakeoverText;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.refusal.RefusalMapper;
+import io.echofield.swarmkit.app.settings.links.LinkSecrets;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -32,7 +32,6 @@ import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -75,12 +74,7 @@ public final class SwarmRecovery {
 
   private static TakeoverText takeover(AgentNode node, ClosedSwarm swarm) throws KeyException {
     Optional<HostPort> broker = node.settings().broker().tls();
-    List<String> links = new ArrayList<>();
-    for (LinkSetting link : node.settings().links()) {
-      if (link instanceof MqttLinkSetting mqtt && !mqtt.swarm() && mqtt.userName().isEmpty()) {
-        links.add(mqtt.address());
-      }
-    }
+    List<String> links = LinkSecrets.withoutAccount(node.settings().links());
     return new TakeoverText(
         swarm.withKey(node.identity().keys()),
         node.settings().cell(),

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security.Client;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.settings.links.LinkSecrets;
 import io.echofield.swarmkit.link.tls.Tls;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ public final class ClientKeyFaults {
   public static List<Fault> of(Settings settings, Map<String, EffectiveSetting> chosen) {
     List<Fault> faults = new ArrayList<>();
     for (LinkSetting link : settings.links()) {
-      Optional<String> why = fault(client(link));
+      Optional<String> why = fault(LinkSecrets.client(link));
       if (why.isPresent()) {
         Origin at = chosen.get("links." + link.name()).origin();
         faults.add(new Fault(at, "the link " + link.name() + " cannot log in: " + why.get()));
@@ -46,13 +47,5 @@ public final class ClientKeyFaults {
     return Files.isReadable(certificate) && Files.isReadable(key)
         ? Tls.clientFault(certificate, key)
         : Optional.empty();
-  }
-
-  static Client client(LinkSetting link) {
-    return link.fold(
-        mqtt -> mqtt.security().client(),
-        drop -> Client.NOTHING,
-        http -> http.security().client(),
-        radio -> Client.NOTHING);
   }
 }

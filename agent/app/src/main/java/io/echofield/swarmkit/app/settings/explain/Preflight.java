@@ -2,13 +2,12 @@ package io.echofield.swarmkit.app.settings.explain;
 
 import io.echofield.swarmkit.app.DropLinkSetting;
 import io.echofield.swarmkit.app.EffectiveSetting;
-import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.LinkSetting;
-import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security.Client;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.settings.links.LinkSecrets;
 import io.echofield.swarmkit.app.settings.links.PasswordFile;
 import io.echofield.swarmkit.app.settings.schedules.ScheduleCheck;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
@@ -173,7 +172,7 @@ public final class Preflight {
   /** Why a link cannot work for this user, with what to do. */
   private static Optional<String> link(LinkSetting link) {
     Optional<String> secret =
-        password(link).flatMap(Preflight::unreadable).or(() -> clientFile(link));
+        LinkSecrets.passwordFile(link).flatMap(Preflight::unreadable).or(() -> clientFile(link));
     if (secret.isPresent()) {
       return secret;
     }
@@ -207,7 +206,7 @@ public final class Preflight {
 
   /** Why a link cannot present its certificate. */
   private static Optional<String> clientFile(LinkSetting link) {
-    Client client = ClientKeyFaults.client(link);
+    Client client = LinkSecrets.client(link);
     return Stream.concat(client.certificate().stream(), client.key().stream())
         .filter(file -> !Files.isReadable(file))
         .findFirst()
@@ -216,13 +215,5 @@ public final class Preflight {
                 Files.exists(file)
                     ? ThisUser.name() + " cannot read " + file
                     : "there is no file " + file + " on this machine");
-  }
-
-  private static Optional<Path> password(LinkSetting link) {
-    return link.fold(
-        MqttLinkSetting::passwordFile,
-        drop -> Optional.empty(),
-        HttpLinkSetting::passwordFile,
-        radio -> Optional.empty());
   }
 }

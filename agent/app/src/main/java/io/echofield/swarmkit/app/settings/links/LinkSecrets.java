@@ -1,0 +1,44 @@
+package io.echofield.swarmkit.app.settings.links;
+
+import io.echofield.swarmkit.app.HttpLinkSetting;
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting.Security.Client;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** The files with which links log in. */
+public final class LinkSecrets {
+  private LinkSecrets() {}
+
+  public static Optional<Path> passwordFile(LinkSetting link) {
+    return link.fold(
+        MqttLinkSetting::passwordFile,
+        drop -> Optional.empty(),
+        HttpLinkSetting::passwordFile,
+        radio -> Optional.empty());
+  }
+
+  /** Returns what a link presents over TLS. */
+  public static Client client(LinkSetting link) {
+    return link.fold(
+        mqtt -> mqtt.security().client(),
+        drop -> Client.NOTHING,
+        http -> http.security().client(),
+        radio -> Client.NOTHING);
+  }
+
+  /**
+   * Returns the addresses of the brokers that other machines can use too: an account belongs to
+   * this node only.
+   */
+  public static List<String> withoutAccount(List<LinkSetting> links) {
+    return links.stream()
+        .filter(
+            link ->
+                link instanceof MqttLinkSetting mqtt && !mqtt.swarm() && mqtt.userName().isEmpty())
+        .map(LinkSetting::address)
+        .toList();
+  }
+}
