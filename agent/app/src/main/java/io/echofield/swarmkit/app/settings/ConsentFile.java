@@ -154,16 +154,15 @@ public record ConsentFile(Path path, boolean ofRoot) {
   }
 
   private static boolean isTrue(Layer layer, SettingKey<Boolean> key) {
-    return layer.get(key).map(SourcedValue::value).orElse(false);
+    return layer.orElse(key, false);
   }
 
   private static SortedSet<String> items(Layer layer, Consent.Listed kind) {
-    return new TreeSet<>(layer.get(kind.key()).map(SourcedValue::value).orElse(List.of()));
+    return new TreeSet<>(layer.orElse(kind.key(), List.of()));
   }
 
   private static SortedMap<String, SourcedValue<String>> labels(Layer layer) {
-    return new TreeMap<>(
-        layer.get(SettingKey.LABELS).map(SourcedValue::value).orElseGet(TreeMap::new));
+    return new TreeMap<>(layer.orElse(SettingKey.LABELS, new TreeMap<>()));
   }
 
   /** Replaces the file atomically and durably; removes it if it would be empty. */

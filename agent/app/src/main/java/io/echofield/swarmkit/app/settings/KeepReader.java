@@ -2,7 +2,6 @@ package io.echofield.swarmkit.app.settings;
 
 import io.echofield.swarmkit.app.settings.value.Layer;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
-import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.setting.Wording;
@@ -25,8 +24,7 @@ final class KeepReader {
   /** Call when the rules of the file are in the layer. */
   static void read(Section root, Layer layer) {
     List<String> rules =
-        layer.get(SettingKey.RULES).map(SourcedValue::value).stream()
-            .flatMap(List::stream)
+        layer.orElse(SettingKey.RULES, List.of()).stream()
             .map(rule -> rule.value().name())
             .toList();
     List<String> names = rules.isEmpty() ? List.of(RemediationResolver.RULE.name()) : rules;

@@ -33,7 +33,7 @@ final class OwnOrders {
 
   /** Adds {@link SettingKey#ORDERS} to what was read from this file and the {@link ConsentFile}. */
   static void addTo(Layer own, Optional<Path> file) {
-    boolean accepted = own.get(SettingKey.ACCEPT_ORDERS).map(SourcedValue::value).orElse(false);
+    boolean accepted = own.orElse(SettingKey.ACCEPT_ORDERS, false);
     List<Action> actions = new ArrayList<>(accepted ? new OwnOrders(own).orders() : List.of());
     boolean installed =
         file.map(path -> path.normalize().getParent())
@@ -85,6 +85,6 @@ final class OwnOrders {
   }
 
   private <T> Stream<T> values(SettingKey<List<SourcedValue<T>>> key) {
-    return own.get(key).stream().flatMap(list -> list.value().stream()).map(SourcedValue::value);
+    return own.orElse(key, List.of()).stream().map(SourcedValue::value);
   }
 }

@@ -64,10 +64,7 @@ final class RemediationResolver {
                 action.origin()));
     actions.values().forEach(action -> refuseTopicsOfSwarm(action, topicRoot));
     List<SourcedValue<Rule>> rules =
-        from.file
-            .get(SettingKey.RULES)
-            .map(SourcedValue::value)
-            .orElseGet(() -> List.of(new SourcedValue<>(RULE, Origin.DEFAULT)));
+        from.file.orElse(SettingKey.RULES, List.of(new SourcedValue<>(RULE, Origin.DEFAULT)));
     rules.forEach(
         rule ->
             from.note(
@@ -78,7 +75,7 @@ final class RemediationResolver {
         rules.stream().map(SourcedValue::value).toList(),
         fromMembers,
         repairs(),
-        from.file.get(SettingKey.ORDERS).map(SourcedValue::value).orElse(OrderSetting.USUAL),
+        from.file.orElse(SettingKey.ORDERS, OrderSetting.USUAL),
         sharing());
   }
 
@@ -120,6 +117,6 @@ final class RemediationResolver {
         from.choose(SettingKey.VERIFY),
         from.choose(SettingKey.LIMITS, usual.limits(), SettingsResolver::text),
         from.choose(SettingKey.HOLD, usual.hold(), List::toString),
-        from.file.get(SettingKey.RULE_MODES).map(SourcedValue::value).orElse(usual.modes()));
+        from.file.orElse(SettingKey.RULE_MODES, usual.modes()));
   }
 }

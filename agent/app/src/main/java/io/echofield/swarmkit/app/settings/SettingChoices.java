@@ -69,7 +69,7 @@ final class SettingChoices {
   }
 
   <T> List<T> listed(SettingKey<List<T>> setting) {
-    return file.get(setting).map(SourcedValue::value).orElse(List.of());
+    return file.orElse(setting, List.of());
   }
 
   List<String> names(SettingKey<List<String>> key) {

@@ -168,16 +168,12 @@ public final class SettingsResolver {
   private SortedMap<String, String> labels() {
     SortedMap<String, String> labels = new TreeMap<>();
     from.file
-        .get(SettingKey.LABELS)
-        .ifPresent(
-            given ->
-                given
-                    .value()
-                    .forEach(
-                        (name, value) -> {
-                          labels.put(name, value.value());
-                          from.note("labels." + name, value.value(), value.origin());
-                        }));
+        .orElse(SettingKey.LABELS, new TreeMap<>())
+        .forEach(
+            (name, value) -> {
+              labels.put(name, value.value());
+              from.note("labels." + name, value.value(), value.origin());
+            });
     return labels;
   }
 

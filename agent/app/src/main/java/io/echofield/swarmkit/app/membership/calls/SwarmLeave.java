@@ -68,8 +68,7 @@ public final class SwarmLeave {
   static StoredSettings withoutLinks(StoredSettings past, Predicate<String> stays) {
     List<String> links =
         past.links().stream().filter(link -> stays.test(new StoredLink(link).place())).toList();
-    return new StoredSettings(
-        past.name(), past.topicRoot(), past.cell(), past.broker(), links, past.inboxes());
+    return past.withOnly(links);
   }
 
   /**

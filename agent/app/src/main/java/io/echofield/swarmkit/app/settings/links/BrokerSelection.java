@@ -250,16 +250,12 @@ public final class BrokerSelection {
 
   /** Returns the name for a broker's link: always the same one, and unique. */
   private LinkName nameOf(Candidate candidate) {
-    String owner = candidate.owner().text();
-    for (int number = 1; ; number++) {
-      String end = number == 1 ? "" : "-" + number;
-      int length = NodeId.CHARACTERS_MAX - PREFIX.length() - end.length();
-      LinkName name =
-          new LinkName(PREFIX + owner.substring(0, Math.min(length, owner.length())) + end);
-      if (names.putIfAbsent(name, candidate.id()) == null
-          || names.get(name).equals(candidate.id())) {
-        return name;
-      }
-    }
+    String wanted = PREFIX + candidate.owner().text();
+    LinkName name =
+        LinkName.unused(
+            wanted.substring(0, Math.min(NodeId.CHARACTERS_MAX, wanted.length())),
+            each -> !names.getOrDefault(each, candidate.id()).equals(candidate.id()));
+    names.put(name, candidate.id());
+    return name;
   }
 }

@@ -34,8 +34,7 @@ public final class SharedSchedules {
    * @return a phrase for each that is left out
    */
   public List<String> add(Layer text) {
-    List<SourcedValue<ScheduledAction>> written =
-        text.get(SettingKey.SCHEDULES).map(SourcedValue::value).orElse(List.of());
+    List<SourcedValue<ScheduledAction>> written = text.orElse(SettingKey.SCHEDULES, List.of());
     if (written.isEmpty()) {
       return List.of();
     }

@@ -61,7 +61,7 @@ public final class SharedReader {
   public record Read(
       Layer layer, SortedMap<String, Optional<Action>> actions, List<ScriptList.Listed> scripts) {
     public List<SourcedValue<NamedCheck>> checks() {
-      return layer.get(SettingKey.CHECKS_NAMED).map(SourcedValue::value).orElse(List.of());
+      return layer.orElse(SettingKey.CHECKS_NAMED, List.of());
     }
 
     public int schedules() {
@@ -74,8 +74,7 @@ public final class SharedReader {
      * @param elsewhere whether some machine has an action
      */
     public void refuseUnknownActions(Predicate<String> elsewhere, Faults faults) {
-      for (SourcedValue<ScheduledAction> schedule :
-          layer.get(SettingKey.SCHEDULES).map(SourcedValue::value).orElse(List.of())) {
+      for (SourcedValue<ScheduledAction> schedule : layer.orElse(SettingKey.SCHEDULES, List.of())) {
         String name = schedule.value().action().text();
         if (!Orders.isBuiltIn(name)
             && !actions.containsKey(name)
@@ -93,7 +92,7 @@ public final class SharedReader {
     }
 
     public List<SourcedValue<Rule>> rules() {
-      return layer.get(SettingKey.RULES).map(SourcedValue::value).orElse(List.of());
+      return layer.orElse(SettingKey.RULES, List.of());
     }
   }
 

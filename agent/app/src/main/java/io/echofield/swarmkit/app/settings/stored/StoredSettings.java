@@ -216,6 +216,11 @@ public record StoredSettings(
     return new StoredSettings(Optional.of(node), topicRoot, cell, broker, links, inboxes);
   }
 
+  /** Returns these settings with no other links than the given ones. */
+  public StoredSettings withOnly(List<String> all) {
+    return new StoredSettings(name, topicRoot, cell, broker, all, inboxes);
+  }
+
   /**
    * With more links, each in place of earlier ones that lead to the same place, or in the same way
    * to the same node, which has moved then. Such a link takes over the name and `metered`, unless
@@ -235,7 +240,7 @@ public record StoredSettings(
       }
     }
     all.addAll(added);
-    return new StoredSettings(name, topicRoot, cell, broker, all, inboxes);
+    return withOnly(all);
   }
 
   /**
@@ -253,13 +258,13 @@ public record StoredSettings(
       LinkName now = names.get(link.place());
       all.add(now == null ? text : link.named(now).text());
     }
-    return new StoredSettings(name, topicRoot, cell, broker, all, inboxes);
+    return withOnly(all);
   }
 
   /** With another link in place of one that it has. */
   public StoredSettings replacing(String link, String by) {
     List<String> all = links.stream().map(text -> text.equals(link) ? by : text).toList();
-    return new StoredSettings(name, topicRoot, cell, broker, all, inboxes);
+    return withOnly(all);
   }
 
   /** With one more place for carried media. */
@@ -351,7 +356,7 @@ public record StoredSettings(
           "the link %s comes from the configuration, not from an invitation".formatted(link),
           "delete it there: echofield config show names the place");
     }
-    return new StoredSettings(name, topicRoot, cell, broker, rest, inboxes);
+    return withOnly(rest);
   }
 
   /**

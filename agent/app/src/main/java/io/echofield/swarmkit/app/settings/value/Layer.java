@@ -32,4 +32,9 @@ public final class Layer {
   public <T> Optional<SourcedValue<T>> get(SettingKey<T> key) {
     return Optional.ofNullable(given.get(key)).map(key::cast);
   }
+
+  /** Returns the value of a key without its origin, or {@code usual} if it is not given. */
+  public <T> T orElse(SettingKey<T> key, T usual) {
+    return get(key).map(SourcedValue::value).orElse(usual);
+  }
 }

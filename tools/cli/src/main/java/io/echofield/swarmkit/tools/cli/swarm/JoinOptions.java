@@ -96,14 +96,7 @@ record JoinOptions(Globals globals, Path earlier) {
       say("The withdrawn links stay, because the node has no other one.");
       return;
     }
-    StoredSettings changed =
-        new StoredSettings(
-            stored.name(),
-            stored.topicRoot(),
-            stored.cell(),
-            stored.broker(),
-            links,
-            stored.inboxes());
+    StoredSettings changed = stored.withOnly(links);
     Settings unused = changed.over(configured); // fails now rather than at the start
     write("known", known);
     changed.write(folders);
