@@ -2,6 +2,7 @@ package io.echofield.swarmkit.driver;
 
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Now;
+import java.util.function.BiConsumer;
 
 /**
  * Port: examines the node after each batch, when everything so far is durable, and acts through the
@@ -16,4 +17,12 @@ public interface AfterCommitHook {
    *     until then; {@link Long#MAX_VALUE} if that is not needed
    */
   long attend(NodeDriver driver, SwarmNode node, Now now);
+
+  /** Returns a hook that never asks to be called at a time. */
+  static AfterCommitHook following(BiConsumer<SwarmNode, Now> look) {
+    return (driver, node, now) -> {
+      look.accept(node, now);
+      return Long.MAX_VALUE;
+    };
+  }
 }

@@ -56,10 +56,7 @@ public final class DashboardModule extends FeatureModule {
   /** A node learns only from its peers that its disk image was restored. */
   @ProvidesIntoSet
   AfterCommitHook followEpoch() {
-    return (driver, node, now) -> {
-      epoch = node.epoch();
-      return Long.MAX_VALUE;
-    };
+    return AfterCommitHook.following((node, now) -> epoch = node.epoch());
   }
 
   /** Returns the port for other machines; empty if they are not served. */

@@ -56,10 +56,7 @@ public final class HistoryModule extends FeatureModule {
 
   @ProvidesIntoSet
   AfterCommitHook noticeReturns(HistoryExchange exchange) {
-    return (driver, node, now) -> {
-      exchange.attend(node, now);
-      return Long.MAX_VALUE;
-    };
+    return AfterCommitHook.following(exchange::attend);
   }
 
   @ProvidesIntoSet

@@ -45,9 +45,6 @@ public final class SchedulesModule extends FeatureModule {
 
   @ProvidesIntoSet
   AfterCommitHook noticeSettings(SchedulesFeature schedules) {
-    return (driver, node, now) -> {
-      schedules.followSettings();
-      return Long.MAX_VALUE;
-    };
+    return AfterCommitHook.following((node, now) -> schedules.followSettings());
   }
 }

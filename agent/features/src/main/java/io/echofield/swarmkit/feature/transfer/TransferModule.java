@@ -41,11 +41,8 @@ public final class TransferModule extends FeatureModule {
   }
 
   @ProvidesIntoSet
-  AfterCommitHook followTasks(TransferFeature transfers) {
-    return (driver, node, now) -> {
-      transfers.attend(driver, node);
-      return Long.MAX_VALUE;
-    };
+  AfterCommitHook followTasks(FeatureContext context, TransferFeature transfers) {
+    return AfterCommitHook.following((node, now) -> transfers.attend(context.driver(), node));
   }
 
   @Provides
@@ -61,10 +58,7 @@ public final class TransferModule extends FeatureModule {
 
   @ProvidesIntoSet
   AfterCommitHook followMembers(MovedPuts puts) {
-    return (driver, node, now) -> {
-      puts.attend(node);
-      return Long.MAX_VALUE;
-    };
+    return AfterCommitHook.following((node, now) -> puts.attend(node));
   }
 
   @ProvidesIntoSet
