@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.demo;
 
+import io.echofield.swarmkit.api.Row;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,11 +57,12 @@ final class DemoReport {
                     task.document(
                         !photos.isEmpty() && photos.stream().allMatch(p -> p.isDone(task.id()))))
             .toList());
-    Map<String, Object> cut = new LinkedHashMap<>();
-    cut.put("node", cutNode);
-    cut.put("ms", cutMillis);
-    cut.put("ledgers_differed", ledgersDiffered);
-    document.put("cut", cut);
+    document.put(
+        "cut",
+        new Row()
+            .with("node", cutNode)
+            .with("ms", cutMillis)
+            .with("ledgers_differed", ledgersDiffered));
     document.put("start_ms", startMillis);
     document.put("repair_ms", repairMillis);
     document.put("converge_ms", convergeMillis);
@@ -72,18 +74,14 @@ final class DemoReport {
   }
 
   private static Map<String, Object> node(DemoSnapshot photo) {
-    Map<String, Object> node = new LinkedHashMap<>();
-    node.put("node", photo.node());
-    node.put("ledger", photo.ledger());
-    node.put("tasks", photo.tasks().size());
-    node.put("done", photo.done());
-    return node;
+    return new Row()
+        .with("node", photo.node())
+        .with("ledger", photo.ledger())
+        .with("tasks", photo.tasks().size())
+        .with("done", photo.done());
   }
 
   private static Map<String, Object> sentence(Sentence sentence) {
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("ms", sentence.millis());
-    document.put("text", sentence.text());
-    return document;
+    return new Row().with("ms", sentence.millis()).with("text", sentence.text());
   }
 }

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.demo;
 
-import java.util.LinkedHashMap;
+import io.echofield.swarmkit.api.JsonRecords;
 import java.util.Map;
 
 /**
@@ -11,13 +11,6 @@ import java.util.Map;
  */
 record DemoTask(String id, String action, String from, String on, String side) {
   Map<String, Object> document(boolean done) {
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("id", id);
-    document.put("action", action);
-    document.put("from", from);
-    document.put("on", on);
-    document.put("side", side);
-    document.put("done", done);
-    return document;
+    return JsonRecords.write(this).with("done", done);
   }
 }

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.tools.doctor;
 
-import java.util.LinkedHashMap;
+import io.echofield.swarmkit.api.JsonRecords;
 import java.util.Locale;
 import java.util.Map;
 
@@ -41,12 +41,6 @@ public record Diagnosis(String what, Verdict verdict, String found, String next,
 
   /** Returns the result as a part of {@code echofield.doctor/1}. */
   public Map<String, Object> document() {
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("what", what);
-    document.put("verdict", verdict.word());
-    document.put("found", found);
-    document.put("next", next);
-    document.put("command", command);
-    return document;
+    return JsonRecords.write(this).with("verdict", verdict.word());
   }
 }

@@ -133,10 +133,7 @@ public final class ConfigCheckCommand extends Subcommand {
     List<String> lines = new ArrayList<>();
     loaded.notices().forEach(line -> lines.addAll(Paragraph.lines(line)));
     lines.addAll(Paragraph.lines(verdict));
-    return print(
-        new ApiAnswer(Exit.OK, document),
-        "faults",
-        (doc, colours, time) -> Paragraph.fit(lines, colours));
+    return report(Exit.OK, document, lines);
   }
 
   private boolean hasScripts() {
@@ -176,10 +173,7 @@ public final class ConfigCheckCommand extends Subcommand {
     List<String> lines = new ArrayList<>();
     warnings.forEach(line -> lines.addAll(Paragraph.lines(line)));
     lines.addAll(Paragraph.lines(verdict("the shared file " + file, warnings.size())));
-    return print(
-        new ApiAnswer(Exit.OK, document),
-        "faults",
-        (doc, colours, time) -> Paragraph.fit(lines, colours));
+    return report(Exit.OK, document, lines);
   }
 
   /** Returns the shared texts of the node that uses the file. A draft has no node. */
@@ -217,10 +211,7 @@ public final class ConfigCheckCommand extends Subcommand {
     }
     warnings.forEach(line -> lines.addAll(Paragraph.lines(line)));
     lines.add(verdict(read, warnings.size()));
-    return print(
-        new ApiAnswer(Exit.OK, document),
-        "faults",
-        (doc, colours, time) -> Paragraph.fit(lines, colours));
+    return report(Exit.OK, document, lines);
   }
 
   private LatestReadings readings(SettingsResult.Loaded loaded) {
@@ -247,13 +238,17 @@ public final class ConfigCheckCommand extends Subcommand {
   private int wrong(SettingsResult.Faulty faulty) {
     Map<String, Object> document =
         document(file == null ? globals.config().orElse("") : file, faulty.faults());
+    return report(
+        Exit.CONFIG,
+        document,
+        faulty.faults().stream().map(fault -> Table.printable(fault.line())).toList());
+  }
+
+  private int report(int exit, Map<String, Object> document, List<String> lines) {
     return print(
-        new ApiAnswer(Exit.CONFIG, document),
+        new ApiAnswer(exit, document),
         "faults",
-        (doc, colours, time) ->
-            Paragraph.fit(
-                faulty.faults().stream().map(fault -> Table.printable(fault.line())).toList(),
-                colours));
+        (doc, colours, time) -> Paragraph.fit(lines, colours));
   }
 
   private static Map<String, Object> document(String read, List<Fault> faults) {
