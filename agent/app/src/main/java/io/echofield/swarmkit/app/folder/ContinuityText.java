@@ -9,7 +9,6 @@ import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -118,12 +117,9 @@ public record ContinuityText(
     SortedMap<String, String> values = new TreeMap<>();
     SortedMap<String, String> marks = new TreeMap<>();
     for (String line : lines) {
-      int space = line.indexOf(' ');
-      if (space < 0) {
-        throw new IllegalArgumentException("a line without a value");
-      }
-      String name = line.substring(0, space);
-      String value = line.substring(space + 1);
+      List<String> pair = words(line, 2);
+      String name = pair.get(0);
+      String value = pair.get(1);
       if (name.equals("machine")) {
         List<String> words = words(value, 2);
         marks.put(words.get(0), words.get(1));
@@ -162,17 +158,10 @@ public record ContinuityText(
 
   /** Splits off the first words; the rest is the last one. */
   private static List<String> words(String text, int count) {
-    List<String> words = new ArrayList<>();
-    String rest = text;
-    while (words.size() < count - 1) {
-      int space = rest.indexOf(' ');
-      if (space < 0) {
-        throw new IllegalArgumentException("too few words");
-      }
-      words.add(rest.substring(0, space));
-      rest = rest.substring(space + 1);
+    List<String> words = List.of(text.split(" ", count));
+    if (words.size() < count) {
+      throw new IllegalArgumentException("too few words");
     }
-    words.add(rest);
     return words;
   }
 

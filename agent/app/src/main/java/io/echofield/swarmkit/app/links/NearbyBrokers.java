@@ -20,6 +20,7 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.nearby.BeaconProbe;
 import io.echofield.swarmkit.link.nearby.DiscoveredBroker;
 import io.echofield.swarmkit.link.nearby.Mdns;
@@ -189,7 +190,7 @@ public final class NearbyBrokers implements AutoCloseable {
             up.add(name);
           }
         });
-    BrokerSelection.Step step = found.look(seen.values(), covered, up, millis());
+    BrokerSelection.Step step = found.look(seen.values(), covered, up, LinkThread.monoMillis());
     step.end().forEach(this::end);
     step.begin().forEach(this::begin);
     step.examine().ifPresent(candidate -> examiner.execute(() -> examine(candidate)));
@@ -200,10 +201,6 @@ public final class NearbyBrokers implements AutoCloseable {
     List<HostPort> places = new ArrayList<>(one.places());
     other.places().stream().filter(place -> !places.contains(place)).forEach(places::add);
     return new Candidate(one.id(), one.owner(), one.stranger(), one.pin(), one.form(), places);
-  }
-
-  private static long millis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
   private static List<HostPort> places(DiscoveredBroker sighting) {
@@ -275,7 +272,7 @@ public final class NearbyBrokers implements AutoCloseable {
     Optional<HostPort> good =
         places.stream().limit(PLACES_MAX).filter(place -> isGood(candidate, place)).findFirst();
     LOG.debug("broker={} places={} good={}", candidate.owner(), places, good);
-    watch.execute(() -> found.examined(candidate, good, millis()));
+    watch.execute(() -> found.examined(candidate, good, LinkThread.monoMillis()));
   }
 
   private boolean isGood(Candidate candidate, HostPort place) {

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.app.membership;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.app.AgentException;
-import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.RosterChange;
 import io.echofield.swarmkit.app.membership.keys.RosterComposer;
 import io.echofield.swarmkit.app.membership.roster.RosterWriter;
@@ -94,7 +93,8 @@ public final class Authority {
    */
   public Ed25519Signer signer() throws AgentException, KeyException {
     requireMember();
-    return kept()
+    return identity
+        .authority(keys)
         .orElseThrow(
             () ->
                 new AgentException(
@@ -110,13 +110,7 @@ public final class Authority {
 
   /** Returns whether this node has the authority's key. */
   public boolean isHere() throws KeyException {
-    return kept().isPresent();
-  }
-
-  /** Ignores the key of another swarm that may lie in the same folder. */
-  private Optional<Ed25519Signer> kept() throws KeyException {
-    return NewSwarm.authority(keys)
-        .filter(key -> identity.swarm().authorityPublicKey().equals(Optional.of(key.publicKey())));
+    return identity.authority(keys).isPresent();
   }
 
   /**

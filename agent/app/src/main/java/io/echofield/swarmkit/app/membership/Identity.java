@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.KeyChain;
+import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.RosterFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
@@ -73,5 +74,11 @@ public record Identity(
   public KeyChain keyChain(RosterState state) {
     return KeyChain.of(
         swarm, closed.map(ClosedSwarm::keyVersion).orElse(SwarmKeys.FIRST_VERSION), signer, state);
+  }
+
+  /** Returns the authority's key in a keys folder, if it is that of this swarm. */
+  public Optional<Ed25519Signer> authority(Path keysFolder) throws KeyException {
+    return NewSwarm.authority(keysFolder)
+        .filter(key -> swarm.authorityPublicKey().equals(Optional.of(key.publicKey())));
   }
 }

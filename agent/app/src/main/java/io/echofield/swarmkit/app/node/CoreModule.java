@@ -9,7 +9,6 @@ import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.folder.ProgramVersion;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.keys.KeyRequests;
-import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.RosterComposer;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
@@ -238,8 +237,8 @@ public final class CoreModule extends AbstractModule {
     SwarmCredentials swarm = identity.swarm();
     return new RosterMender(
         () ->
-            NewSwarm.authority(keys)
-                .filter(key -> swarm.authorityPublicKey().equals(Optional.of(key.publicKey())))
+            identity
+                .authority(keys)
                 .map(key -> new RosterComposer(swarm.swarmId(), key, entries, new SecureRandom())),
         identity.keys(),
         new SecureRandom());

@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -93,8 +93,8 @@ public final class CleaningDryRun {
    * @param isPart whether the action may stop before it deleted all
    */
   private Told run(Path folder, SortedMap<String, String> parameters, boolean isPart) {
-    CompletableFuture<Optional<String>> result = new CompletableFuture<>();
-    Daemons.start("rehearsal", () -> clean(parameters, result));
+    FutureTask<Optional<String>> result = new FutureTask<>(() -> clean(parameters));
+    Daemons.start("rehearsal", result);
     long left = deadlineNanos - System.nanoTime() + GRACE_NANOS;
     try {
       return new Told(
@@ -117,18 +117,9 @@ public final class CleaningDryRun {
     return new Told(false, "What it would delete is not known: " + why + ".");
   }
 
-  private void clean(
-      SortedMap<String, String> parameters, CompletableFuture<Optional<String>> result) {
-    try {
-      result.complete(
-          new CleanDirectoryHandler(
-                  settings.dataDir(),
-                  Path.of(System.getProperty("user.home")),
-                  InstantSource.system(),
-                  new Mounts())
-              .rehearse(parameters, deadlineNanos));
-    } catch (RemedyException | RuntimeException e) {
-      result.completeExceptionally(e);
-    }
+  private Optional<String> clean(SortedMap<String, String> parameters) throws RemedyException {
+    Path home = Path.of(System.getProperty("user.home"));
+    return new CleanDirectoryHandler(settings.dataDir(), home, InstantSource.system(), new Mounts())
+        .rehearse(parameters, deadlineNanos);
   }
 }
