@@ -6,6 +6,7 @@ import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.LocalBroker;
+import io.echofield.swarmkit.machine.Daemons;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,7 @@ final class BrokerRunner implements AutoCloseable {
   private final CompletableFuture<BrokerEndpoints> listening = new CompletableFuture<>();
   private final CompletableFuture<BrokerEndpoints> first = new CompletableFuture<>();
   private final CompletableFuture<Void> closing = new CompletableFuture<>();
-  private final Thread thread = new Thread(this::run, "broker");
+  private final Thread thread = Daemons.thread("broker", this::run);
   private volatile String text = "starting";
 
   /** Why the broker does not run; empty while it starts or runs. */
@@ -46,7 +47,6 @@ final class BrokerRunner implements AutoCloseable {
   BrokerRunner(LocalBroker broker, BrokerSettings settings) {
     this.broker = broker;
     this.settings = settings;
-    thread.setDaemon(true);
   }
 
   void start() {

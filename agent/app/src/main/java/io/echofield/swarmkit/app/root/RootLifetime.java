@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.root;
 
+import io.echofield.swarmkit.machine.Daemons;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -16,14 +17,14 @@ final class RootLifetime implements AutoCloseable {
   /** Less than {@code TimeoutStopSec} of the unit. */
   private static final long SHUTDOWN_MILLIS_MAX = 8_000;
 
-  private final Thread thread = new Thread(this::watch, "lifetime");
+  private final Thread thread = Daemons.thread("lifetime", this::watch);
   private volatile long endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
 
   private RootLifetime() {}
 
   static RootLifetime start() {
     RootLifetime lifetime = new RootLifetime();
-    lifetime.thread.setDaemon(true);
+
     lifetime.thread.start();
     Runtime.getRuntime().addShutdownHook(new Thread(lifetime::awaitAnswer, "shutdown"));
     return lifetime;
@@ -47,11 +48,7 @@ final class RootLifetime implements AutoCloseable {
   }
 
   private void awaitAnswer() {
-    try {
-      thread.join(SHUTDOWN_MILLIS_MAX);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Daemons.awaitEnd(thread, SHUTDOWN_MILLIS_MAX);
   }
 
   @Override

@@ -174,12 +174,8 @@ public final class InboxLink extends RecordingLink {
     stopped.countDown();
     wake.release();
     Thread running = thread;
-    try {
-      if (running != null) {
-        running.join(Math.max(1, graceMillis));
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (running != null) {
+      Daemons.awaitEnd(running, graceMillis);
     }
   }
 

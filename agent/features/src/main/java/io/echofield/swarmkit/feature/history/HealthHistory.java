@@ -55,7 +55,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
   /** Files of a finer ring that are read to rebuild unwritten summaries. */
   private static final int RECENT_FILES = 2;
 
-  private static final long CLOSE_SECONDS = 2;
+  private static final long CLOSE_MILLIS = 2_000;
   private static final long READ_SECONDS = 20;
   private static final int TASKS_MAX = 1_000;
 
@@ -263,10 +263,6 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
           }
         });
     thread.shutdown();
-    try {
-      boolean unused = thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    boolean unused = Daemons.awaitEnd(thread, CLOSE_MILLIS);
   }
 }

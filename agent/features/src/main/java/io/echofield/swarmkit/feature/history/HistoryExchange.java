@@ -203,10 +203,6 @@ public final class HistoryExchange implements AutoCloseable {
   @Override
   public void close() {
     thread.shutdownNow();
-    try {
-      boolean unused = thread.awaitTermination(2, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    boolean unused = Daemons.awaitEnd(thread, 2_000);
   }
 }

@@ -32,7 +32,7 @@ public final class TrafficCounter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TrafficCounter.class);
   private static final long LOOK_SECONDS = 60;
   private static final long WRITE_MILLIS = TimeUnit.MINUTES.toMillis(10);
-  private static final long CLOSE_SECONDS = 2;
+  private static final long CLOSE_MILLIS = 2_000;
 
   // fixed
   private final NodeDriver driver;
@@ -116,10 +116,6 @@ public final class TrafficCounter implements AutoCloseable {
           write();
         });
     thread.shutdown();
-    try {
-      boolean unused = thread.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    boolean unused = Daemons.awaitEnd(thread, CLOSE_MILLIS);
   }
 }

@@ -112,12 +112,8 @@ final class ServiceNotices implements AutoCloseable {
   @Override
   public void close() {
     thread.shutdown();
-    try {
-      if (!thread.awaitTermination(MESSAGE_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
-        thread.shutdownNow();
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (!Daemons.awaitEnd(thread, MESSAGE_MILLIS_MAX)) {
+      thread.shutdownNow();
     }
   }
 
