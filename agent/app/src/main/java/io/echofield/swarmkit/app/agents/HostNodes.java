@@ -3,12 +3,11 @@ package io.echofield.swarmkit.app.agents;
 import io.echofield.swarmkit.app.folder.ContinuityText;
 import io.echofield.swarmkit.app.folder.MachineIdentity;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.machine.FolderListing;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The nodes of one user that are named after their host, because nobody chose a name.
@@ -22,11 +21,11 @@ import java.util.stream.Stream;
 public record HostNodes(Optional<Path> own, List<String> others) {
   /** Searches the data folders of all nodes of a user. */
   public static HostNodes in(Path parent, MachineIdentity machine) {
-    if (!Files.isDirectory(parent)) {
-      return new HostNodes(Optional.empty(), List.of());
-    }
-    try (Stream<Path> folders = Files.list(parent)) {
-      List<Path> named = folders.filter(folder -> read(folder).isPresent()).sorted().toList();
+    try {
+      List<Path> named =
+          FolderListing.orEmpty(parent).stream()
+              .filter(folder -> read(folder).isPresent())
+              .toList();
       List<Path> own =
           named.stream()
               .filter(folder -> read(folder).filter(text -> isOf(text, machine)).isPresent())

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.folder;
 
+import io.echofield.swarmkit.machine.FolderListing;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributeView;
@@ -35,10 +35,8 @@ public final class FileDates {
       LOG.warn("file={} action=set-date reason=\"it was dated after 2038\"", path);
     }
     if (depth > 0 && Files.isDirectory(path)) {
-      try (DirectoryStream<Path> entries = Files.newDirectoryStream(path)) {
-        for (Path entry : entries) {
-          mend(entry, depth - 1);
-        }
+      for (Path entry : FolderListing.of(path)) {
+        mend(entry, depth - 1);
       }
     }
   }

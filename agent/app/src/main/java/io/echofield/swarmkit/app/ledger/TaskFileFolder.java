@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.ledger;
 
 import io.echofield.swarmkit.core.ledger.TaskFiles;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.store.AtomicFile;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,12 +92,7 @@ final class TaskFileFolder implements TaskFiles {
 
   /** Returns all files of finished tasks, also those that are no longer used. */
   List<Path> list() throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(Files::isRegularFile).toList();
-    }
+    return FolderListing.orEmpty(folder).stream().filter(Files::isRegularFile).toList();
   }
 
   Path path(long file) {

@@ -8,10 +8,10 @@ import io.echofield.swarmkit.feature.carry.BundleCache.Content;
 import io.echofield.swarmkit.feature.carry.BundleCache.Quality;
 import io.echofield.swarmkit.feature.carry.BundleIndex.Place;
 import io.echofield.swarmkit.link.drop.SharedPermissions;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.store.FolderSync;
 import io.echofield.swarmkit.store.Progress;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -155,11 +155,8 @@ final class BundleDirectory {
 
   /** Removes unfinished files of this node; no other process uses these names. */
   private void removeUnfinished(Path folder) throws IOException {
-    try (DirectoryStream<Path> all =
-        Files.newDirectoryStream(folder, ".*-" + ownKey + ".*.bundle.tmp")) {
-      for (Path file : all) {
-        Files.deleteIfExists(file);
-      }
+    for (Path file : FolderListing.of(folder, ".*-" + ownKey + ".*.bundle.tmp")) {
+      Files.deleteIfExists(file);
     }
   }
 }

@@ -4,8 +4,8 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.echofield.swarmkit.machine.FolderListing;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -17,7 +17,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 /**
@@ -178,17 +177,10 @@ final class Ring {
 
   private SortedMap<Integer, Path> files() throws IOException {
     SortedMap<Integer, Path> found = new TreeMap<>();
-    if (Files.isDirectory(folder)) {
-      try (Stream<Path> all = Files.list(folder)) {
-        all.forEach(
-            file -> {
-              Matcher matcher = form.matcher(file.getFileName().toString());
-              if (matcher.matches()) {
-                found.put(Integer.valueOf(matcher.group(1)), file);
-              }
-            });
-      } catch (UncheckedIOException e) {
-        throw e.getCause(); // a disk that fails while it lists its files
+    for (Path file : FolderListing.orEmpty(folder)) {
+      Matcher matcher = form.matcher(file.getFileName().toString());
+      if (matcher.matches()) {
+        found.put(Integer.valueOf(matcher.group(1)), file);
       }
     }
     return found;

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -19,7 +19,6 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The node's own folder for transfers: copies of the files that it puts, named by their IDs, and
@@ -170,7 +169,7 @@ final class Spool {
 
   /** Returns the tasks that have files here. */
   Set<TaskId> tasks() throws IOException {
-    return files().stream()
+    return FolderListing.orEmpty(folder).stream()
         .map(file -> OF_TASK.matcher(file.getFileName().toString()))
         .filter(Matcher::matches)
         .map(name -> new TaskId(Bytes.ofHex(name.group(1))))
@@ -179,7 +178,7 @@ final class Spool {
 
   /** Deletes the files of a task, except a fetched one that its operator may still come for. */
   void drop(TaskId task, Predicate<Path> awaited) throws IOException {
-    for (Path file : files()) {
+    for (Path file : FolderListing.orEmpty(folder)) {
       String name = file.getFileName().toString();
       if (name.startsWith(task.toString())
           && !(name.matches(FETCHED) && awaited.test(file) && !isOlder(file, FETCHED_MILLIS))) {
@@ -191,7 +190,7 @@ final class Spool {
   /** Deletes the copies that no task has needed for a day, and the folder if nothing is left. */
   synchronized void tidy(Set<Bytes> needed) throws IOException {
     dropUnneeded(needed, PUT_MILLIS);
-    if (uploads.isEmpty() && files().isEmpty()) {
+    if (uploads.isEmpty() && FolderListing.orEmpty(folder).isEmpty()) {
       Files.deleteIfExists(folder);
     }
   }
@@ -202,7 +201,7 @@ final class Spool {
   }
 
   private void dropUnneeded(Set<Bytes> needed, long millis) throws IOException {
-    for (Path file : files()) {
+    for (Path file : FolderListing.orEmpty(folder)) {
       String name = file.getFileName().toString();
       if (OF_FILE.matcher(name).matches()) {
         if (!needed.contains(Bytes.ofHex(name)) && isOlder(file, millis)) {
@@ -226,14 +225,5 @@ final class Spool {
   /** A file from the future, after the clock was set back, would otherwise stay for years. */
   private static boolean isOlder(Path file, long millis) {
     return Math.abs(System.currentTimeMillis() - file.toFile().lastModified()) > millis;
-  }
-
-  private List<Path> files() throws IOException {
-    if (!exists()) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.toList();
-    }
   }
 }

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -124,14 +124,11 @@ public final class TaskOutputs {
   }
 
   private void dropOldest(Set<Path> spared) throws IOException {
-    List<Path> newestFirst;
-    try (Stream<Path> files = Files.list(folder)) {
-      newestFirst =
-          files
-              .filter(file -> !spared.contains(file))
-              .sorted(Comparator.comparingLong(file -> -file.toFile().lastModified()))
-              .toList();
-    }
+    List<Path> newestFirst =
+        FolderListing.of(folder).stream()
+            .filter(file -> !spared.contains(file))
+            .sorted(Comparator.comparingLong(file -> -file.toFile().lastModified()))
+            .toList();
     long bytes = 0;
     for (int i = 0; i < newestFirst.size(); i++) {
       bytes += Files.size(newestFirst.get(i));

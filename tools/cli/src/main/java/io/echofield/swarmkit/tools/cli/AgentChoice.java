@@ -19,6 +19,7 @@ import io.echofield.swarmkit.app.folder.MachineIdentity;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.machine.FolderListing;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -491,11 +492,8 @@ public final class AgentChoice {
   }
 
   private static List<Path> subfolders(Path parent) {
-    if (!Files.isDirectory(parent)) {
-      return List.of();
-    }
-    try (Stream<Path> below = Files.list(parent)) {
-      return below.filter(Files::isDirectory).sorted().toList();
+    try {
+      return FolderListing.orEmpty(parent).stream().filter(Files::isDirectory).toList();
     } catch (IOException e) {
       throw new Failure(Exit.CANNOT_CREATE, "cannot read " + parent, "check its owner", e);
     }

@@ -1,12 +1,11 @@
 package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryIteratorException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -92,16 +91,11 @@ final class UnansweredTasks {
 
   private List<Found> files(String pattern) {
     List<Found> files = new ArrayList<>();
-    if (!Files.isDirectory(folder)) {
-      return files;
+    // What cannot be read is not remembered.
+    for (Path file : KernelFiles.list(folder, pattern)) {
+      ended(file).ifPresent(time -> files.add(new Found(file, time)));
     }
-    try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, pattern)) {
-      for (Path file : found) {
-        ended(file).ifPresent(time -> files.add(new Found(file, time)));
-      }
-    } catch (IOException | DirectoryIteratorException e) {
-      return files; // what cannot be read is not remembered
-    }
+
     return files;
   }
 

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.doctor;
 
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Removes secrets from text that leaves the machine.
@@ -60,12 +60,8 @@ public final class SecretRemover {
   public static SecretRemover of(Path folder) throws IOException {
     TreeSet<String> found = new TreeSet<>();
     Path keys = new NodeFolders(folder).keys();
-    if (Files.isDirectory(keys)) {
-      try (Stream<Path> files = Files.list(keys)) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
-          add(found, KEY, file);
-        }
-      }
+    for (Path file : FolderListing.orEmpty(keys)) {
+      add(found, KEY, file);
     }
     add(found, TOKEN, keys.resolve(BrokerCertificate.PASSWORD_NAME));
     add(found, TOKEN, folder.resolve("page"));

@@ -26,6 +26,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FileText;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.setting.ValueReader;
 import java.io.IOException;
@@ -41,7 +42,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /**
  * The settings that {@code swarm create}, {@code join} and {@code sync inbox} keep in the data
@@ -146,11 +146,11 @@ public record StoredSettings(
    * @param folder where a node of this name usually is
    */
   public static Path folderOf(NodeId name, Path folder) {
-    if (Files.exists(folder) || !Files.isDirectory(folder.getParent())) {
+    if (Files.exists(folder)) {
       return folder;
     }
-    try (Stream<Path> siblings = Files.list(folder.getParent())) {
-      return siblings
+    try {
+      return FolderListing.orEmpty(folder.getParent()).stream()
           .filter(other -> nameIn(other).equals(Optional.of(name)))
           .findFirst()
           .orElse(folder);

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.carry.BundleFiles;
 import io.echofield.swarmkit.feature.carry.BundleImporter;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -15,7 +16,6 @@ import io.echofield.swarmkit.tools.cli.ProgressDisplay;
 import io.echofield.swarmkit.tools.show.ProgressLine;
 import io.echofield.swarmkit.tools.show.SyncFormatter;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -138,9 +138,8 @@ final class FileImport {
     List<Path> files = new ArrayList<>();
     for (Path folder : List.of(given, given.resolve(BundleFiles.FOLDER))) {
       if (Files.isDirectory(folder)) {
-        try (DirectoryStream<Path> all =
-            Files.newDirectoryStream(folder, "*" + SyncExportCommand.SUFFIX + "*")) {
-          all.forEach(files::add);
+        try {
+          files.addAll(FolderListing.of(folder, "*" + SyncExportCommand.SUFFIX + "*"));
         } catch (IOException e) {
           throw unreadable(folder, e);
         }
