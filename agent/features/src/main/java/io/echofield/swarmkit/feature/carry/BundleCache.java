@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.feature.carry;
 
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -14,15 +14,7 @@ final class BundleCache {
   /** The oldest of further files are forgotten, and read again. */
   private static final int FILES_MAX = 1_024;
 
-  private final Map<Bytes, Content> files =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Bytes, Content> eldest) {
-          return size() > FILES_MAX;
-        }
-      };
+  private final Map<Bytes, Content> files = BoundedMap.fifo(FILES_MAX);
 
   /** Whether a file can be used. */
   enum Quality {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
@@ -53,9 +54,6 @@ final class AuditLog {
             .with("call", call)
             .with("subject", oneLine(subject))
             .with("result", UNKNOWN));
-    while (rows.size() > ROWS_MAX) {
-      rows.remove(rows.keySet().iterator().next());
-    }
     save();
     return true;
   }
@@ -95,7 +93,7 @@ final class AuditLog {
 
   private Map<String, Map<String, Object>> rows() {
     if (rows == null) {
-      rows = new LinkedHashMap<>();
+      rows = BoundedMap.fifo(ROWS_MAX);
       try {
         String text = Files.exists(file) ? PrivateText.read(file, FILE_BYTES_MAX) : "";
         for (String line : text.lines().toList()) {

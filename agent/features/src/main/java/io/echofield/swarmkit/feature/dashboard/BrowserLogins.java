@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.PrivateText;
@@ -71,7 +72,7 @@ final class BrowserLogins {
   private final LongSupplier epoch;
 
   // by hash, the oldest first; under this object's monitor
-  private final Map<String, Code> codes = new LinkedHashMap<>();
+  private final Map<String, Code> codes = BoundedMap.fifo(CODES_MAX);
   private final Map<String, Login> logins = new LinkedHashMap<>();
 
   private long epochOfLogins;
@@ -115,9 +116,6 @@ final class BrowserLogins {
           "give one like: --as \"Ada's phone\"");
     }
     requireRoom();
-    if (codes.size() == CODES_MAX) {
-      codes.remove(codes.keySet().iterator().next());
-    }
     String code = secret(CODE_BYTES);
     codes.put(hash(code), new Code(name, clock.instant().plus(CODE_LIFE), System.nanoTime()));
     return code;

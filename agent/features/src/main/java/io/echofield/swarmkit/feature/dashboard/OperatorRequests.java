@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.DeclaredCalls;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,8 @@ final class OperatorRequests {
   private final AuditLog audit;
 
   /** The answers to the latest requests, the oldest first. Guarded by itself. */
-  private final Map<String, CompletableFuture<ApiAnswer>> answers = new LinkedHashMap<>();
+  private final Map<String, CompletableFuture<ApiAnswer>> answers =
+      BoundedMap.fifo(AuditLog.ROWS_MAX);
 
   OperatorRequests(DeclaredCalls calls, AuditLog audit) {
     this.calls = calls;
@@ -48,9 +50,6 @@ final class OperatorRequests {
     CompletableFuture<ApiAnswer> first;
     synchronized (answers) {
       first = answers.putIfAbsent(request, own);
-      if (answers.size() > AuditLog.ROWS_MAX) {
-        answers.remove(answers.keySet().iterator().next());
-      }
     }
     if (first != null) {
       return first.join();

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.history;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -66,7 +67,7 @@ final class HistoryMessenger {
       new TokenBucket(METERED_BYTES_MAX, METERED_BYTES_MAX / 86_400);
   private final TokenBucket excuses = new TokenBucket(4_096, 1);
 
-  private final Map<Author, Bytes> incomplete = new LinkedHashMap<>();
+  private final Map<Author, Bytes> incomplete = BoundedMap.fifo(INCOMPLETE_MAX);
   private final Map<LinkName, Answered> answered = new LinkedHashMap<>();
 
   private record Answered(HistoryMessage answer, long atMono) {}
@@ -125,9 +126,6 @@ final class HistoryMessenger {
       return Optional.of(all);
     }
     incomplete.put(part.sender(), all);
-    if (incomplete.size() > INCOMPLETE_MAX) {
-      incomplete.remove(incomplete.keySet().iterator().next());
-    }
     return Optional.empty();
   }
 

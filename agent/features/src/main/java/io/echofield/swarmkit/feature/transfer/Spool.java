@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.transfer;
 
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.machine.FolderListing;
@@ -10,7 +11,6 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -46,7 +46,7 @@ final class Spool {
   private final Path folder;
 
   /** By the name that the command chose; the oldest is given up. Guarded by this. */
-  private final Map<String, Manifest.Builder> uploads = new LinkedHashMap<>();
+  private final Map<String, Manifest.Builder> uploads = BoundedMap.fifo(UPLOADS_MAX);
 
   Spool(Path dataDir) {
     this.folder = dataDir.resolve(FOLDER);
@@ -146,9 +146,6 @@ final class Spool {
       dropUnneeded(needed, TimeUnit.MINUTES.toMillis(1));
     }
     uploads.put(name, new Manifest.Builder(size));
-    if (uploads.size() > UPLOADS_MAX) {
-      uploads.remove(uploads.keySet().iterator().next());
-    }
   }
 
   /** Returns where the copy of a file is. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.transfer;
 
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.security.PrivateText;
@@ -8,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -30,7 +30,7 @@ final class StoredPuts {
       Pattern.compile("([0-9]{1,15}) (\\w+) ([0-9]{1,18}) (\\w+) (/[^\t]*)\t");
 
   private final Path file;
-  private Map<String, Stamp> paths = new LinkedHashMap<>();
+  private Map<String, Stamp> paths = BoundedMap.fifo(PATHS_MAX);
 
   /** Of the file; -1 while it is not read. */
   private int lines = -1;
@@ -113,14 +113,11 @@ final class StoredPuts {
   private void remember(String path, Stamp put) {
     paths.remove(path);
     paths.put(path, put);
-    if (paths.size() > PATHS_MAX) {
-      paths.remove(paths.keySet().iterator().next());
-    }
   }
 
   /** Frees the memory until the next put. */
   void unload() {
-    paths = new LinkedHashMap<>();
+    paths = BoundedMap.fifo(PATHS_MAX);
     lines = -1;
   }
 }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.membership.roster;
 
 import io.echofield.swarmkit.app.membership.keys.KeyRequests;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -19,7 +20,6 @@ import io.echofield.swarmkit.wire.EnrolWire;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -114,15 +114,7 @@ public final class RosterResender {
   private final SortedMap<LinkName, Deque<Bytes>> unsent = new TreeMap<>();
   private long burstMono = Long.MIN_VALUE;
   private final SortedSet<LinkName> yielded = new TreeSet<>();
-  private final Map<Bytes, Boolean> nonces =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Bytes, Boolean> eldest) {
-          return size() > NONCES_MAX;
-        }
-      };
+  private final Map<Bytes, Boolean> nonces = BoundedMap.fifo(NONCES_MAX);
   private final TokenBucket checks = new TokenBucket(64, 8);
 
   private record Received(LinkName link, EnrolMessage message) {}
