@@ -13,12 +13,12 @@ import io.echofield.swarmkit.app.ProxySetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.membership.HubLogin;
 import io.echofield.swarmkit.app.membership.Identity;
-import io.echofield.swarmkit.app.membership.keys.Secrets;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.settings.links.PasswordFile;
 import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.OwnLinks;
@@ -337,7 +337,7 @@ public final class LinkModule extends AbstractModule {
   /** Whoever holds a radio can read its channel's key, but learns no key of the swarm from it. */
   private Bytes channelKey() {
     byte[] purpose = "meshtastic channel v1".getBytes(StandardCharsets.US_ASCII);
-    return Secrets.hmac(identity.keys().get().current(), purpose);
+    return Hashes.hmac(identity.keys().get().current(), purpose);
   }
 
   private DropLinkSettings folder(DropLinkSetting setting) {

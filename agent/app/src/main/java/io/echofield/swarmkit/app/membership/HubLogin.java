@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.membership;
 
-import io.echofield.swarmkit.app.membership.keys.Secrets;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.link.http.HubCredentials;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import java.nio.charset.StandardCharsets;
@@ -59,6 +59,6 @@ public final class HubLogin implements HubCredentials {
   }
 
   public static Bytes mac(Bytes secret, Bytes covered) {
-    return Secrets.hmac(secret, covered.toArray());
+    return Hashes.hmac(secret, covered.toArray());
   }
 }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.membership.keys;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.core.id.NodeId;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -132,7 +133,7 @@ public record Invitation(
 
   private Bytes derive(String purpose) {
     String text = "echofield invitation v1 " + purpose;
-    return Secrets.hmac(secret, text.getBytes(StandardCharsets.US_ASCII));
+    return Hashes.hmac(secret, text.getBytes(StandardCharsets.US_ASCII));
   }
 
   /** Leaves out the secret: this text may end in a log. */

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.membership.keys;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.text.Base32;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -108,7 +109,7 @@ public record InviteCode(
     all[0] = (byte) (head >> 8);
     all[1] = (byte) head;
     System.arraycopy(body, 0, all, 2, body.length);
-    return word + "-" + grouped(encode(all));
+    return word + "-" + grouped(Base32.encode(all, DIGITS));
   }
 
   /**
@@ -199,24 +200,6 @@ public record InviteCode(
     StringBuilder text = new StringBuilder();
     for (int at = 0; at < digits.length(); at += GROUP) {
       text.append(at == 0 ? "" : "-").append(digits, at, Math.min(at + GROUP, digits.length()));
-    }
-    return text.toString();
-  }
-
-  private static String encode(byte[] bytes) {
-    StringBuilder text = new StringBuilder();
-    int buffer = 0;
-    int bits = 0;
-    for (byte each : bytes) {
-      buffer = (buffer << 8) | (each & 0xff);
-      bits += 8;
-      while (bits >= 5) {
-        bits -= 5;
-        text.append(DIGITS.charAt((buffer >> bits) & 31));
-      }
-    }
-    if (bits > 0) {
-      text.append(DIGITS.charAt((buffer << (5 - bits)) & 31));
     }
     return text.toString();
   }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.membership.keys;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
@@ -78,7 +79,7 @@ public final class KeyWrap {
   /** HKDF with the swarm id as salt and one block of output. */
   private static Bytes derive(
       Bytes shared, SwarmId swarm, int version, Bytes sender, Bytes member) {
-    Bytes extracted = Secrets.hmac(swarm.bytes(), shared.toArray());
+    Bytes extracted = Hashes.hmac(swarm.bytes(), shared.toArray());
     byte[] domain = DOMAIN.getBytes(StandardCharsets.US_ASCII);
     ByteBuffer info =
         ByteBuffer.allocate(domain.length + 1 + Integer.BYTES + 2 * X25519Keys.KEY_BYTES + 1)
@@ -88,6 +89,6 @@ public final class KeyWrap {
             .put(sender.toArray())
             .put(member.toArray())
             .put((byte) 1);
-    return Secrets.hmac(extracted, info.array());
+    return Hashes.hmac(extracted, info.array());
   }
 }

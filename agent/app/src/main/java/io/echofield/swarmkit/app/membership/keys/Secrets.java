@@ -6,14 +6,12 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Makes secrets, and derives others from them. */
+/** Makes secrets, and encrypts with them. */
 public final class Secrets {
   private static final int TAG_BITS = 128;
-  private static final String HMAC = "HmacSHA256";
 
   private Secrets() {}
 
@@ -21,17 +19,6 @@ public final class Secrets {
     byte[] bytes = new byte[count];
     random.nextBytes(bytes);
     return Bytes.copyOf(bytes);
-  }
-
-  /** Returns the HMAC-SHA256 of a message. */
-  public static Bytes hmac(Bytes key, byte[] message) {
-    try {
-      Mac mac = Mac.getInstance(HMAC);
-      mac.init(new SecretKeySpec(key.toArray(), HMAC));
-      return Bytes.copyOf(mac.doFinal(message));
-    } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(HMAC + " is part of every JDK", e);
-    }
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.membership.keys;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import java.nio.charset.StandardCharsets;
@@ -71,7 +72,7 @@ public record SwarmCredentials(
   }
 
   static Bytes frameKeyOf(Bytes swarmKey) {
-    return Secrets.hmac(swarmKey, "frame".getBytes(StandardCharsets.UTF_8));
+    return Hashes.hmac(swarmKey, "frame".getBytes(StandardCharsets.UTF_8));
   }
 
   private static Bytes derive(String domain, String name) {

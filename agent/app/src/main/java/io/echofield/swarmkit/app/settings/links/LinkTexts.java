@@ -117,10 +117,7 @@ public final class LinkTexts {
 
   /** As brokers of MQTT take it. */
   static Decoded<String> clientId(String text) {
-    return CLIENT_ID.matcher(text).matches()
-        ? new Decoded.Accepted<>(text)
-        : new Decoded.Rejected<>(
-            "must be 1 to 128 characters, not " + Wording.shown(text) + "; write the id in full");
+    return ValueReader.matching(text, CLIENT_ID, "1 to 128 characters", "write the id in full");
   }
 
   /** A PEM file that has certificates now. */
@@ -132,22 +129,15 @@ public final class LinkTexts {
 
   /** Name of a protocol for TLS; a provider defines it. */
   static Decoded<String> alpn(String text) {
-    return ALPN.matcher(text).matches()
-        ? new Decoded.Accepted<>(text)
-        : new Decoded.Rejected<>(
-            "must be the name of one protocol, not "
-                + Wording.shown(text)
-                + "; write it like x-amzn-mqtt-ca");
+    return ValueReader.matching(
+        text, ALPN, "the name of one protocol", "write it like x-amzn-mqtt-ca");
   }
 
   /** SHA-256 of a broker's public key, in Base64 for URLs. */
   static Decoded<Bytes> pin(String text) {
-    return PIN.matcher(text).matches()
-        ? new Decoded.Accepted<>(Bytes.copyOf(Base64.getUrlDecoder().decode(text)))
-        : new Decoded.Rejected<>(
-            "must be the 43 characters of a broker's key, not "
-                + Wording.shown(text)
-                + "; copy all of them");
+    return Decodings.map(
+        ValueReader.matching(text, PIN, "the 43 characters of a broker's key", "copy all of them"),
+        good -> Bytes.copyOf(Base64.getUrlDecoder().decode(good)));
   }
 
   /** A link of a flag: {@code mqtt://...} or {@code file:DIR}. */
