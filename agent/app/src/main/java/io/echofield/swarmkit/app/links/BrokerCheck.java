@@ -12,7 +12,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.settings.links.LinkDraft;
 import io.echofield.swarmkit.app.settings.links.LinkTexts;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.link.mqtt.BrokerProbe;
@@ -94,7 +94,7 @@ public final class BrokerCheck {
 
   private static LinkDraft draft(String address) throws AgentException {
     Surroundings here = Surroundings.ofThisProcess();
-    return Decodings.orThrow(
+    return Decoding.orThrow(
         LinkTexts.uri(address, Origin.flag("broker"), here.workingFolder(), here.homeFolder()),
         why ->
             new AgentException(

@@ -17,7 +17,7 @@ import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.settings.links.PasswordFile;
 import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.Hashes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -154,7 +154,7 @@ public final class LinkModule extends AbstractModule {
   }
 
   private static ProxyServer proxy(String url) {
-    return Decodings.orThrow(
+    return Decoding.orThrow(
         ProxyServer.parse(url, ""), reason -> new IllegalArgumentException("the proxy " + reason));
   }
 

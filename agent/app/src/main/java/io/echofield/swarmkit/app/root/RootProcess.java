@@ -12,7 +12,7 @@ import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.feature.schedules.SchedulesModule;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.machine.RootFiles;
@@ -99,7 +99,7 @@ public final class RootProcess {
       out.println(probe().line());
       return;
     }
-    Decoded<RootRequest> request = Decodings.flatMap(RootRequest.read(text), this::checkLane);
+    Decoded<RootRequest> request = Decoding.flatMap(RootRequest.read(text), this::checkLane);
     Optional<RootResults.Pending> pending = request.fold(this::begin, reason -> Optional.empty());
     RootAnswer answer = answer(request, lifetime);
     if (request instanceof Decoded.Accepted<RootRequest> good && !output.isEmpty()) {
@@ -330,7 +330,7 @@ public final class RootProcess {
   }
 
   private static <T> T accepted(Decoded<T> decoded) throws RemedyException {
-    return Decodings.orThrow(decoded, RootProcess::refused);
+    return Decoding.orThrow(decoded, RootProcess::refused);
   }
 
   private static RemedyException refused(String why) {

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.setting.Setting;
@@ -164,7 +164,7 @@ public record Consent(
   }
 
   private static String item(Listed kind, String text) {
-    return Decodings.orThrow(
+    return Decoding.orThrow(
         kind.read(text), reason -> new IllegalArgumentException(kind.word() + ": " + reason));
   }
 

@@ -7,7 +7,7 @@ import io.echofield.swarmkit.app.settings.value.UrlReader;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.Destination;
@@ -95,19 +95,19 @@ final class NoticeReader {
       return ofFile(text);
     }
     boolean tolerated = !strict && Template.isUsableUrl(text);
-    return Decodings.flatMap(
+    return Decoding.flatMap(
         strict ? Address.parse(text) : Address.parseTolerant(text),
         good -> {
           boolean checked = good.service() == Address.Service.WEBHOOK && !tolerated;
           Decoded<String> url =
-              Decodings.unless(checked ? Template.urlFault(text) : Optional.empty(), text);
-          return Decodings.map(url, usable -> List.of(Destination.of(Kind.URL, usable)));
+              Decoding.unless(checked ? Template.urlFault(text) : Optional.empty(), text);
+          return Decoding.map(url, usable -> List.of(Destination.of(Kind.URL, usable)));
         });
   }
 
   /** A file that this user cannot read is no fault: others run the node. */
   private Decoded<List<Destination>> ofFile(String text) {
-    return Decodings.map(
+    return Decoding.map(
         UrlReader.file(text, paths),
         path ->
             IntStream.rangeClosed(1, Math.max(1, addresses(path)))
@@ -157,7 +157,7 @@ final class NoticeReader {
 
   private static Optional<List<Destination>> program(Section one, String key) {
     String method = key.equals(Destination.MAIL) ? key : "";
-    return one.given(key, text -> Decodings.map(CommandLine.read(text), line -> text))
+    return one.given(key, text -> Decoding.map(CommandLine.read(text), line -> text))
         .map(
             command ->
                 List.of(new Destination(Kind.PROGRAM, command, method, new TreeMap<>(), "")));
@@ -194,7 +194,7 @@ final class NoticeReader {
     return text.length() > TEMPLATE_CHARACTERS_MAX
         ? new Decoded.Rejected<>(
             "must have at most " + TEMPLATE_CHARACTERS_MAX + " characters; shorten it")
-        : Decodings.unless(Template.fault(text, contentType).filter(any -> !tolerated), text);
+        : Decoding.unless(Template.fault(text, contentType).filter(any -> !tolerated), text);
   }
 
   private static Decoded<String> method(String text) {
@@ -223,11 +223,11 @@ final class NoticeReader {
 
   private Decoded<String> header(String text, boolean strict) {
     if (text.startsWith(Destination.FILE)) {
-      return Decodings.map(UrlReader.file(text, paths), path -> AddressFile.address(path, 1));
+      return Decoding.map(UrlReader.file(text, paths), path -> AddressFile.address(path, 1));
     }
     boolean tolerated = !strict && Template.isUsable(text, "text/plain");
     return text.length() <= HEADER_CHARACTERS_MAX && text.chars().allMatch(c -> c >= ' ' && c < 127)
-        ? Decodings.unless(Template.headerFault(text).filter(any -> !tolerated), text)
+        ? Decoding.unless(Template.headerFault(text).filter(any -> !tolerated), text)
         : new Decoded.Rejected<>(
             "must be one line of at most "
                 + HEADER_CHARACTERS_MAX

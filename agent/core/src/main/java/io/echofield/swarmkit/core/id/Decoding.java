@@ -1,10 +1,28 @@
 package io.echofield.swarmkit.core.id;
 
+import java.util.Optional;
 import java.util.function.Function;
 
-/** Takes the value out of a {@link Decoded}, whose own members are supported API. */
+/** Functions on a {@link Decoded}, whose own members are supported API. */
 public final class Decoding {
   private Decoding() {}
+
+  /** Converts an accepted value, and passes a reason on. */
+  public static <T, R> Decoded<R> map(Decoded<T> read, Function<T, R> convert) {
+    return flatMap(read, value -> new Decoded.Accepted<>(convert.apply(value)));
+  }
+
+  /** Reads on from an accepted value, and passes a reason on. */
+  public static <T, R> Decoded<R> flatMap(Decoded<T> read, Function<T, Decoded<R>> next) {
+    return read.fold(next, Decoded.Rejected::new);
+  }
+
+  /** Accepts a value unless there is a reason to refuse it. */
+  public static <T> Decoded<T> unless(Optional<String> reason, T value) {
+    return reason.isPresent()
+        ? new Decoded.Rejected<>(reason.get())
+        : new Decoded.Accepted<>(value);
+  }
 
   /** Returns the accepted value, or throws what {@code failure} makes of the reason. */
   public static <T, E extends Exception> T orThrow(Decoded<T> decoded, Function<String, E> failure)

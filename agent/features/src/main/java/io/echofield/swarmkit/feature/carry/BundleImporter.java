@@ -6,7 +6,7 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
@@ -86,7 +86,7 @@ public final class BundleImporter {
     BundleHead head;
     try (InputStream in = open(file)) {
       head =
-          Decodings.orThrow(
+          Decoding.orThrow(
               BundleCheck.head(in),
               reason ->
                   new CallRefusal(

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import java.nio.file.Path;
 import picocli.CommandLine.TypeConversionException;
 
@@ -15,12 +15,12 @@ public final class PathArgument {
 
   /** Converts an argument for picocli. */
   public static Path convert(String text) {
-    return Decodings.orThrow(read(text), TypeConversionException::new);
+    return Decoding.orThrow(read(text), TypeConversionException::new);
   }
 
   /** Parses a text that may also be something other than a path. */
   public static Path parse(String text) {
-    return Decodings.orThrow(
+    return Decoding.orThrow(
         read(text), reason -> new Failure(Exit.USAGE, "a file or folder " + reason, ""));
   }
 
@@ -30,6 +30,6 @@ public final class PathArgument {
    */
   private static Decoded<Path> read(String text) {
     Decoded<Path> absolute = Surroundings.ofThisProcess().path(text);
-    return text.startsWith(HOME) ? absolute : Decodings.map(absolute, path -> Path.of(text));
+    return text.startsWith(HOME) ? absolute : Decoding.map(absolute, path -> Path.of(text));
   }
 }

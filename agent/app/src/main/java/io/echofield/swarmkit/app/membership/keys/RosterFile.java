@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.membership.keys;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.security.KeyException;
@@ -73,7 +73,7 @@ public final class RosterFile {
     List<Entry> entries = new ArrayList<>();
     for (Bytes canonical : split(file, content.toArray())) {
       String which = "entry " + (entries.size() + 1) + ": ";
-      entries.add(Decodings.orThrow(codec.decode(canonical), why -> damaged(file, which + why)));
+      entries.add(Decoding.orThrow(codec.decode(canonical), why -> damaged(file, which + why)));
     }
     return entries;
   }

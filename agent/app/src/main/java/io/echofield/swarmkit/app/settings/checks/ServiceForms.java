@@ -8,7 +8,7 @@ import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.check.host.ServiceProbe;
 import io.echofield.swarmkit.check.host.Target;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
 import java.nio.file.Path;
@@ -84,10 +84,10 @@ final class ServiceForms {
     if (!within.matches()) {
       return answer(text);
     }
-    return Decodings.flatMap(
+    return Decoding.flatMap(
         ValueReader.duration(within.group(2), SPAN_MILLIS_MIN, WITHIN_MILLIS_MAX),
         span ->
-            Decodings.map(file(within.group(1)), path -> new ServiceProbe.WrittenFile(path, span)));
+            Decoding.map(file(within.group(1)), path -> new ServiceProbe.WrittenFile(path, span)));
   }
 
   /** Reads a path that may be a pattern, which other paths may not be. */

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.Optional;
@@ -50,14 +50,14 @@ record HttpUri(boolean tls, String host, int port, String path, UriOptions addre
     }
     String host = form.group(3) == null ? form.group(4) : form.group(3);
     String path = form.group(6).replaceFirst("(?<!/)/++$", "");
-    return Decodings.map(
+    return Decoding.map(
         UriOptions.parse(form.group(2), form.group(7), LinkOptions.OF_HTTP),
         address -> new HttpUri(tls, host, port, path, address));
   }
 
   /** A link that may still lack a name, or the reason why the parts do not fit together. */
   Decoded<LinkDraft> draft(LinkOptions beside, LinkOptions.Paths paths, Origin at, String subject) {
-    return Decodings.flatMap(beside.with(address, paths), options -> draft(options, at, subject));
+    return Decoding.flatMap(beside.with(address, paths), options -> draft(options, at, subject));
   }
 
   private Decoded<LinkDraft> draft(LinkOptions options, Origin at, String subject) {

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.RadioAddress;
 import java.nio.file.Path;
@@ -122,7 +122,7 @@ public final class LinkListReader {
     link.given(
             "http",
             text ->
-                Decodings.flatMap(
+                Decoding.flatMap(
                     HttpUri.parse(text),
                     uri -> uri.draft(beside, paths, link.at(), link.name() + ": ")))
         .ifPresent(drafts::add);

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.app.settings.value.PathText;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.setting.ValueReader;
@@ -116,7 +116,7 @@ record LinkOptions(Map<Part<?>, Object> given) {
       faults.add("a key says what the address says too; remove it from one");
     }
     all.putAll(given);
-    return Decodings.unless(faults.stream().findFirst(), new LinkOptions(all));
+    return Decoding.unless(faults.stream().findFirst(), new LinkOptions(all));
   }
 
   boolean has(Part<?> part) {

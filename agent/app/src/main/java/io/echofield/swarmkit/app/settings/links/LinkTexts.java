@@ -5,7 +5,7 @@ import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.settings.value.PathText;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.link.Tariff;
@@ -50,7 +50,7 @@ public final class LinkTexts {
 
   /** Names of links follow the rule of node ids. */
   static Decoded<LinkName> name(String text) {
-    return Decodings.map(ValueReader.nodeId(text), good -> new LinkName(text));
+    return Decoding.map(ValueReader.nodeId(text), good -> new LinkName(text));
   }
 
   static Decoded<Profile> profile(String text) {
@@ -122,9 +122,9 @@ public final class LinkTexts {
 
   /** A PEM file that has certificates now. */
   static Decoded<Path> caFile(String text, Path base, Path home) {
-    return Decodings.flatMap(
+    return Decoding.flatMap(
         PathText.read(text, base, home),
-        path -> Decodings.map(PemFile.certificates(path), any -> path));
+        path -> Decoding.map(PemFile.certificates(path), any -> path));
   }
 
   /** Name of a protocol for TLS; a provider defines it. */
@@ -135,7 +135,7 @@ public final class LinkTexts {
 
   /** SHA-256 of a broker's public key, in Base64 for URLs. */
   static Decoded<Bytes> pin(String text) {
-    return Decodings.map(
+    return Decoding.map(
         ValueReader.matching(text, PIN, "the 43 characters of a broker's key", "copy all of them"),
         good -> Bytes.copyOf(Base64.getUrlDecoder().decode(good)));
   }
@@ -151,7 +151,7 @@ public final class LinkTexts {
     if (HttpUri.isOne(text)) {
       LinkOptions.Paths paths =
           new LinkOptions.Paths(base, home, file -> PathText.read(file, base, home));
-      return Decodings.flatMap(
+      return Decoding.flatMap(
           HttpUri.parse(text), uri -> uri.draft(LinkOptions.NONE, paths, at, ""));
     }
     if (!text.contains("://")) {
@@ -161,7 +161,7 @@ public final class LinkTexts {
     }
     LinkOptions.Paths paths =
         new LinkOptions.Paths(base, home, file -> PathText.readOrExisting(file, base, home));
-    return Decodings.flatMap(
+    return Decoding.flatMap(
         MqttUri.parse(text), uri -> MqttDraft.of(uri, LinkOptions.NONE, paths, at, ""));
   }
 
@@ -174,7 +174,7 @@ public final class LinkTexts {
       return new Decoded.Rejected<>(
           "must be written without %-signs, not " + Wording.shown(path) + "; write file:/DIR");
     }
-    return Decodings.map(
+    return Decoding.map(
         PathText.readOrExisting(path.startsWith("//") ? path.substring(2) : path, base, home),
         folder -> LinkDraft.drop(at, "", Optional.empty(), folder));
   }

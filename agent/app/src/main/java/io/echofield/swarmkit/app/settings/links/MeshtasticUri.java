@@ -9,7 +9,7 @@ import io.echofield.swarmkit.app.settings.value.PathText;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.link.RadioAddress;
@@ -34,7 +34,7 @@ final class MeshtasticUri {
   /** Reads what follows {@code meshtastic:} in a flag. */
   static Decoded<LinkDraft> flag(String text, Origin at) {
     Section noKeys = new Section("", new Yaml.Mapping(at, true, List.of()), new Faults());
-    return Decodings.map(
+    return Decoding.map(
         address(text.replaceFirst("^//", "")), radio -> draft(radio, Optional.empty(), noKeys, ""));
   }
 
@@ -62,7 +62,7 @@ final class MeshtasticUri {
     if (text.equalsIgnoreCase("usb")) {
       return new Decoded.Accepted<>(new RadioAddress.Usb());
     } else if (text.matches("/[^\\p{C}?]+")) {
-      return Decodings.map(
+      return Decoding.map(
           PathText.read(text, Path.of("/"), Path.of("/")), RadioAddress.Device::new);
     }
     String full = text.matches(".*:[0-9]+") ? text : text + ":" + RadioAddress.Network.PORT_DEFAULT;

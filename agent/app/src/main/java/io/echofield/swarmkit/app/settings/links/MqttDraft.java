@@ -18,7 +18,7 @@ import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Radio;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.LinkName;
 import java.util.Optional;
 
@@ -32,14 +32,14 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
   /** A link that may still lack a name, or the reason why the parts do not fit together. */
   static Decoded<LinkDraft> of(
       MqttUri uri, LinkOptions beside, LinkOptions.Paths paths, Origin at, String subject) {
-    return Decodings.flatMap(
+    return Decoding.flatMap(
         beside.with(uri.options(), paths),
         options -> new MqttDraft(uri, options).draft(at, subject));
   }
 
   private Decoded<LinkDraft> draft(Origin at, String subject) {
     String proposal = LinkDraft.proposal(uri.brokers().get(0).host());
-    return Decodings.unless(
+    return Decoding.unless(
         contradiction(), new LinkDraft(at, subject, options.get(NAME), proposal, this::make));
   }
 

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.settings.links;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +82,7 @@ record MqttUri(
     }
     Optional<String> webSocketPath =
         webSocket ? Optional.of(path.isEmpty() ? PATH_USUAL : path) : Optional.empty();
-    return Decodings.map(
+    return Decoding.map(
         UriOptions.parse(form.group(3), form.group(6), LinkOptions.OF_MQTT),
         options -> new MqttUri(tls, brokers, webSocketPath, options));
   }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.settings.links;
 
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.setting.Wording;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -47,7 +47,7 @@ record UriOptions(
     parts.add(0, LinkOptions.NAME);
     SortedSet<String> names = new TreeSet<>(parts.stream().map(LinkOptions.Part::name).toList());
     parts.removeIf(part -> !values.containsKey(part.name()));
-    return Decodings.unless(unknown(values, names), new UriOptions(userName, values, parts));
+    return Decoding.unless(unknown(values, names), new UriOptions(userName, values, parts));
   }
 
   /** Per cent signs only: a plus is a plus. */

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Parameter;
@@ -99,7 +99,7 @@ final class ActionReader {
         .given(
             HELP,
             text ->
-                Decodings.unless(
+                Decoding.unless(
                     LINE.fault(text).map(fault -> fault + "; write one short line"), text))
         .orElse("");
   }

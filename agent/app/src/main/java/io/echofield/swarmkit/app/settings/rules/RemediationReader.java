@@ -8,7 +8,7 @@ import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.setting.ValueReader;
@@ -131,6 +131,6 @@ public final class RemediationReader {
   }
 
   private static Decoded<String> handler(String text) {
-    return Decodings.map(ValueReader.word(text, HandlerForm.ALL), form -> text);
+    return Decoding.map(ValueReader.word(text, HandlerForm.ALL), form -> text);
   }
 }

@@ -20,7 +20,7 @@ import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.OwnLinks;
@@ -450,7 +450,7 @@ public record StoredSettings(
    * @throws AgentException if it is none
    */
   public static LinkDraft draft(String text, Origin at, Path base) throws AgentException {
-    return Decodings.orThrow(
+    return Decoding.orThrow(
         LinkTexts.uri(text, at, base, base),
         reason -> new AgentException(Exit.CONFIG, at.text() + ": a link " + reason, ""));
   }

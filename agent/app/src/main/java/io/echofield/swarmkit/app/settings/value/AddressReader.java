@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.settings.value;
 
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.function.Function;
@@ -46,7 +46,7 @@ public final class AddressReader {
 
   private static Decoded<HostPort> hostPort(
       String text, Function<String, Decoded<String>> readHost) {
-    return Decodings.flatMap(
-        HostPort.parse(text), good -> Decodings.map(readHost.apply(good.host()), host -> good));
+    return Decoding.flatMap(
+        HostPort.parse(text), good -> Decoding.map(readHost.apply(good.host()), host -> good));
   }
 }

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app.settings.value;
 
 import io.echofield.swarmkit.app.ProxySetting;
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.id.Decodings;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
 import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.Destination;
@@ -23,10 +23,10 @@ public final class UrlReader {
   /** The URL of {@code notices.alive}, or the file with it. */
   static Decoded<String> alive(String text, Function<String, Decoded<Path>> paths) {
     if (text.startsWith(Destination.FILE)) {
-      return Decodings.map(file(text, paths), path -> AddressFile.address(path, 1));
+      return Decoding.map(file(text, paths), path -> AddressFile.address(path, 1));
     }
     return isWeb(text)
-        ? Decodings.map(Address.parse(text), good -> text)
+        ? Decoding.map(Address.parse(text), good -> text)
         : new Decoded.Rejected<>(
             "must begin with https://, http:// or file:/; write the whole URL");
   }
@@ -54,7 +54,7 @@ public final class UrlReader {
     if (text.equals(ProxySetting.NONE) || YesNo.of(text).equals(Optional.of(false))) {
       return new Decoded.Accepted<>(ProxySetting.NONE);
     }
-    return Decodings.flatMap(ProxyServer.parse(text, ""), proxy -> checked(proxy, text));
+    return Decoding.flatMap(ProxyServer.parse(text, ""), proxy -> checked(proxy, text));
   }
 
   private static Decoded<String> checked(ProxyServer proxy, String text) {
