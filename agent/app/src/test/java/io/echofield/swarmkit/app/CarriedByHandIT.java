@@ -248,8 +248,8 @@ class CarriedByHandIT {
   private static void export(Agent agent, Path file) throws AgentException {
     BundleFiles.Written written =
         LedgerMaintenance.of(agent.configured().dataDir(), "swarm", "test")
-            .export(
-                file, false, BundleFiles.FAT_BYTES_MAX, Optional.empty(), (doing, done, all) -> {});
+            .copies((doing, done, all) -> {})
+            .export(file, false, BundleFiles.FAT_BYTES_MAX, Optional.empty());
     assertThat(written.files()).containsExactly(file);
   }
 

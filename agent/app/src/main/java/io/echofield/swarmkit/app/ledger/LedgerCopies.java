@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Writes a ledger into files: snapshots, and exports that are carried to other nodes. */
-final class LedgerCopies {
+public final class LedgerCopies {
   private final LedgerFiles files;
   private final Path folder;
   private final Identity identity;
@@ -37,8 +37,17 @@ final class LedgerCopies {
     this.progress = progress;
   }
 
-  /** As {@link LedgerMaintenance#snapshot}. */
-  LedgerMaintenance.Snapshot snapshot(Path file, boolean overOthers) throws AgentException {
+  /** A snapshot that was written. */
+  public record Snapshot(Path file, long entries, long bytes) {}
+
+  /**
+   * Writes the whole ledger to a file, which appears only once it is complete and replaces an older
+   * one.
+   *
+   * @param overOthers whether to replace a file that is not a snapshot
+   * @throws AgentException also if the ledger is damaged
+   */
+  public Snapshot snapshot(Path file, boolean overOthers) throws AgentException {
     refuse(file, overOthers);
     return files.read(progress, view -> Optional.of(snapshot(view, file)));
   }
@@ -77,11 +86,11 @@ final class LedgerCopies {
     }
   }
 
-  private LedgerMaintenance.Snapshot snapshot(StoreView view, Path file) throws AgentException {
+  private Snapshot snapshot(StoreView view, Path file) throws AgentException {
     requireGood(view);
     try {
       long entries = new SnapshotFile(file, identity, progress).write(view);
-      return new LedgerMaintenance.Snapshot(file, entries, Files.size(file));
+      return new Snapshot(file, entries, Files.size(file));
     } catch (UncheckedIOException e) {
       throw unreadable(e);
     } catch (IOException e) {
@@ -89,8 +98,16 @@ final class LedgerCopies {
     }
   }
 
-  /** As {@link LedgerMaintenance#export}. */
-  BundleFiles.Written export(
+  /**
+   * Writes entries to one or more files that are carried to other nodes.
+   *
+   * @param file the first file; the names of the others derive from it
+   * @param overOthers whether to replace a file that is not a bundle
+   * @param volumeBytesMax the size limit of each file
+   * @param arrivals which entries; empty: all
+   * @throws AgentException if a file cannot be written, or the ledger is damaged
+   */
+  public BundleFiles.Written export(
       Path file, boolean overOthers, long volumeBytesMax, Optional<SeqRanges> arrivals)
       throws AgentException {
     refuse(file, overOthers);

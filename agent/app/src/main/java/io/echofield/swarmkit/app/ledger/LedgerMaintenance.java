@@ -9,9 +9,7 @@ import io.echofield.swarmkit.app.folder.StoreErrors;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.LostKeys;
 import io.echofield.swarmkit.core.ledger.LogState;
-import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.feature.carry.BundleFiles;
 import io.echofield.swarmkit.feature.retention.ArchiveFolder;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.Ed25519Verifier;
@@ -92,38 +90,9 @@ public final class LedgerMaintenance {
         .faults(progress);
   }
 
-  /** A snapshot that was written. */
-  public record Snapshot(Path file, long entries, long bytes) {}
-
-  /**
-   * Writes the whole ledger to a file, which appears only once it is complete and replaces an older
-   * one.
-   *
-   * @param overOthers whether to replace a file that is not a snapshot
-   * @throws AgentException also if the ledger is damaged
-   */
-  public Snapshot snapshot(Path file, boolean overOthers, Progress progress) throws AgentException {
-    return new LedgerCopies(files, folder, identity, progress).snapshot(file, overOthers);
-  }
-
-  /**
-   * Writes entries to one or more files that are carried to other nodes.
-   *
-   * @param file the first file; the names of the others derive from it
-   * @param overOthers whether to replace a file that is not a bundle
-   * @param volumeBytesMax the size limit of each file
-   * @param arrivals which entries; empty: all
-   * @throws AgentException if a file cannot be written, or the ledger is damaged
-   */
-  public BundleFiles.Written export(
-      Path file,
-      boolean overOthers,
-      long volumeBytesMax,
-      Optional<SeqRanges> arrivals,
-      Progress progress)
-      throws AgentException {
-    return new LedgerCopies(files, folder, identity, progress)
-        .export(file, overOthers, volumeBytesMax, arrivals);
+  /** Returns what writes snapshots and exports of the ledger. */
+  public LedgerCopies copies(Progress progress) {
+    return new LedgerCopies(files, folder, identity, progress);
   }
 
   /**

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.ledger.LedgerCopies;
 import io.echofield.swarmkit.app.ledger.LedgerMaintenance;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.mapdb.verify.StoreCheck;
@@ -80,9 +81,9 @@ public final class LedgerMaintenanceCommands {
       if (globals.isDryRun()) {
         return DryRun.say(globals, "write the ledger to " + file);
       }
-      LedgerMaintenance.Snapshot written =
+      LedgerCopies.Snapshot written =
           LedgerOpener.read(
-              globals, (care, line) -> care.snapshot(file, globals.isYes(), line::at));
+              globals, (care, line) -> care.copies(line::at).snapshot(file, globals.isYes()));
       Row document =
           AnswerPrinter.document("ledger.snapshot")
               .with("file", written.file().toString())

@@ -80,7 +80,8 @@ public final class SyncExportCommand extends Subcommand {
     BundleFiles.Written written =
         LedgerOpener.read(
             globals,
-            (care, line) -> care.export(target, globals.isYes(), bytesMax, unconfirmed, line::at));
+            (care, line) ->
+                care.copies(line::at).export(target, globals.isYes(), bytesMax, unconfirmed));
     Map<String, Object> document = AnswerPrinter.document("sync.export");
     document.put("files", written.files().stream().map(Path::toString).toList());
     document.put("entries", written.entries());
