@@ -248,10 +248,6 @@ public final class NearbyFeature implements Feature {
     stopping = true;
     socket.ifPresent(Broadcasts::close);
     LockSupport.unpark(thread);
-    try {
-      thread.join(Neighbours.LOOK_MILLIS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Daemons.awaitEnd(thread, Neighbours.LOOK_MILLIS);
   }
 }

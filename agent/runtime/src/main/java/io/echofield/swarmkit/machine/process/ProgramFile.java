@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.machine.process;
 
 import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.machine.ShortProgram;
 import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Decides which files may be run: only those that no one but root and this user can change. */
@@ -67,18 +67,9 @@ public final class ProgramFile {
 
   /** Runs a short command of the system. If the wait ends early, the command continues. */
   static boolean succeeds(List<String> command) {
-    try {
-      ProcessBuilder builder = new ProcessBuilder(command);
-      builder.environment().clear();
-      Process process =
-          builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
-      return process.waitFor(TOOL_SECONDS_MAX, TimeUnit.SECONDS) && process.exitValue() == 0;
-    } catch (IOException e) {
-      return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.environment().clear();
+    return ShortProgram.succeeds(builder, TOOL_SECONDS_MAX);
   }
 
   private static int ownUid() throws IOException {

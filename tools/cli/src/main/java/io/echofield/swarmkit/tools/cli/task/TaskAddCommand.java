@@ -172,9 +172,7 @@ public final class TaskAddCommand extends Subcommand {
       Paragraph.lines(
               "This reboots " + Table.printable(MessageCatalog.names(names)) + ", one at a time.")
           .forEach(globals.terminal().err()::println);
-      if (!Prompt.yes(globals, "Reboot " + DryRun.counted(names) + "?")) {
-        throw new Failure(Exit.DENIED, "nothing was changed", "");
-      }
+      Prompt.require(globals, "Reboot " + DryRun.counted(names) + "?");
     }
     return names.size() > 1;
   }
