@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.membership.keys.Secrets;
+import io.echofield.swarmkit.machine.StopHook;
 import io.echofield.swarmkit.tools.cli.UnansweredTasks.Request;
 import io.echofield.swarmkit.tools.show.JsonText;
 import java.nio.file.Path;

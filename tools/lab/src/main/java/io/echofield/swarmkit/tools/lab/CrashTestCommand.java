@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.tools.lab;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.machine.StopHook;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.Logging;
-import io.echofield.swarmkit.tools.cli.StopHook;
 import io.echofield.swarmkit.tools.cli.Terminal;
 import io.echofield.swarmkit.tools.crash.CrashReport;
 import io.echofield.swarmkit.tools.crash.CrashTest;

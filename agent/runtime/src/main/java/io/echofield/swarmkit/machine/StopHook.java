@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.tools.cli;
+package io.echofield.swarmkit.machine;
 
 /**
  * Runs an action if a signal ends the process while this hook is open. Close it before a command
