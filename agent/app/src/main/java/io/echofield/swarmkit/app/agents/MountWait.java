@@ -6,6 +6,7 @@ import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.folder.MachineIdentity;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.machine.StopHook;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
 import java.io.IOException;
@@ -67,8 +68,7 @@ public final class MountWait {
   /** Returns whether the disk is mounted in time. */
   private static boolean appears(FolderDisk disk) throws AgentException {
     // A signal that ends the process has to end the wait: the command waits for the start to end.
-    Thread end = new Thread(Thread.currentThread()::interrupt, "end-of-wait");
-    Runtime.getRuntime().addShutdownHook(end);
+    StopHook end = StopHook.of(Thread.currentThread()::interrupt);
     try {
       long begun = System.nanoTime();
       while (System.nanoTime() - begun < WAIT_NANOS) {
@@ -83,15 +83,7 @@ public final class MountWait {
       throw new AgentException(
           Exit.UNAVAILABLE, "stopped while it waited for its disk", "start it again", e);
     } finally {
-      forget(end);
-    }
-  }
-
-  private static void forget(Thread end) {
-    try {
-      Runtime.getRuntime().removeShutdownHook(end);
-    } catch (IllegalStateException e) {
-      // The process is ending.
+      end.close();
     }
   }
 
