@@ -29,13 +29,14 @@ class RemovedMachineIT {
       Path hold = Files.createFile(fleet.file("van-2", "hold"));
       String id = fleet.add("task add update-maps --all --batch 1");
       fleet.awaitStates(id, "done", "running", "waiting");
+      await(PATIENCE).until(fleet::runs, List.of(1, 1, 0)::equals);
 
       fleet.ask("swarm.remove", Map.of("node", "van-2"));
 
       assertThat(fleet.type("task show " + id + " --wait").exit()).isEqualTo(Exit.FAILED);
       assertThat(fleet.group(id).doc("task").text("reason")).isEqualTo("van-2 was removed");
       Files.delete(hold);
-      await(PATIENCE).until(fleet::runs, List.of(1, 1, 0)::equals);
+      assertThat(fleet.runs()).containsExactly(1, 1, 0);
 
       assertThat(fleet.type("task retry " + id).out()).startsWith("continued");
       fleet.awaitStates(id, "done", "removed", "done");
