@@ -1,7 +1,9 @@
 package io.echofield.swarmkit.core.id;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 
 /** A map that forgets its oldest entry when it gets too many. Not thread-safe. */
 public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
@@ -22,6 +24,14 @@ public final class BoundedMap<K, V> extends LinkedHashMap<K, V> {
   /** Returns a map that forgets the key that was read or written least recently. */
   public static <K, V> Map<K, V> lru(int entriesMax) {
     return new BoundedMap<>(entriesMax, true);
+  }
+
+  /**
+   * Returns a set that forgets the value that was added least recently. Adding a value again
+   * counts; asking for it does not.
+   */
+  public static <T> Set<T> recent(int valuesMax) {
+    return Collections.newSetFromMap(lru(valuesMax));
   }
 
   @Override

@@ -1,7 +1,8 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.sync.Recent;
+import java.util.Set;
 
 /**
  * Remembers recently published payloads, to recognise them when the broker returns them. Another
@@ -12,7 +13,7 @@ final class EchoFilter {
   static final int PAYLOADS_MAX = 1_024;
 
   // guarded by this; hash codes: a rare collision costs one frame, which peers resend
-  private final Recent<Integer> sent = new Recent<>(PAYLOADS_MAX);
+  private final Set<Integer> sent = BoundedMap.recent(PAYLOADS_MAX);
 
   synchronized void sent(Bytes payload) {
     sent.add(payload.hashCode());

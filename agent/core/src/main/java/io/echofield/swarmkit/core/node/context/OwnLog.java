@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.node.context;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -15,11 +16,11 @@ import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
-import io.echofield.swarmkit.core.sync.Recent;
 import io.echofield.swarmkit.core.time.HybridClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
@@ -54,7 +55,7 @@ public final class OwnLog {
   // from the log; empty if it is in doubt which entries this node wrote
   private Optional<Bytes> chain;
   // older signatures over the beginning of this chain
-  private final Recent<HeadSig> own = new Recent<>(OWN_MAX);
+  private final Set<HeadSig> own = BoundedMap.recent(OWN_MAX);
 
   OwnLog(NodeParts parts, Ledger ledger, Proofs proofs, HybridClock clock, Restored restored) {
     this.signer = parts.signer();

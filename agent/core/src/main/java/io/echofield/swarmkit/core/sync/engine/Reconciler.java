@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.sync.engine;
 
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.LiveIndex;
 import io.echofield.swarmkit.core.ledger.tree.FingerprintTree;
@@ -9,12 +10,12 @@ import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.Message.Ranges.Range;
 import io.echofield.swarmkit.core.sync.Message.Ranges.Space;
-import io.echofield.swarmkit.core.sync.Recent;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Reconciles one space with the peers on a link, by RANGES messages: starts when a beacon keeps
@@ -70,9 +71,9 @@ final class Reconciler implements MessageSender {
   private final LinkSession link;
   private final Space space;
   // while the link is up
-  private final Recent<Long> begun = new Recent<>(SPOKEN_MAX);
-  private final Recent<Long> joined = new Recent<>(SPOKEN_MAX);
-  private final Recent<Long> others = new Recent<>(OTHERS_MAX);
+  private final Set<Long> begun = BoundedMap.recent(SPOKEN_MAX);
+  private final Set<Long> joined = BoundedMap.recent(SPOKEN_MAX);
+  private final Set<Long> others = BoundedMap.recent(OTHERS_MAX);
   private Optional<Differing> differing = Optional.empty();
   private long openMono = NEVER;
   private long openMonoMax = NEVER;

@@ -1,12 +1,13 @@
 package io.echofield.swarmkit.tools.sim.air;
 
-import io.echofield.swarmkit.core.sync.Recent;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * A Meshtastic radio of the role CLIENT. It listens before it sends, and relays each new packet
@@ -38,7 +39,7 @@ final class Radio {
   private final VirtualNode node;
 
   private final Deque<Packet> queue = new ArrayDeque<>();
-  private final Recent<Long> seen = new Recent<>(SEEN_MAX);
+  private final Set<Long> seen = BoundedMap.recent(SEEN_MAX);
   private final BusyTime sent = new BusyTime(HOUR_MILLIS);
   private boolean waiting;
 
