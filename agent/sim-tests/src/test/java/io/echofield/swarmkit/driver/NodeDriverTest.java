@@ -559,7 +559,7 @@ class NodeDriverTest {
             new NodeId("driver"),
             60_000,
             60_000,
-            new SyncSettings(1_000, 60_000),
+            new SyncSettings(1_000, 60_000, false, false),
             List.of(),
             List.of(),
             List.of(),

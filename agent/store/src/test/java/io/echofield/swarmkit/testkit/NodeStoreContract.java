@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
+import io.echofield.swarmkit.core.ledger.StoredFloor;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
@@ -42,7 +43,8 @@ public abstract class NodeStoreContract {
           List.of(),
           Map.of(),
           0,
-          HealingState.NOTHING);
+          HealingState.NOTHING,
+          StoredFloor.NONE);
 
   public static final SwarmHash HASH =
       new SwarmHash(new SwarmId(Bytes.copyOf(new byte[SwarmId.BYTES])));

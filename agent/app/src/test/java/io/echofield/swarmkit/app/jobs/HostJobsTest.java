@@ -79,18 +79,18 @@ class HostJobsTest {
                   } while (!results.get(results.size() - 1).complete());
                   return fresh;
                 },
-                fresh -> hasBegun.get() && results.get(0).readings().contains(FLOW));
+                fresh -> hasBegun.get() && results.get(0).findings().readings().contains(FLOW));
     assertThat(results).hasSize(2);
     assertThat(results.get(0).faults()).isEmpty();
     Event.CheckFinished first = results.get(1);
-    assertThat(first.readings())
+    assertThat(first.findings().readings())
         .containsExactly(new Reading("a_share_check_failed", 1_000, HealthState.DEGRADED), FLOW);
     assertThat(first.faults())
         .containsExactly("check a-share: did not end in time, and may still run");
     assertThat(first.findings().reasons())
         .containsEntry("a_share_check_failed", "did not end in time, and may still run");
     Event.CheckFinished second = cycleWithFlow(jobs);
-    assertThat(second.readings()).isEqualTo(first.readings());
+    assertThat(second.findings().readings()).isEqualTo(first.findings().readings());
     assertThat(second.faults())
         .singleElement()
         .asString()
@@ -116,7 +116,7 @@ class HostJobsTest {
             limit);
     for (int cycle = 0; cycle < 3; cycle++) {
       Event.CheckFinished end = cycleWithFlow(jobs);
-      assertThat(end.readings()).containsExactly(FLOW);
+      assertThat(end.findings().readings()).containsExactly(FLOW);
       assertThat(end.faults()).isEmpty();
       assertThat(end.late()).isFalse();
       assertThat(end.complete()).isFalse();
@@ -124,7 +124,7 @@ class HostJobsTest {
     freed.countDown();
     Event.CheckFinished late = (Event.CheckFinished) end();
     assertThat(late.fresh().readings()).containsExactly(new Reading("slow", 7_000, HealthState.OK));
-    assertThat(late.readings()).hasSize(2);
+    assertThat(late.findings().readings()).hasSize(2);
     assertThat(late.late()).isTrue();
     assertThat(late.complete()).isTrue();
     jobs.stop(0);
@@ -141,7 +141,7 @@ class HostJobsTest {
     HealthCheck broken = deadline -> null;
     HostJobs jobs = jobs(Map.of(name, broken), Map.of(), AMPLE_MILLIS);
     jobs.start(new Job.RunChecks(), ended::add);
-    assertThat(((Event.CheckFinished) end()).readings())
+    assertThat(((Event.CheckFinished) end()).findings().readings())
         .containsExactly(new Reading(reading, 1_000, HealthState.DEGRADED));
     jobs.stop(0);
   }

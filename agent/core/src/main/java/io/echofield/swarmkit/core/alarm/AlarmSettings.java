@@ -18,11 +18,7 @@ public record AlarmSettings(long silentAfterMillis, boolean expectsShutdowns, lo
   public static final long SETTLE_MILLIS = 60_000;
 
   /** Ten minutes, and only planned shutdowns are expected. */
-  public static final AlarmSettings USUAL = new AlarmSettings(600_000, false);
-
-  public AlarmSettings(long silentAfterMillis, boolean expectsShutdowns) {
-    this(silentAfterMillis, expectsShutdowns, SETTLE_MILLIS);
-  }
+  public static final AlarmSettings USUAL = new AlarmSettings(600_000, false, SETTLE_MILLIS);
 
   /** Whether a machine has shut down and is expected back, although nobody has said when. */
   public boolean expectsBack(PeerView view) {

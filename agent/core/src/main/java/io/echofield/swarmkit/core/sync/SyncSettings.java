@@ -17,12 +17,4 @@ public record SyncSettings(
       throw new IllegalArgumentException("beacon interval must be >= 0.1 s and max age >= 1 s");
     }
   }
-
-  public SyncSettings(long beaconMillis, long healthMaxAgeMillis, boolean liveOnly) {
-    this(beaconMillis, healthMaxAgeMillis, liveOnly, false);
-  }
-
-  public SyncSettings(long beaconMillis, long healthMaxAgeMillis) {
-    this(beaconMillis, healthMaxAgeMillis, false);
-  }
 }

@@ -288,7 +288,9 @@ class AlarmWatchTest {
 
   @Test
   void aSenderThatExpectsShutdownsReportsNone() {
-    watch = new AlarmWatch(new AlarmSettings(10 * MINUTE, true), List.of());
+    watch =
+        new AlarmWatch(
+            new AlarmSettings(10 * MINUTE, true, AlarmSettings.SETTLE_MILLIS), List.of());
     terminate(List.of(mast));
     run(60);
 

@@ -287,7 +287,13 @@ final class VirtualProcess {
       later(node.remedyMillis, () -> endRemedy(end));
     } else if (job instanceof Job.RunChecks) {
       Findings found = node.machine.look();
-      later(1, () -> apply(now -> new Event.CheckFinished(now, found, List.of())));
+      later(
+          1,
+          () ->
+              apply(
+                  now ->
+                      new Event.CheckFinished(
+                          now, found, found, List.of(), false, now.monoMillis(), true)));
     }
   }
 

@@ -184,7 +184,9 @@ public final class AlarmSchedule {
       left = false;
       stations.forEach(each -> each.saidGoodbye.remove(this));
       startedMillis = swarm.nowMillis();
-      watch = new AlarmWatch(new AlarmSettings(SILENT_AFTER_MILLIS, false), kept);
+      watch =
+          new AlarmWatch(
+              new AlarmSettings(SILENT_AFTER_MILLIS, false, AlarmSettings.SETTLE_MILLIS), kept);
     }
 
     void crash() {

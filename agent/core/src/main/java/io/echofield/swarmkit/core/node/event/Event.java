@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.core.node.event;
 
 import io.echofield.swarmkit.core.health.Findings;
-import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.Usage;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -215,19 +214,6 @@ public sealed interface Event {
       implements Event {
     public CheckFinished {
       faults = List.copyOf(faults);
-    }
-
-    /** A cycle in which all checks returned. */
-    public CheckFinished(Now now, Findings findings, List<String> faults) {
-      this(now, findings, findings, faults, false, now.monoMillis(), true);
-    }
-
-    public CheckFinished(Now now, List<Reading> readings, List<String> faults) {
-      this(now, Findings.of(readings), faults);
-    }
-
-    public List<Reading> readings() {
-      return findings.readings();
     }
 
     @Override

@@ -41,19 +41,6 @@ public record Restored(
     counters = Collections.unmodifiableMap(copy);
   }
 
-  /** Creates the state of a store without a floor. */
-  public Restored(
-      List<LogState> logs,
-      LiveDigest live,
-      List<TaskKey> due,
-      SortedMap<LinkName, Long> cursors,
-      List<Peer> peers,
-      Map<Write.Counter.Name, Long> counters,
-      long arrivals,
-      HealingState healing) {
-    this(logs, live, due, cursors, peers, counters, arrivals, healing, StoredFloor.NONE);
-  }
-
   /** Returns a copy with the cursors of these links only. */
   public Restored withLinks(Predicate<LinkName> kept) {
     SortedMap<LinkName, Long> some = new TreeMap<>(cursors);

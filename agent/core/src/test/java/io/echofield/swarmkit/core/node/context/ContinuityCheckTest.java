@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.heal.HealingState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
+import io.echofield.swarmkit.core.ledger.StoredFloor;
 import io.echofield.swarmkit.core.node.event.Continuity;
 import io.echofield.swarmkit.core.node.event.ContinuityFound;
 import io.echofield.swarmkit.core.node.event.Restored;
@@ -80,6 +81,7 @@ class ContinuityCheckTest {
         List.of(),
         counters,
         0,
-        HealingState.NOTHING);
+        HealingState.NOTHING,
+        StoredFloor.NONE);
   }
 }

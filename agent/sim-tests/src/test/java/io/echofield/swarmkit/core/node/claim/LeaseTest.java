@@ -358,7 +358,7 @@ class LeaseTest {
   @Test
   @Shows("C-5")
   void aLeaseLastsForFourBeaconsOrMore() {
-    SyncSettings sync = new SyncSettings(15_000, 60_000);
+    SyncSettings sync = new SyncSettings(15_000, 60_000, false, false);
     assertThatThrownBy(() -> settings(sync, 59_999)).hasMessageContaining("1 min or more");
     assertThat(settings(sync, 60_000).leaseMillis()).isEqualTo(60_000);
     assertThat(NodeSettings.usualLeaseMillis(10_000)).isEqualTo(60_000);

@@ -71,7 +71,7 @@ public final class LinkSessions {
             new HeadsIndex(self.author(), ledger),
             frames,
             new SplittableRandom(1),
-            new SyncSettings(15_000, 60_000),
+            new SyncSettings(15_000, 60_000, false, false),
             new Mute(),
             new Sessions(1, new Mute()),
             new ConfirmedEntries());

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.sync.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -113,9 +114,10 @@ class RadioTimesTest {
         new Tamper() {
           @Override
           public Event event(VirtualNode any, Event event) {
+            Findings found = Findings.of(List.of(new Reading("load1", 420, health)));
             return event instanceof Event.CheckFinished checked
                 ? new Event.CheckFinished(
-                    checked.now(), List.of(new Reading("load1", 420, health)), List.of())
+                    checked.now(), found, found, List.of(), false, checked.now().monoMillis(), true)
                 : event;
           }
         });
