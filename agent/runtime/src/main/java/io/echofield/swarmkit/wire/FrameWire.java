@@ -31,9 +31,6 @@ public final class FrameWire implements FrameCodec {
    */
   static final int OVERHEAD_BYTES = 44;
 
-  /** Version 2, sender 8, MAC 9. */
-  private static final int EMPTY_FRAME_BYTES = 19;
-
   /**
    * Version 2, sender 8, body tag and length 3, ID 9, total 3, offset 3, tag and length of the
    * bytes 3, MAC 9: the most bytes beside a fragment.
@@ -242,12 +239,6 @@ public final class FrameWire implements FrameCodec {
   @Override
   public int rangeBytes(Bytes before, Message.Ranges.Range range) {
     return RangesWire.rangeBytes(before, range);
-  }
-
-  @Override
-  public int rangesBytes(Message.Ranges ranges) {
-    int body = RangesWire.toProto(ranges).getSerializedSize();
-    return EMPTY_FRAME_BYTES + fieldBytes(body) + extraBytes();
   }
 
   @Override

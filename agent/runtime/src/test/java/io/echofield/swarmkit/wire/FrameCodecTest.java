@@ -141,7 +141,7 @@ final class FrameCodecTest {
         bound += codec.rangeBytes(before, range);
         before = range.upper();
       }
-      assertThat(size(ranges)).isEqualTo(codec.rangesBytes(ranges)).isLessThanOrEqualTo(bound);
+      assertThat(size(ranges)).isLessThanOrEqualTo(bound);
       assertThat(bound - size(ranges))
           .as("the bound is close")
           .isLessThanOrEqualTo(codec.rangesOverheadBytes() - 20 + ranges.ranges().size());

@@ -44,9 +44,7 @@ public interface FrameCodec {
    * Returns the sender that a refused frame names. Without a MAC that fits, anybody may have
    * written it.
    */
-  default Optional<Author> claimedSender(Bytes frame) {
-    return Optional.empty();
-  }
+  Optional<Author> claimedSender(Bytes frame);
 
   /**
    * Returns a codec that compresses entries where that is shorter, if this one can. Compressed
@@ -65,9 +63,7 @@ public interface FrameCodec {
   int entryBytes(int canonicalBytes);
 
   /** The same for a DELTA frame alone, which has entries without their headers: a closer bound. */
-  default int deltaEntryBytes(int canonicalBytes) {
-    return entryBytes(canonicalBytes);
-  }
+  int deltaEntryBytes(int canonicalBytes);
 
   /**
    * Returns how many of these entries fit one DELTA frame, from the first one on; always at least
@@ -98,9 +94,6 @@ public interface FrameCodec {
    * @param range the added range, with a bound above {@code before}
    */
   int rangeBytes(Bytes before, Message.Ranges.Range range);
-
-  /** Returns the exact size of the unsigned frame with this message, without encoding it. */
-  int rangesBytes(Message.Ranges ranges);
 
   /** Returns an upper bound for the bytes of a FRAG frame beside its fragment. */
   int fragOverheadBytes();

@@ -37,10 +37,6 @@ public record HybridTime(long bits) implements Comparable<HybridTime> {
     return BASE_MILLIS + (bits >>> 16) * 1_000L;
   }
 
-  public int counter() {
-    return (int) (bits & 0xffff);
-  }
-
   /** Returns the next greater time; the greatest one is its own successor. */
   public HybridTime next() {
     return bits == BITS_MAX ? this : new HybridTime(bits + 1);

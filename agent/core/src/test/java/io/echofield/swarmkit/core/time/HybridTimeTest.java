@@ -35,7 +35,7 @@ class HybridTimeTest {
   void wallTimesAreSecondsSince2020AndClampedToTheRange(long wallMillis, long seconds) {
     HybridTime time = HybridTime.ofWall(wallMillis);
     assertThat(time.bits() >>> 16).isEqualTo(seconds);
-    assertThat(time.counter()).isZero();
+    assertThat(time.bits() & 0xffff).isZero();
     assertThat(time.wallMillis()).isEqualTo(HybridTime.BASE_MILLIS + seconds * 1_000);
   }
 

@@ -119,11 +119,6 @@ public final class DecodingBy implements FrameCodec {
   }
 
   @Override
-  public int rangesBytes(Message.Ranges ranges) {
-    return codec.rangesBytes(ranges);
-  }
-
-  @Override
   public int fragOverheadBytes() {
     return codec.fragOverheadBytes();
   }

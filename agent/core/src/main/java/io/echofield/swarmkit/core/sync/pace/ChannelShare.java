@@ -49,11 +49,6 @@ public final class ChannelShare {
     return new ChannelShare(0L, 0, 0);
   }
 
-  /** Returns whether a frame of so many bytes may be sent now. */
-  public boolean allows(int bytes, long nowMono) {
-    return whenAllowed(bytes, nowMono) <= nowMono;
-  }
-
   /**
    * Returns when a frame of so many bytes may be sent if none goes before: {@code nowMono} or
    * later.

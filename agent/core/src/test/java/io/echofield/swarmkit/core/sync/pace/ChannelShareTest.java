@@ -34,9 +34,9 @@ class ChannelShareTest {
       now += random.nextInt(4) == 0 ? random.nextInt(5_000) : 0;
       int bytes = 1 + random.nextInt(300);
       long when = share.whenAllowed(bytes, now);
-      assertThat(share.allows(bytes, now)).isEqualTo(when == now);
-      assertThat(when == now || !share.allows(bytes, when - 1)).as("as soon as possible").isTrue();
-      assertThat(share.allows(bytes, when)).isTrue();
+      assertThat(allows(share, bytes, now)).isEqualTo(when == now);
+      assertThat(when == now || !allows(share, bytes, when - 1)).as("as soon as possible").isTrue();
+      assertThat(allows(share, bytes, when)).isTrue();
       now = when;
       share.take(bytes, now);
       all.add(new Sent(now, bytes));
@@ -76,9 +76,9 @@ class ChannelShareTest {
     ChannelShare share = new ChannelShare(1, 10, 0);
     share.take(10, 0);
     for (long now = 0; now < 1_000; now++) {
-      assertThat(share.allows(1, now)).isFalse();
+      assertThat(allows(share, 1, now)).isFalse();
     }
-    assertThat(share.allows(1, 1_000)).isTrue();
+    assertThat(allows(share, 1, 1_000)).isTrue();
   }
 
   @Test
@@ -92,7 +92,7 @@ class ChannelShareTest {
   @Test
   void theLargestNumbersDoNotOverflow() {
     ChannelShare share = new ChannelShare(Integer.MAX_VALUE, Integer.MAX_VALUE, Long.MIN_VALUE / 2);
-    assertThat(share.allows(Integer.MAX_VALUE, Long.MAX_VALUE / 2)).isTrue();
+    assertThat(allows(share, Integer.MAX_VALUE, Long.MAX_VALUE / 2)).isTrue();
     share.take(Integer.MAX_VALUE, Long.MAX_VALUE / 2);
     assertThat(share.whenAllowed(Integer.MAX_VALUE, Long.MAX_VALUE / 2))
         .isEqualTo(Long.MAX_VALUE / 2 + 1_000);
@@ -103,7 +103,7 @@ class ChannelShareTest {
     ChannelShare share = ChannelShare.unlimited();
     for (long now = 7; now < 100; now++) {
       assertThat(share.whenAllowed(Integer.MAX_VALUE, now)).isEqualTo(now);
-      assertThat(share.allows(Integer.MAX_VALUE, now)).isTrue();
+      assertThat(allows(share, Integer.MAX_VALUE, now)).isTrue();
       share.take(Integer.MAX_VALUE, now);
     }
   }
@@ -114,5 +114,9 @@ class ChannelShareTest {
     assertThatThrownBy(() -> new ChannelShare(rate, burst, 0))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(rate + " bytes per second and " + burst);
+  }
+
+  private static boolean allows(ChannelShare share, int bytes, long nowMono) {
+    return share.whenAllowed(bytes, nowMono) <= nowMono;
   }
 }
