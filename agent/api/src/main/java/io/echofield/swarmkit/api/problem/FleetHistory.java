@@ -5,7 +5,6 @@ import io.echofield.swarmkit.core.alarm.AlertedMachine;
 import io.echofield.swarmkit.core.alarm.LastLinks;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Author;
@@ -103,8 +102,7 @@ public final class FleetHistory {
       boolean isNews = view.peer().filter(p -> p.heardWallMillis() > startedMillis).isPresent();
       boolean isThere = view.state().isThere();
       if (isThere) {
-        view.peer()
-            .flatMap(Peer::report)
+        view.report()
             .ifPresent(report -> seen.add(readings(key, report, heard.contains(key), nowMillis)));
       }
       Spell now =

@@ -75,14 +75,11 @@ final class HealthProblems {
     }
     own.ifPresent(found::add);
     for (PeerView view : peers) {
-      Optional<HealthReport> report = view.peer().flatMap(Peer::report);
+      Optional<HealthReport> report = view.report();
       if (view.state().isThere() && report.isPresent()) {
         Problem.Machine machine = snapshot.machine(view);
         unwell(machine, report.get(), view.reportedWallMillis()).ifPresent(found::add);
-        report
-            .get()
-            .readings()
-            .forEach(reading -> pause(machine, view, reading).ifPresent(found::add));
+        view.readings().forEach(reading -> pause(machine, view, reading).ifPresent(found::add));
       } else if (report.filter(last -> last.state() == HealthState.CRITICAL).isPresent()
           && isVisited(view)) {
         long reported = view.reportedWallMillis();

@@ -6,7 +6,6 @@ import io.echofield.swarmkit.core.alarm.Acknowledgement;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.alarm.AlertedMachine;
 import io.echofield.swarmkit.core.health.HealthState;
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -82,8 +81,7 @@ public record NodeSnapshot(
         .filter(node::reportsAfterChange)
         .filter(
             view ->
-                view.peer()
-                    .flatMap(Peer::report)
+                view.report()
                     .filter(
                         report -> !HexFormat.of().toHexDigits(report.ledgerPrefix()).equals(own))
                     .isPresent())

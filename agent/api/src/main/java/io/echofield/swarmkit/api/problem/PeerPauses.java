@@ -3,11 +3,9 @@ package io.echofield.swarmkit.api.problem;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.alarm.Announcement;
 import io.echofield.swarmkit.core.health.HealthReport;
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.text.Reason;
-import java.util.List;
 import java.util.Optional;
 
 /** Reads the pauses of peers from their reports and announcements. Called on the node's thread. */
@@ -17,9 +15,8 @@ public record PeerPauses(AlarmIndex alarmIndex) {
 
   /** Returns the pause of a whole machine, during which it starts no task. */
   public Optional<Reason> ofMachine(PeerView view) {
-    return view.peer().flatMap(Peer::report).map(HealthReport::readings).orElse(List.of()).stream()
-        .filter(reading -> reading.name().equals(HealthReport.PAUSE))
-        .findFirst()
+    return view.report()
+        .flatMap(report -> report.reading(HealthReport.PAUSE))
         .flatMap(reading -> of(view, reading));
   }
 

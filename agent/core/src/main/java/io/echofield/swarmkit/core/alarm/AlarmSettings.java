@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.core.alarm;
 
 import io.echofield.swarmkit.core.health.HealthReport;
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 
 /**
@@ -23,8 +22,7 @@ public record AlarmSettings(long silentAfterMillis, boolean expectsShutdowns, lo
   /** Whether a machine has shut down and is expected back, although nobody has said when. */
   public boolean expectsBack(PeerView view) {
     return !expectsShutdowns
-        && view.peer()
-            .flatMap(Peer::report)
+        && view.report()
             .filter(HealthReport::isUnplannedStop)
             // A pause without an end covers what people do to the machine meanwhile.
             .filter(last -> last.pauseEndMillis().orElse(0) != Long.MAX_VALUE)

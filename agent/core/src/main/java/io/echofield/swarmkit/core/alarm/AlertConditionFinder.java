@@ -109,8 +109,7 @@ final class AlertConditionFinder {
       Now now) {
     boolean due =
         fault.fineMono().isEmpty()
-            && view.peer()
-                .flatMap(Peer::report)
+            && view.report()
                 .filter(
                     report ->
                         DueRepairs.covers(

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.core.alarm;
 
 import io.echofield.swarmkit.core.health.HealthState;
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
@@ -137,8 +136,7 @@ final class CriticalReadings {
   private static SortedMap<String, Reading> critical(PeerView view) {
     SortedMap<String, Reading> critical = new TreeMap<>();
     if (view.state() == PeerState.CRITICAL) {
-      view.peer().flatMap(Peer::report).stream()
-          .flatMap(report -> report.readings().stream())
+      view.readings().stream()
           .filter(reading -> reading.state() == HealthState.CRITICAL)
           .forEach(reading -> critical.put(reading.name(), reading));
       if (critical.isEmpty()) {

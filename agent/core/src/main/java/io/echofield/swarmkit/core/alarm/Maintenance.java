@@ -1,11 +1,7 @@
 package io.echofield.swarmkit.core.alarm;
 
 import io.echofield.swarmkit.core.health.HealthReport;
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
-import io.echofield.swarmkit.core.health.Reading;
-import java.util.List;
-import java.util.Optional;
 
 /** Reads from a machine's health report whether it is in maintenance. Pure. */
 public final class Maintenance {
@@ -16,24 +12,17 @@ public final class Maintenance {
 
   private Maintenance() {}
 
-  /** Returns the pause of the whole machine: minutes left at the time of the report. */
-  private static Optional<Reading> pause(HealthReport report) {
-    return report.readings().stream().filter(each -> each.name().equals(PAUSE)).findFirst();
-  }
-
   /** Whether a service of the machine is paused, so that its failure does not show. */
   static boolean hidesFault(PeerView view) {
-    return view.peer().flatMap(Peer::report).map(HealthReport::readings).orElse(List.of()).stream()
-        .anyMatch(each -> each.name().endsWith("_" + PAUSE));
+    return view.readings().stream().anyMatch(each -> each.name().endsWith("_" + PAUSE));
   }
 
   /**
    * Returns when a machine's pause ends, by this node's wall clock; 0: it has no pause or no end.
    */
   public static long endMillis(PeerView view) {
-    return view.peer()
-        .flatMap(Peer::report)
-        .flatMap(Maintenance::pause)
+    return view.report()
+        .flatMap(report -> report.reading(PAUSE))
         .filter(pause -> pause.milli() > 0)
         .map(pause -> view.reportedWallMillis() + pause.milli() / 1_000 * MINUTE_MILLIS)
         .orElse(0L);

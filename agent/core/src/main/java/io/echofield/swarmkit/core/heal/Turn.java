@@ -25,10 +25,9 @@ public enum Turn {
 
   /** Returns what a report announces. */
   public static Turn of(HealthReport report) {
-    return report.readings().stream()
-        .filter(reading -> reading.name().equals(READING))
+    return report
+        .reading(READING)
         .map(reading -> reading.milli() >= 2_000 ? ACTS : WANTS)
-        .findFirst()
         .orElse(NONE);
   }
 }

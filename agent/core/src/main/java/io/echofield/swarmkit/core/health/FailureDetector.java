@@ -2,7 +2,6 @@ package io.echofield.swarmkit.core.health;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.time.Spans;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -161,13 +160,7 @@ final class FailureDetector {
 
   /** Names the worst readings. */
   private static String reason(HealthReport report) {
-    List<String> worst =
-        report.readings().stream()
-            .filter(reading -> reading.state() != HealthState.OK)
-            .sorted(Comparator.comparing(Reading::state).reversed())
-            .limit(READINGS_MAX)
-            .map(ReadingText::of)
-            .toList();
+    List<String> worst = report.worst(READINGS_MAX).map(ReadingText::of).toList();
     return worst.isEmpty() ? "by its own report" : String.join(", ", worst);
   }
 }

@@ -123,17 +123,29 @@ public record HealthReport(
 
   /** Returns a copy for small frames, with only the worst readings and those that are marks. */
   public HealthReport brief() {
-    Stream<Reading> worst =
-        readings.stream()
-            .filter(reading -> reading.state() != HealthState.OK)
-            .sorted(Comparator.comparing(Reading::state).reversed())
-            .limit(BRIEF_READINGS_MAX);
+
     return with(
-        Stream.concat(worst, readings.stream().filter(HealthReport::isMark)).distinct().toList());
+        Stream.concat(worst(BRIEF_READINGS_MAX), readings.stream().filter(HealthReport::isMark))
+            .distinct()
+            .toList());
   }
 
-  private Optional<Reading> pause() {
-    return readings.stream().filter(reading -> reading.name().equals(PAUSE)).findFirst();
+  /** Returns some of the readings that are not well, the worst first. */
+  Stream<Reading> worst(int max) {
+    return readings.stream()
+        .filter(reading -> reading.state() != HealthState.OK)
+        .sorted(Comparator.comparing(Reading::state).reversed())
+        .limit(max);
+  }
+
+  /** Returns the reading with this name. */
+  public Optional<Reading> reading(String name) {
+    for (Reading reading : readings) {
+      if (reading.name().equals(name)) {
+        return Optional.of(reading);
+      }
+    }
+    return Optional.empty();
   }
 
   /**
@@ -141,7 +153,7 @@ public record HealthReport(
    * greatest number if it has no end.
    */
   public OptionalLong pauseEndMillis() {
-    return pause()
+    return reading(PAUSE)
         .map(
             left ->
                 OptionalLong.of(

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.health;
 
 import io.echofield.swarmkit.core.id.Author;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -50,5 +51,15 @@ public record PeerView(
   public PeerView since(long wallMillis) {
     return new PeerView(
         label, state, reason, wallMillis, author, peer, via, fed, reportedWallMillis);
+  }
+
+  /** Returns the newest health report of the peer. */
+  public Optional<HealthReport> report() {
+    return peer.flatMap(Peer::report);
+  }
+
+  /** Returns the readings of that report; none without one. */
+  public List<Reading> readings() {
+    return report().map(HealthReport::readings).orElse(List.of());
   }
 }

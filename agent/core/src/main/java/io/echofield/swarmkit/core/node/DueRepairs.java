@@ -36,7 +36,7 @@ public final class DueRepairs {
   public static boolean covers(HealthReport report, Reading reading, long ageMillis) {
     return ageMillis < RepairUnderWay.PATIENCE_MILLIS
         && reading.state() == report.state()
-        && report.readings().stream().anyMatch(each -> each.name().equals(READING));
+        && report.reading(READING).isPresent();
   }
 
   /** Returns {@link #READING} if a rule soon repairs each of the worst readings; else nothing. */

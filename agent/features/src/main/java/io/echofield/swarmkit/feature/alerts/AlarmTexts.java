@@ -325,10 +325,9 @@ final class AlarmTexts {
   }
 
   private static String battery(AlertedMachine machine, String words) {
-    return machine.report().stream()
-        .flatMap(report -> report.readings().stream())
-        .filter(reading -> reading.name().equals("battery_pct"))
-        .findFirst()
+    return machine
+        .report()
+        .flatMap(report -> report.reading("battery_pct"))
         .map(reading -> words + Math.round(reading.milli() / 1_000.0) + " %")
         .orElse("");
   }
