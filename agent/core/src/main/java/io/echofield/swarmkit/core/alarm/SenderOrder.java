@@ -6,7 +6,6 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -45,8 +44,7 @@ final class SenderOrder {
     long wait = 0;
     for (Author sender : alarmIndex.senders()) {
       if (!sender.equals(node.self()) && byRank.compare(sender, node.self()) < 0) {
-        Optional<PeerView> view =
-            node.board().view(sender, nowWallMillis).filter(each -> each.state().isThere());
+        Optional<PeerView> view = node.board().viewIfThere(sender, nowWallMillis);
         wait += view.map(each -> links.byRadio(each) ? TURN_RADIO_MILLIS : TURN_MILLIS).orElse(0L);
       }
     }
@@ -55,15 +53,9 @@ final class SenderOrder {
 
   /** Whether another node that can send alerts is reachable. */
   boolean hasOthers(SwarmNode node, long nowWallMillis) {
-    List<Author> senders = alarmIndex.senders();
-    return senders.stream()
+    return alarmIndex.senders().stream()
         .filter(sender -> !sender.equals(node.self()))
-        .anyMatch(
-            sender ->
-                node.board()
-                    .view(sender, nowWallMillis)
-                    .filter(view -> view.state().isThere())
-                    .isPresent());
+        .anyMatch(sender -> node.board().viewIfThere(sender, nowWallMillis).isPresent());
   }
 
   private static Bytes incident(AlertedMachine machine) {

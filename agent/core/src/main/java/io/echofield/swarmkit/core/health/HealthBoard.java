@@ -445,6 +445,11 @@ public final class HealthBoard {
                     : unheard.view(author, nowWallMillis));
   }
 
+  /** Returns the view of a peer, unless it is missing or unknown. */
+  public Optional<PeerView> viewIfThere(Author author, long nowWallMillis) {
+    return view(author, nowWallMillis).filter(view -> view.state().isThere());
+  }
+
   /**
    * Returns all peers, and the members and expected nodes that never sent anything, in the order of
    * labels.

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.health.HealthReport;
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.id.Author;
@@ -209,10 +208,6 @@ public final class BlockingJobs {
   private Optional<HealthReport> report(Author machine) {
     return machine.equals(node.self())
         ? node.report()
-        : node.board()
-            .view(machine, nowMillis)
-            .filter(view -> view.state().isThere())
-            .flatMap(PeerView::peer)
-            .flatMap(Peer::report);
+        : node.board().viewIfThere(machine, nowMillis).flatMap(PeerView::report);
   }
 }

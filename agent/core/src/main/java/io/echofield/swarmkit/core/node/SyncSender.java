@@ -81,11 +81,7 @@ final class SyncSender implements SyncHost {
 
   @Override
   public boolean isSound(Author peer) {
-    return core.node
-        .board
-        .view(peer, core.node.now.wallMillis())
-        .filter(view -> view.state().isThere())
-        .isPresent();
+    return core.node.board.viewIfThere(peer, core.node.now.wallMillis()).isPresent();
   }
 
   @Override
