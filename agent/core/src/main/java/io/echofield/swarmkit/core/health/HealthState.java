@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.core.health;
 
+import java.util.Locale;
+
 /** The state that a node reports of itself, best first. {@code OFFLINE}: it was shut down. */
 public enum HealthState {
   OK,
@@ -13,11 +15,6 @@ public enum HealthState {
 
   /** The word used in JSON and tables. */
   public String word() {
-    return switch (this) {
-      case OK -> "ok";
-      case DEGRADED -> "degraded";
-      case CRITICAL -> "critical";
-      case OFFLINE -> "offline";
-    };
+    return name().toLowerCase(Locale.ROOT);
   }
 }

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.core.health;
 
+import java.util.Locale;
+
 /** How this node sees another one. The first three repeat the state that the peer reports. */
 public enum PeerState {
   OK,
@@ -19,14 +21,7 @@ public enum PeerState {
 
   /** The word used in JSON and tables. */
   public String word() {
-    return switch (this) {
-      case OK -> "ok";
-      case DEGRADED -> "degraded";
-      case CRITICAL -> "critical";
-      case OFFLINE -> "offline";
-      case SUSPECT -> "suspect";
-      case SILENT -> "silent";
-    };
+    return name().toLowerCase(Locale.ROOT);
   }
 
   static PeerState of(HealthState reported) {
