@@ -1,9 +1,12 @@
 package io.echofield.swarmkit.core.ledger;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
  * The entries and head signatures that this node holds of one log.
@@ -32,6 +35,13 @@ public record LogState(
 
   public static LogState empty(LogId log) {
     return new LogState(log, SeqRanges.NONE, 0, IdSum.ZERO, Optional.empty());
+  }
+
+  /** Returns the logs of one author among all those of a ledger, in the order of their IDs. */
+  public static List<LogState> of(Author author, SortedMap<LogId, LogState> all) {
+    return all.tailMap(new LogId(author, 0)).values().stream()
+        .takeWhile(state -> state.log.author().equals(author))
+        .toList();
   }
 
   public long maxSeq() {

@@ -17,7 +17,7 @@ public final class RemovalCut {
   /** Returns the revokes that keep what this node has of the member, up to the first gap. */
   public static List<Revoke> now(Ledger ledger, Author member) {
     List<Head> unsigned = new ArrayList<>();
-    for (LogState log : logsOf(ledger, member)) {
+    for (LogState log : LogState.of(member, ledger.logs())) {
       long end = log.held().runAfter(log.provenSeq(), log.maxSeq());
       if (end > log.provenSeq()) {
         unsigned.add(new Head(log.log().epoch(), end, NO_CHAIN));
@@ -30,7 +30,7 @@ public final class RemovalCut {
   public static List<Revoke> open(Ledger ledger, Author member) {
     // Released nodes need a head for each log.
     List<Head> heads = new ArrayList<>(List.of(open(0)));
-    logsOf(ledger, member).forEach(log -> heads.add(open(log.log().epoch())));
+    LogState.of(member, ledger.logs()).forEach(log -> heads.add(open(log.log().epoch())));
     return with(new Revoke(member, ledger.headsOf(member)), heads);
   }
 
@@ -48,7 +48,7 @@ public final class RemovalCut {
     List<Revoke> revokes = new ArrayList<>();
     for (Author member : roster.revoked().keySet()) {
       if (roster.lost(member).isPresent()) {
-        for (LogState log : logsOf(ledger, member)) {
+        for (LogState log : LogState.of(member, ledger.logs())) {
           Head head = open(log.log().epoch());
           if (!roster.revoked().get(member).contains(head)) {
             revokes.add(new Revoke(member, List.of(head)));
@@ -62,12 +62,6 @@ public final class RemovalCut {
   /** Whether a head accepts its whole log. */
   public static boolean isOpen(Head head) {
     return head.seq() == Entry.SEQ_MAX;
-  }
-
-  private static List<LogState> logsOf(Ledger ledger, Author member) {
-    return ledger.logs().values().stream()
-        .filter(log -> log.log().author().equals(member))
-        .toList();
   }
 
   private static List<Revoke> with(Revoke signed, List<Head> more) {

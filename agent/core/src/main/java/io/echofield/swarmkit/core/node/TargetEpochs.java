@@ -5,8 +5,8 @@ import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.time.HybridTime;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -21,13 +21,9 @@ final class TargetEpochs {
 
   /** Returns the newest such epoch if there are several; 0 if none is known. */
   static int newest(Ledger ledger, Author author) {
-    List<LogId> logs = new ArrayList<>();
+    List<LogId> logs = LogState.of(author, ledger.logs()).stream().map(LogState::log).toList();
     SortedSet<Integer> earlier = new TreeSet<>();
-    for (LogId log : ledger.logs().tailMap(new LogId(author, 0)).keySet()) {
-      if (!log.author().equals(author)) {
-        break;
-      }
-      logs.add(log);
+    for (LogId log : logs) {
       if (first(ledger, log).map(Entry::body).orElse(null) instanceof Body.EpochStart start) {
         start.earlier().forEach(one -> earlier.add(one.epoch()));
       }

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.StoredFloor;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -85,9 +86,8 @@ final class UndeliveredEntries {
 
   /** Returns when this node left one of its logs: later entries of that log came from peers. */
   private long endArrival(LogId log) {
-    return node.ledger.logs().tailMap(new LogId(node.self, 0)).keySet().stream()
-        .takeWhile(own -> own.author().equals(node.self))
-        .flatMap(own -> node.ledger.reader().log(own, 1, 1, 1).stream())
+    return LogState.of(node.self, node.ledger.logs()).stream()
+        .flatMap(own -> node.ledger.reader().log(own.log(), 1, 1, 1).stream())
         .filter(
             first ->
                 first.entry().body() instanceof Body.EpochStart start

@@ -155,10 +155,8 @@ public final class OwnLog {
   public Entry newEpoch(
       Body.EpochStart.Cause cause, Optional<Body.EpochStart.Earlier> known, long wallMillis) {
     SortedMap<LogId, Long> ends = new TreeMap<>();
-    for (LogState state : ledger.logs().values()) {
-      if (state.log().author().equals(author())) {
-        ends.put(state.log(), state.log().equals(id()) ? lastSeq : state.maxSeq());
-      }
+    for (LogState state : LogState.of(author(), ledger.logs())) {
+      ends.put(state.log(), state.log().equals(id()) ? lastSeq : state.maxSeq());
     }
     known.ifPresent(
         end -> ends.merge(new LogId(author(), end.epoch()), end.seq(), (a, b) -> Math.max(a, b)));
