@@ -97,11 +97,7 @@ public final class ArrivingFloors {
     if (!stale || roster.open()) {
       return;
     }
-    List<StoredEntry> page;
-    do {
-      page = reader.history(FloorNotes.HEADS, readArrival, PAGE_ENTRIES);
-      page.forEach(this::takeHead);
-    } while (page.size() == PAGE_ENTRIES);
+    reader.wholeHistory(FloorNotes.HEADS, readArrival).forEach(this::takeHead);
     incomplete.removeIf(this::complete);
     incomplete.removeIf(floor -> sum.forgets(floor.entry));
     stale = false;

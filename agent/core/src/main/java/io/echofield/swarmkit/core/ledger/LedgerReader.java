@@ -15,7 +15,7 @@ import java.util.Optional;
  * by the caller's {@code max}. | @implSpec an I/O failure is thrown as {@link
  * java.io.UncheckedIOException}: the driver then reopens the store and rebuilds the core
  */
-public interface LedgerReader {
+public interface LedgerReader extends HistoryReader {
   boolean contains(EntryId id);
 
   /** Returns entries whose ID begins with these 8 to 32 bytes, in the order of IDs. */
@@ -37,9 +37,6 @@ public interface LedgerReader {
   default List<StoredEntry> live(TaskKey key, Map<Long, StoredEntry> atHand) {
     return live(key);
   }
-
-  /** Returns all entries of a task in the order of arrival, after {@code afterArrival}. */
-  List<StoredEntry> history(TaskKey key, long afterArrival, int max);
 
   /**
    * Returns the keys of known tasks in ascending order, greater than {@code after} if given,

@@ -115,25 +115,18 @@ final class OverlayReader implements LedgerReader {
 
   @Override
   public List<TaskKey> tasks(Optional<TaskKey> after, int max) {
-    TreeSet<TaskKey> keys = new TreeSet<>(base.tasks(after, withRemoved(max)));
-    for (TaskKey key : live.keySet()) {
-      boolean wanted = after.isEmpty() || key.compareTo(after.get()) > 0;
-      if (wanted && !key.equals(TaskKey.ROSTER)) {
-        keys.add(key);
-      }
-    }
-    return first(keys, max);
+    return mergedKeys(
+        base.tasks(after, withRemoved(max)),
+        key -> after.isEmpty() || key.compareTo(after.get()) > 0,
+        max);
   }
 
   @Override
   public List<TaskKey> tasksByHexPrefix(String hexDigits, int max) {
-    TreeSet<TaskKey> keys = new TreeSet<>(base.tasksByHexPrefix(hexDigits, withRemoved(max)));
-    for (TaskKey key : live.keySet()) {
-      if (!key.equals(TaskKey.ROSTER) && key.bytes().hex().startsWith(hexDigits)) {
-        keys.add(key);
-      }
-    }
-    return first(keys, max);
+    return mergedKeys(
+        base.tasksByHexPrefix(hexDigits, withRemoved(max)),
+        key -> key.bytes().hex().startsWith(hexDigits),
+        max);
   }
 
   @Override
@@ -180,7 +173,13 @@ final class OverlayReader implements LedgerReader {
     return (int) Math.min(Integer.MAX_VALUE, (long) max + removed.size());
   }
 
-  private List<TaskKey> first(SortedSet<TaskKey> keys, int max) {
+  private List<TaskKey> mergedKeys(List<TaskKey> stored, Predicate<TaskKey> fits, int max) {
+    SortedSet<TaskKey> keys = new TreeSet<>(stored);
+    for (TaskKey key : live.keySet()) {
+      if (!key.equals(TaskKey.ROSTER) && fits.test(key)) {
+        keys.add(key);
+      }
+    }
     List<TaskKey> list = new ArrayList<>(keys);
     list.removeIf(key -> live.containsKey(key) && live.get(key).isEmpty());
     return list.subList(0, Math.min(max, list.size()));

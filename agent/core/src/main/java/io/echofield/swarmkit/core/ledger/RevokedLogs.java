@@ -127,17 +127,10 @@ final class RevokedLogs {
       return live;
     }
     List<StoredEntry> all = new ArrayList<>(live);
-    long after = 0;
-    List<StoredEntry> page;
-    do {
-      page = reader.history(key, after, PAGE_ENTRIES);
-      for (StoredEntry stored : page) {
-        after = stored.arrival();
-        if (revoked(stored.entry().author()) && accept(stored.entry())) {
-          all.add(stored);
-        }
-      }
-    } while (page.size() == PAGE_ENTRIES);
+    reader
+        .wholeHistory(key, 0)
+        .filter(stored -> revoked(stored.entry().author()) && accept(stored.entry()))
+        .forEach(all::add);
     return all;
   }
 

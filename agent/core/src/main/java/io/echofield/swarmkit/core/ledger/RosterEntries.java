@@ -20,29 +20,18 @@ public final class RosterEntries {
    */
   public static final int LISTED_MAX = 4_096;
 
-  private static final int PAGE_ENTRIES = 512;
-
-  /** Reads as {@link LedgerReader#history} does. */
-  public interface History {
-    List<StoredEntry> read(TaskKey key, long afterArrival, int max);
-  }
-
   private LiveDigest digest = LiveDigest.EMPTY;
   private final ArrayList<EntryId> listed = new ArrayList<>();
 
   /** Returns the roster's entries that arrived after this one, in the order of arrival. */
-  public static Stream<StoredEntry> after(long arrival, History history) {
-    return Stream.iterate(
-            history.read(TaskKey.ROSTER, arrival, PAGE_ENTRIES),
-            page -> !page.isEmpty(),
-            page -> history.read(TaskKey.ROSTER, page.get(page.size() - 1).arrival(), PAGE_ENTRIES))
-        .flatMap(List::stream);
+  public static Stream<StoredEntry> after(long arrival, HistoryReader reader) {
+    return reader.wholeHistory(TaskKey.ROSTER, arrival);
   }
 
   /** Counts all entries of the roster in a ledger. */
-  public static RosterEntries of(History history) {
+  public static RosterEntries of(HistoryReader reader) {
     RosterEntries all = new RosterEntries();
-    after(0, history).forEach(stored -> all.add(stored.entry().id()));
+    after(0, reader).forEach(stored -> all.add(stored.entry().id()));
     return all;
   }
 

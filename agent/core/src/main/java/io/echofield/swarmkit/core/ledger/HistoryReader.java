@@ -1,0 +1,23 @@
+package io.echofield.swarmkit.core.ledger;
+
+import io.echofield.swarmkit.core.id.TaskKey;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reads the entries of one task in the order of their arrival. */
+public interface HistoryReader {
+  /** Entries that {@link #wholeHistory} reads at once. */
+  int HISTORY_PAGE_ENTRIES = 512;
+
+  /** Returns all entries of a task in the order of arrival, after {@code afterArrival}. */
+  List<StoredEntry> history(TaskKey key, long afterArrival, int max);
+
+  /** Returns all entries of a task that arrived after this one, read page by page. */
+  default Stream<StoredEntry> wholeHistory(TaskKey key, long afterArrival) {
+    return Stream.iterate(
+            history(key, afterArrival, HISTORY_PAGE_ENTRIES),
+            page -> !page.isEmpty(),
+            page -> history(key, page.get(page.size() - 1).arrival(), HISTORY_PAGE_ENTRIES))
+        .flatMap(List::stream);
+  }
+}
