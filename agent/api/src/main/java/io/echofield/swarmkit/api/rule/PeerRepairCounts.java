@@ -2,7 +2,6 @@ package io.echofield.swarmkit.api.rule;
 
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -11,7 +10,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * Counts which actions fixed the same problem on other nodes, from the tasks of their rules. One
@@ -53,12 +51,7 @@ public final class PeerRepairCounts {
 
   private void add(TaskView task, RepairNote note) {
     List<String> taken =
-        task.remarks().stream()
-            .flatMap(
-                remark ->
-                    remark.body() instanceof Body.Result result ? Stream.of(result) : Stream.of())
-            .flatMap(result -> note.outcome(result.text()).action().stream())
-            .toList();
+        task.results().flatMap(result -> note.outcome(result.text()).action().stream()).toList();
     boolean cured = RepairNote.cured(task).isPresent();
     for (int i = 0; i < taken.size(); i++) {
       Cure cure = new Cure(note.reading(), task.creator(), taken.get(i));

@@ -25,8 +25,8 @@ public final class TaskSteps {
    * task.
    */
   public static Optional<Body.Life> takeOver(TaskView task) {
-    boolean taken = task.status() == TaskStatus.CLAIMED || task.status() == TaskStatus.RUNNING;
-    return taken && task.target().isEmpty() ? next(task, Phase.CLAIMED) : Optional.empty();
+
+    return task.isTaken() && task.target().isEmpty() ? next(task, Phase.CLAIMED) : Optional.empty();
   }
 
   /**
@@ -54,6 +54,11 @@ public final class TaskSteps {
   /** Ends a run as failed. */
   public static Body.Life failed(int gen, int term, String reason) {
     return new Body.Life(gen, term, Phase.FAILED, reason);
+  }
+
+  /** Returns the end of an attempt whose node stopped while it ran. */
+  public static Body.Life interrupted(TaskView task) {
+    return failed(task.gen(), task.term(), INTERRUPTED);
   }
 
   /** Refuses a task without running it: a new term that fails immediately. */

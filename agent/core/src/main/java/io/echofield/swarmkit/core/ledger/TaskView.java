@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The state of a task, computed from its entries.
@@ -98,5 +99,18 @@ public record TaskView(
         .filter(remark -> remark.body() instanceof Body.Result && !isOutdated(remark))
         .map(remark -> ((Body.Result) remark.body()).text())
         .reduce((earlier, later) -> later);
+  }
+
+  /** Returns the results of all attempts among the remarks, the oldest first. */
+  public Stream<Body.Result> results() {
+    return remarks.stream()
+        .map(Entry::body)
+        .filter(Body.Result.class::isInstance)
+        .map(Body.Result.class::cast);
+  }
+
+  /** Returns whether a node has claimed the task or runs it. */
+  public boolean isTaken() {
+    return status == TaskStatus.CLAIMED || status == TaskStatus.RUNNING;
   }
 }

@@ -102,8 +102,8 @@ final class NextSteps {
       }
     }
     Optional<TaskId> earlier = undone(task).or(() -> arrivingPackage(task));
-    boolean begun = task.status() == TaskStatus.CLAIMED || task.status() == TaskStatus.RUNNING;
-    if (earlier.isPresent() && !begun) {
+
+    if (earlier.isPresent() && !task.isTaken()) {
       return new NextStep.Behind(behind(earlier.get()), earlier.get());
     }
     if (isTransfer) {
@@ -125,9 +125,7 @@ final class NextSteps {
         runs(task)
             || (judge(task, now) instanceof ExecutionGate.Wait wait
                 && wait.reason().is(WaitCode.WAIT_NO_AGENT));
-    return mayRun
-        ? new NextStep.Rests()
-        : new NextStep.Writes(TaskSteps.failed(task.gen(), task.term(), TaskSteps.INTERRUPTED));
+    return mayRun ? new NextStep.Rests() : new NextStep.Writes(TaskSteps.interrupted(task));
   }
 
   /** Whether a floor has closed a task, or may have (O-6). */

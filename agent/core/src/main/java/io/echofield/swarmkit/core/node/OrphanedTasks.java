@@ -101,16 +101,18 @@ public final class OrphanedTasks {
   }
 
   private Optional<String> reason(TaskView task) {
-    boolean held = task.status() == TaskStatus.CLAIMED || task.status() == TaskStatus.RUNNING;
+
     if (isRemoved(task.target())) {
       return Optional.of(TARGET_REMOVED);
-    } else if (held && isRemoved(task.holder()) && ClaimPlanner.whyNoTakeover(task).isPresent()) {
+    } else if (task.isTaken()
+        && isRemoved(task.holder())
+        && ClaimPlanner.whyNoTakeover(task).isPresent()) {
       return Optional.of(HOLDER_REMOVED);
     } else if (task.target().isEmpty() && isOfRemoved(task)) {
       return Optional.of(AUTHOR_REMOVED); // a target refuses such a task itself
     }
     return task.after()
-        .filter(any -> !held)
+        .filter(any -> !task.isTaken())
         .flatMap(after -> node.ledger.task(after.key()))
         .filter(this::isLost)
         .map(earlier -> EARLIER_LOST);

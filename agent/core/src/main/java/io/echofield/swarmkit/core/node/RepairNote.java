@@ -136,17 +136,10 @@ public record RepairNote(String condition, List<String> steps, String reading, S
   /** Whether an action ran to its end for the fault of a task, also for an earlier task of it. */
   static boolean hasRun(TaskView task, ActionName action) {
     return notes(task).anyMatch(ranBefore(action)::equals)
-        || results(task)
+        || task.results()
             .map(Body.Result::text)
             .anyMatch(
                 text -> text.startsWith(of(action, "")) && !text.startsWith(of(action, DRY_RUN)));
-  }
-
-  private static Stream<Body.Result> results(TaskView task) {
-    return task.remarks().stream()
-        .flatMap(
-            remark ->
-                remark.body() instanceof Body.Result result ? Stream.of(result) : Stream.of());
   }
 
   /** Reads why a task's rule fired; empty if no rule created the task. */
@@ -226,7 +219,7 @@ public record RepairNote(String condition, List<String> steps, String reading, S
   public Optional<String> lastAction(TaskView task) {
     return steps.size() == 1
         ? Optional.of(steps.get(0))
-        : results(task)
+        : task.results()
             .filter(result -> result.gen() == task.gen() && result.term() == task.term())
             .flatMap(result -> outcome(result.text()).action().stream())
             .findFirst();
@@ -247,7 +240,7 @@ public record RepairNote(String condition, List<String> steps, String reading, S
 
   /** Returns what the action would have done, if it was a dry run. */
   public static Optional<String> wouldDo(TaskView task) {
-    return results(task)
+    return task.results()
         .map(Body.Result::text)
         .reduce((first, second) -> second)
         .filter(text -> text.startsWith(DRY_RUN))

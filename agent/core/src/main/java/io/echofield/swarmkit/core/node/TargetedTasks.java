@@ -55,7 +55,7 @@ final class TargetedTasks {
     if (task.status() == TaskStatus.RUNNING) {
       return runs || episode.filter(rule -> repairs.verifies(rule, now)).isPresent()
           ? new NextStep.Rests()
-          : new NextStep.Writes(TaskSteps.failed(task.gen(), task.term(), TaskSteps.INTERRUPTED));
+          : new NextStep.Writes(TaskSteps.interrupted(task));
     }
     Optional<String> stale = stale(task);
     if (stale.isPresent()) {

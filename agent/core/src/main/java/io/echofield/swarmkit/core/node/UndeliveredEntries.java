@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Saves what a floor takes from this node although its author cannot have known it: entries that a
@@ -119,9 +118,8 @@ final class UndeliveredEntries {
             .map(each -> " " + each.getKey() + "=" + each.getValue())
             .collect(Collectors.joining());
     String result =
-        task.remarks().stream()
-            .flatMap(
-                e -> e.body() instanceof Body.Result one ? Stream.of(one.text()) : Stream.empty())
+        task.results()
+            .map(Body.Result::text)
             .reduce((earlier, later) -> later)
             .orElse(task.reason());
     boolean done = task.settled() && !InternalTasks.isOrder(task);

@@ -219,8 +219,7 @@ public final class ClaimPlanner {
           mine ? claimed(task, held, handsFree, now) : respect(task, watch, handsFree, now);
       case RUNNING ->
           mine
-              ? new NextStep.Writes(
-                  TaskSteps.failed(task.gen(), task.term(), TaskSteps.INTERRUPTED))
+              ? new NextStep.Writes(TaskSteps.interrupted(task))
               : respect(task, watch, handsFree, now);
       case DONE, CANCELLED -> new NextStep.Rests();
     };
@@ -482,9 +481,9 @@ public final class ClaimPlanner {
       return Optional.of(
           new LeaseView(node.self, true, lost, wall(leases.endsMono(held.get()), now)));
     }
-    boolean taken = task.status() == TaskStatus.CLAIMED || task.status() == TaskStatus.RUNNING;
+
     Watch watch = watches.get(task.id().key());
-    if (!taken || task.target().isPresent() || watch == null || task.holder().isEmpty()) {
+    if (!task.isTaken() || task.target().isPresent() || watch == null || task.holder().isEmpty()) {
       return Optional.empty();
     }
     boolean own = task.holder().get().equals(node.self);
