@@ -336,26 +336,23 @@ final class CommandHandler implements Command.Visitor {
 
   @Override
   public Reply.Result importEntries(Command.ImportEntries entries) {
-    if (!node.mode.writable() && brings(entries.entries(), entries.proofs())) {
-      return refused();
-    }
-    if (!admits(entries.entries())) {
-      return atLimit().orElseThrow();
-    }
-    writer.takeImported(entries.entries());
-    entries.proofs().forEach(sig -> writer.admit(sig, Optional.empty()));
-    return new Reply.Accepted(Optional.empty());
+    return take(entries.entries(), entries.proofs(), () -> writer.takeImported(entries));
   }
 
   @Override
   public Reply.Result takeCarried(Command.TakeCarried carried) {
-    if (!node.mode.writable() && brings(carried.entries(), carried.proofs())) {
+    return take(carried.entries(), carried.proofs(), () -> writer.takeCarried(carried));
+  }
+
+  /** Merges the entries and proofs of a file, if the store can take all of them. */
+  private Reply.Result take(List<Entry> entries, List<HeadSig> proofs, Runnable merge) {
+    if (!node.mode.writable() && brings(entries, proofs)) {
       return refused();
     }
-    if (!admits(carried.entries())) {
+    if (!admits(entries)) {
       return atLimit().orElseThrow();
     }
-    writer.takeCarried(carried);
+    merge.run();
     return new Reply.Accepted(Optional.empty());
   }
 

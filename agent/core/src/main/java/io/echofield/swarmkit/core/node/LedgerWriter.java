@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -21,7 +22,6 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.time.HybridClock;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -153,9 +153,9 @@ final class LedgerWriter {
   }
 
   /** Takes entries of a snapshot, or new ones of the roster. */
-  void takeImported(List<Entry> entries) {
-    node.ledger.expect(entries);
-    for (Entry entry : entries) {
+  void takeImported(Command.ImportEntries imported) {
+    node.ledger.expect(imported.entries());
+    for (Entry entry : imported.entries()) {
       Optional<Ledger.Merged> merged = node.ledger.merge(entry);
       merged.ifPresent(added -> added(added, Optional.empty(), Optional.empty(), false));
       if (merged.isPresent() && isOfTask(entry)) {
@@ -163,6 +163,7 @@ final class LedgerWriter {
         runner.claims().backlog().imported();
       }
     }
+    imported.proofs().forEach(sig -> admit(sig, Optional.empty()));
   }
 
   private static boolean isOfTask(Entry entry) {
@@ -335,19 +336,21 @@ final class LedgerWriter {
     return TaskId.of(writeOwn(Bytes.EMPTY, create(add)).id());
   }
 
+  /** Adds a task for this node itself, with one attempt. */
+  TaskId addOwn(ActionName action, Map<String, String> parameters) {
+    return addTask(new Command.AddTask(action, node.self, Spec.of(parameters), false));
+  }
+
   /** Writes a task of this node that is done from the start. */
   TaskId recordTask(Command.RecordTask fact) {
-    Command.AddTask add =
-        new Command.AddTask(fact.action(), node.self, Spec.of(fact.parameters()), false);
-    TaskId task = addTask(add);
+    TaskId task = addOwn(fact.action(), fact.parameters());
     writeOwn(task.key().bytes(), TaskSteps.done(0, 1));
     return task;
   }
 
   /** Writes a task of this node for a run that has ended. */
   TaskId recordRun(Command.RecordRun run) {
-    TaskId task =
-        addTask(new Command.AddTask(run.action(), node.self, Spec.of(run.parameters()), false));
+    TaskId task = addOwn(run.action(), run.parameters());
     writeOwn(task.key().bytes(), new Body.Note(run.note()));
     writeEnd(task.key(), 0, 1, run.done(), run.text());
     return task;

@@ -5,7 +5,6 @@ import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Phase;
-import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.NodeContext;
@@ -139,10 +138,7 @@ final class RunningActions {
 
   private TaskKey write(
       Run run, SortedMap<String, String> parameters, String note, LedgerWriter writer) {
-    TaskKey task =
-        writer
-            .addTask(new Command.AddTask(run.job.action(), node.self, Spec.of(parameters), false))
-            .key();
+    TaskKey task = writer.addOwn(run.job.action(), parameters).key();
     writer.writeOwn(task.bytes(), new Body.Note(note));
     writer.writeOwn(task.bytes(), new Body.Life(0, 1, Phase.RUNNING, ""));
     return task;
