@@ -104,7 +104,7 @@ final class BeaconSender implements MessageSender {
 
   BeaconSender(LinkSession link) {
     this.link = link;
-    this.times = new BeaconTimes(link);
+    this.times = link.times;
   }
 
   @Override
@@ -134,16 +134,6 @@ final class BeaconSender implements MessageSender {
   /** Returns the stamp of the beacon that the transport retains. */
   Message.Stamp stamp() {
     return stamp;
-  }
-
-  /** Returns the time until the next periodic beacon. */
-  long pauseMillis() {
-    return times.pauseMillis();
-  }
-
-  /** Returns the shortest time between two health documents for people. */
-  long documentMillis(boolean news) {
-    return times.documentMillis(news);
   }
 
   /** Sends a complete beacon now. */

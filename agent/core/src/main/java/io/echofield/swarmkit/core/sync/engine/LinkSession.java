@@ -92,6 +92,7 @@ public final class LinkSession {
   final TailFetcher tailFetcher;
   final FeedSender feeder;
   final ListeningSender listening;
+  final BeaconTimes times = new BeaconTimes(this);
   final CatchUp catchUp = new CatchUp(this);
   final ClaimLink forClaims = new ClaimLink(this);
   final LinkReceiver receiver;

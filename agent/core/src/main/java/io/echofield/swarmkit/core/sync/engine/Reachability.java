@@ -106,13 +106,13 @@ public final class Reachability {
    */
   public long documentMillis(LinkName name, boolean news) {
     LinkSession link = links.get(name);
-    return link == null ? 0 : link.beacon.documentMillis(news);
+    return link == null ? 0 : link.times.documentMillis(news);
   }
 
   /** Returns whether a new ledger hash alone renews the health document on a link. */
   public boolean documentsFollowLedger(LinkName name) {
     LinkSession link = links.get(name);
-    return link != null && new BeaconTimes(link).documentsFollowLedger();
+    return link != null && link.times.documentsFollowLedger();
   }
 
   /** Returns the longest pause between two beacons of a reachable peer. */
@@ -120,7 +120,7 @@ public final class Reachability {
     return links
         .up()
         .filter(link -> !link.limits.radio())
-        .mapToLong(link -> link.beacon.pauseMillis())
+        .mapToLong(link -> link.times.pauseMillis())
         .max()
         .orElse(settings.beaconMillis());
   }

@@ -100,11 +100,8 @@ final class Reconciler implements MessageSender {
     begun.clear();
     joined.clear();
     others.clear();
-    forget();
-    outgoing.clear();
-    sendMono = NEVER;
-    unread = Optional.empty();
-    readMono = NEVER;
+    giveUp();
+    dropOutgoing();
   }
 
   private void forget() {
@@ -236,8 +233,7 @@ final class Reconciler implements MessageSender {
     boolean perhaps = mine || begun.contains(theirs.salt());
     if (!outgoing.isEmpty() && outgoingSalt == theirs.salt() && !perhaps) {
       // Another member is answering already.
-      outgoing.clear();
-      sendMono = NEVER;
+      dropOutgoing();
       return;
     }
     RangesAnswer answer = RangesAnswer.to(link.context, theirs, tree(), fanout());
@@ -248,13 +244,17 @@ final class Reconciler implements MessageSender {
   }
 
   private void send(List<Range> ranges, long salt, long atMono) {
-    outgoing.clear();
-    sendMono = NEVER;
+    dropOutgoing();
     if (!ranges.isEmpty()) {
       outgoing.addAll(frames(ranges));
       outgoingSalt = salt;
       sendMono = atMono;
     }
+  }
+
+  private void dropOutgoing() {
+    outgoing.clear();
+    sendMono = NEVER;
   }
 
   @Override
@@ -266,7 +266,7 @@ final class Reconciler implements MessageSender {
   public void perform(long nowMono) {
     if (link.isCrowded(nowMono)) {
       giveUp();
-      send(List.of(), 0, NEVER);
+      dropOutgoing();
     } else if (sendMono <= nowMono) {
       sendNext(nowMono);
     } else if (!allowed()) {

@@ -146,10 +146,7 @@ final class ReportSender implements MessageSender {
       }
     }
     if (trim(heads)) {
-      if (--framesLeft <= 0) {
-        logs.clear();
-        spans.clear();
-      }
+      countFrame();
       // Wait for the rest of that member's report, for a random time, so that not all resume
       // together.
       dueMono = Math.max(dueMono, nowMono + link.backoffMaxMillis() + link.backoffMillis());
@@ -218,15 +215,20 @@ final class ReportSender implements MessageSender {
     } else {
       reportLogs(perFrame, nowMono);
     }
-    if (--framesLeft <= 0) {
-      logs.clear();
-      spans.clear();
-    }
+    countFrame();
     forgetIfDone();
   }
 
   private void forgetIfDone() {
     dueMono = logs.isEmpty() && spans.isEmpty() ? NEVER : dueMono;
+  }
+
+  /** Counts a frame of the report, and drops the rest after the last one. */
+  private void countFrame() {
+    if (--framesLeft <= 0) {
+      logs.clear();
+      spans.clear();
+    }
   }
 
   /** Sends one frame of a part; what does not fit becomes a part of its own. */
