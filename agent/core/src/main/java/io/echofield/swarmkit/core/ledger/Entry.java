@@ -39,6 +39,11 @@ public record Entry(
     return log.author();
   }
 
+  /** Returns whether this is the next entry in the log of another one. */
+  public boolean follows(Entry before) {
+    return log.equals(before.log) && seq == before.seq + 1;
+  }
+
   /** Returns the key of the task that this entry belongs to; empty for an epoch start. */
   public Optional<TaskKey> key() {
     if (body instanceof Body.Create) {

@@ -150,10 +150,7 @@ public final class PendingAnswers {
     boolean inRange = ranges.stream().anyMatch(range -> lies(entries.get(0), range));
     int from = 0;
     for (int i = 1; i <= entries.size(); i++) {
-      boolean goesOn =
-          i < entries.size()
-              && entries.get(i).log().equals(entries.get(i - 1).log())
-              && entries.get(i).seq() == entries.get(i - 1).seq() + 1;
+      boolean goesOn = i < entries.size() && entries.get(i).follows(entries.get(i - 1));
       if (!goesOn) {
         sentRun(entries.subList(from, i));
         from = i;

@@ -20,6 +20,9 @@ import java.util.TreeMap;
 final class WantScheduler {
   private static final int DOUBLINGS_MAX = 5;
 
+  /** The place of every log that was not requested yet; never changed. */
+  private static final Place UNASKED = new Place();
+
   private final NavigableMap<LogId, Place> places = new TreeMap<>();
   private Optional<LogId> last = Optional.empty();
 
@@ -61,8 +64,7 @@ final class WantScheduler {
 
   /** Returns the sequence number from which on gaps of a log are requested. */
   long gapsFrom(LogId log) {
-    Place place = places.get(log);
-    return place == null ? 1 : place.gapsFrom;
+    return peek(log).gapsFrom;
   }
 
   /** Continues with the gaps from this sequence number on. */
@@ -78,9 +80,7 @@ final class WantScheduler {
 
   /** Returns the sequence number below which branches are requested; empty: from the newest on. */
   Optional<Long> branchesBelow(LogId log) {
-    return Optional.ofNullable(places.get(log))
-        .map(place -> place.branchesBelow)
-        .filter(seq -> seq > 0);
+    return Optional.of(peek(log).branchesBelow).filter(seq -> seq > 0);
   }
 
   /**
@@ -99,8 +99,7 @@ final class WantScheduler {
 
   /** Returns whether a log may be requested. */
   boolean isDue(LogId log, long nowMono) {
-    Place place = places.get(log);
-    return place == null || place.nextMono <= nowMono;
+    return peek(log).nextMono <= nowMono;
   }
 
   /**
@@ -121,8 +120,7 @@ final class WantScheduler {
 
   /** Returns how often all of a log was requested since something of it arrived. */
   int vain(LogId log) {
-    Place place = places.get(log);
-    return place == null ? 0 : place.vain;
+    return peek(log).vain;
   }
 
   /** Returns whether each of these logs was requested so often without an answer. */
@@ -158,13 +156,17 @@ final class WantScheduler {
   long nextMono(Collection<LogId> wanted) {
     long next = MessageSender.NEVER;
     for (LogId log : wanted) {
-      Place place = places.get(log);
-      next = Math.min(next, place == null ? -MessageSender.NEVER : place.nextMono);
+      next = Math.min(next, peek(log).nextMono);
     }
     return next;
   }
 
   private Place place(LogId log) {
     return places.computeIfAbsent(log, key -> new Place());
+  }
+
+  /** Returns the place of a log only to read it. */
+  private Place peek(LogId log) {
+    return places.getOrDefault(log, UNASKED);
   }
 }

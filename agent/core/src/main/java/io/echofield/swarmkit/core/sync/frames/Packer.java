@@ -80,15 +80,10 @@ public final class Packer {
 
   private static int runEnd(List<StoredEntry> entries, int start) {
     int end = start + 1;
-    while (end < entries.size()
-        && follows(entries.get(end - 1).entry(), entries.get(end).entry())) {
+    while (end < entries.size() && entries.get(end).entry().follows(entries.get(end - 1).entry())) {
       end++;
     }
     return end;
-  }
-
-  private static boolean follows(Entry a, Entry b) {
-    return a.log().equals(b.log()) && b.seq() == a.seq() + 1;
   }
 
   private List<List<Entry>> splitRun(List<Entry> run) {
