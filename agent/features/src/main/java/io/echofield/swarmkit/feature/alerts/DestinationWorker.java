@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.alerts;
 
+import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.DeliveryException.Outcome;
 import io.echofield.swarmkit.notice.Notice;
@@ -32,15 +33,15 @@ final class DestinationWorker {
   static final int HOUR_MAX = 20;
 
   private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
-  private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(5);
+  private static final long PAUSE_MILLIS_MIN = 5_000;
 
   /** A reachable destination is probed again after this time. */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private static final long PAUSE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+  private static final long PAUSE_MILLIS_MAX = 300_000;
 
   /** While a message is queued, the next attempt comes sooner after the backoff. */
-  private static final long TRYING_NANOS = 2 * PAUSE_NANOS_MAX;
+  private static final long TRYING_NANOS = TimeUnit.MILLISECONDS.toNanos(2 * PAUSE_MILLIS_MAX);
 
   /** If no attempt follows the backoff within this time, probably no message is queued. */
   private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -288,9 +289,9 @@ final class DestinationWorker {
     fault = Optional.of(reason);
     lasting = isLasting;
     unreachable = isUnreachable;
-    long pause = Math.min(PAUSE_NANOS_MAX, PAUSE_NANOS_MIN << Math.min(failures, 10));
     failures++;
-    againNanos = now + pause;
+    long pauseMillis = Backoff.delayMillis(failures, PAUSE_MILLIS_MIN, PAUSE_MILLIS_MAX);
+    againNanos = now + TimeUnit.MILLISECONDS.toNanos(pauseMillis);
     openNanos = OptionalLong.empty();
   }
 }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.alerts;
 
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.host.HeartbeatCall;
@@ -108,8 +109,8 @@ public final class HeartbeatService implements AutoCloseable {
   }
 
   private synchronized Duration backoff() {
-    Duration doubled = RETRY_MIN.multipliedBy(1L << Math.min(Math.max(0, failures - 1), 10));
-    return doubled.compareTo(RETRY_MAX) < 0 ? doubled : RETRY_MAX;
+    return Duration.ofMillis(
+        Backoff.delayMillis(failures, RETRY_MIN.toMillis(), RETRY_MAX.toMillis()));
   }
 
   private String call() throws DeliveryException {

@@ -53,7 +53,7 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
   /** The same for a person who tests the destinations. */
   private static final long TEST_MINUTES_MAX = 2;
 
-  private static final long CLOSE_SECONDS_MAX = 3;
+  private static final long CLOSE_MILLIS_MAX = 3_000;
 
   /** One message, and the notices that it delivers. */
   private record Message(List<Entry> entries, Notice notice) {}
@@ -408,13 +408,8 @@ public final class NoticeDispatcher implements NoticeSink, AutoCloseable {
   @Override
   public void close() {
     threads.shutdown();
-    try {
-      if (!threads.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
-        threads.shutdownNow();
-      }
-    } catch (InterruptedException e) {
+    if (!Daemons.awaitEnd(threads, CLOSE_MILLIS_MAX)) {
       threads.shutdownNow();
-      Thread.currentThread().interrupt();
     }
   }
 }
