@@ -68,10 +68,12 @@ public record Incident(
 
   /** Returns the machines of which no end was reported yet. */
   public List<Author> left() {
-    return machines.entrySet().stream()
-        .filter(each -> each.getValue() == 0)
-        .map(each -> each.getKey())
-        .toList();
+    return missing(machines);
+  }
+
+  /** Returns the machines without a time of their return. */
+  static List<Author> missing(SortedMap<Author, Long> machines) {
+    return machines.keySet().stream().filter(machine -> machines.get(machine) == 0).toList();
   }
 
   boolean isMissing(Author machine) {

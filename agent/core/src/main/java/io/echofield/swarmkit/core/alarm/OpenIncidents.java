@@ -113,7 +113,7 @@ final class OpenIncidents {
     Optional<Incident> own = own(each, fleet.node().self());
     AlertedMachine first = fleet.machine(alarmIndex.first(each.left()));
     if ((own.isPresent() && (!isBack || !own.get().isOver()))
-        || !patience.may(fleet, alert.key(), first, Optional.of(each.reporter()))) {
+        || !patience.may(fleet.node(), alert.key(), first, Optional.of(each.reporter()))) {
       return;
     } else if (own.isPresent()) {
       // This node has reported it already.

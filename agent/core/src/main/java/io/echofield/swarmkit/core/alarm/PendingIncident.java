@@ -35,10 +35,7 @@ public record PendingIncident(
   }
 
   List<Author> missing() {
-    return machines.entrySet().stream()
-        .filter(each -> each.getValue() == 0)
-        .map(each -> each.getKey())
-        .toList();
+    return Incident.missing(machines);
   }
 
   PendingIncident with(SortedMap<Author, Long> others) {

@@ -75,7 +75,7 @@ final class PendingIncidents {
           && each.missing().stream()
               .noneMatch(machine -> fleet.seemsBack(machine, each.kind(), each.subject()))
           && patience.may(
-              fleet,
+              fleet.node(),
               alert.key(),
               fleet.machine(alarmIndex.first(each.machines().keySet())),
               Optional.empty())) {

@@ -67,11 +67,6 @@ final class SendDelay {
    * @param machine the first one of the incident, by ID
    * @param reporter the node that reported the incident; empty if none did
    */
-  boolean may(FleetSnapshot fleet, String key, AlertedMachine machine, Optional<Author> reporter) {
-    return may(fleet.node(), key, machine, reporter);
-  }
-
-  /** The same for an alert that needs no view of the machines. */
   boolean may(SwarmNode node, String key, AlertedMachine machine, Optional<Author> reporter) {
     long due = dueMono.computeIfAbsent(key, each -> now.monoMillis());
     long wait = order.waitMillis(node, machine, reporter, now.wallMillis());
