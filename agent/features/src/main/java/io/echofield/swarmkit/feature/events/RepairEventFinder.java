@@ -60,37 +60,33 @@ final class RepairEventFinder {
         task.filter(TaskView::counts)
             .filter(view -> view.creator().equals(entry.author()))
             .flatMap(RepairNote::of);
-    if (rule.isEmpty()) {
-      return Optional.empty();
-    }
+    return rule.flatMap(
+        note ->
+            happening(entry, task.get(), note, node).map(event -> event.byRule(note.condition())));
+  }
+
+  private static Optional<FleetEvent> happening(
+      Entry entry, TaskView task, RepairNote rule, SwarmNode node) {
     String name = node.nameOf(entry.author());
-    if (entry.body() instanceof Body.Cancel) {
-      return task.filter(view -> view.attempts() == 0 && view.gen() == 0)
-          .map(
-              view ->
-                  FleetEvent.of(
-                          entry.hlc().wallMillis(),
-                          SPARED,
-                          List.of(name),
-                          "%s was well again before it did anything: %s."
-                              .formatted(name, rule.get().condition()),
-                          true)
-                      .byRule(rule.get().condition()));
-    }
-    String action = task.get().body().action().text();
     long at = entry.hlc().wallMillis();
+    if (entry.body() instanceof Body.Cancel) {
+      String text =
+          "%s was well again before it did anything: %s.".formatted(name, rule.condition());
+      return task.attempts() == 0 && task.gen() == 0
+          ? Optional.of(FleetEvent.of(at, SPARED, List.of(name), text, true))
+          : Optional.empty();
+    }
+    String action = task.body().action().text();
     if (entry.body() instanceof Body.Result result) {
       String text =
           name
               + " only simulated its repair: "
               + result.text().substring(RepairNote.DRY_RUN.length())
               + ".";
-      return Optional.of(
-          FleetEvent.of(at, REHEARSED, List.of(name), text, false).byRule(rule.get().condition()));
+      return Optional.of(FleetEvent.of(at, REHEARSED, List.of(name), text, false));
     } else if (entry.body() instanceof Body.Note note && note.text().startsWith(RepairNote.ASKS)) {
       return Optional.of(
-          FleetEvent.of(at, "degraded", List.of(name), name + " " + note.text() + ".", false)
-              .byRule(rule.get().condition()));
+          FleetEvent.of(at, "degraded", List.of(name), name + " " + note.text() + ".", false));
     }
     // By this note, not by the task: several notes may arrive together.
     String noted = entry.body() instanceof Body.Note note ? note.text() : "";
@@ -111,14 +107,12 @@ final class RepairEventFinder {
                     "%s has a problem: %s. %s %s."
                         .formatted(
                             name,
-                            RepairNote.plainSeen(rule.get().seen()),
+                            RepairNote.plainSeen(rule.seen()),
                             unsure ? "Its rule calls for" : "It tries",
                             action));
     String state =
         cured.isPresent() ? "done" : back.isPresent() ? "failed" : asks ? "degraded" : "running";
-    return Optional.of(
-        FleetEvent.of(at, state, List.of(name), text, cured.isPresent())
-            .byRule(rule.get().condition()));
+    return Optional.of(FleetEvent.of(at, state, List.of(name), text, cured.isPresent()));
   }
 
   private static boolean isInMode(String mode, Entry entry, SwarmNode node) {
