@@ -41,14 +41,4 @@ public record ReasonParts(String code, Map<String, Object> fields, Optional<Stri
         .filter(next -> !next.isEmpty())
         .collect(Collectors.joining("; "));
   }
-
-  /** Adds a reason as programs read it. */
-  public static void put(Map<String, Object> document, Reason reason) {
-    document.putAll(JsonRecords.write(of(reason)));
-  }
-
-  /** Adds a part of the words under its name, if the reason has it. */
-  public static void put(Map<String, Object> document, String part, Reason reason) {
-    part(reason, part).ifPresent(text -> document.put(part, text));
-  }
 }

@@ -1,12 +1,10 @@
 package io.echofield.swarmkit.feature;
 
-import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -38,16 +36,6 @@ public interface Feature extends AutoCloseable {
   }
 
   /**
-   * Answers one of the core's calls in its place, for arguments that only this feature understands.
-   *
-   * @return empty if the core is to answer
-   * @throws CallRefusal with an exit code and the next step
-   */
-  default Optional<Map<String, Object>> answer(String call, Arguments arguments) {
-    return Optional.empty();
-  }
-
-  /**
    * Returns a record with the fields that it adds to an answer of the core, such as {@link
    * NodeStatus}. It does not see what other features add, and no two may add the same field.
    */
@@ -59,9 +47,6 @@ public interface Feature extends AutoCloseable {
   default Optional<NodeStatus.Suggestion> suggestion() {
     return Optional.empty();
   }
-
-  /** Adds fields to the successful answer of one of the core's calls about tasks. */
-  default void describe(String call, Map<String, Object> answer) {}
 
   /** Returns the types of the records that it stores in the ledger. Called once. */
   default List<RecordType<?>> records() {

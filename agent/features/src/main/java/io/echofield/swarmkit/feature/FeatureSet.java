@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature;
 
-import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.Call;
@@ -12,7 +11,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -60,11 +58,17 @@ public final class FeatureSet {
     return features.stream().flatMap(feature -> feature.problems().stream()).toList();
   }
 
-  /** See {@link Feature#answer}. */
-  public Optional<Map<String, Object>> answer(String call, Arguments arguments) {
-    return features.stream()
-        .flatMap(feature -> feature.answer(call, arguments).stream())
-        .findFirst();
+  /**
+   * Returns the feature that implements an interface.
+   *
+   * @throws IllegalStateException unless exactly one does, so that their order never decides
+   */
+  public <T> T only(Class<T> type) {
+    List<T> found = features.stream().filter(type::isInstance).map(type::cast).toList();
+    if (found.size() != 1) {
+      throw new IllegalStateException(found.size() + " features implement " + type.getSimpleName());
+    }
+    return found.get(0);
   }
 
   /**
@@ -87,11 +91,6 @@ public final class FeatureSet {
     return features.stream()
         .flatMap(feature -> feature.suggestion().stream())
         .sorted(Comparator.comparing(NodeStatus.Suggestion::type));
-  }
-
-  /** See {@link Feature#describe}. */
-  public void describe(String call, Map<String, Object> answer) {
-    features.forEach(feature -> feature.describe(call, answer));
   }
 
   public RecordTypes records() {

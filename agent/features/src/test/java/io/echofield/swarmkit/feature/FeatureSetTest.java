@@ -51,6 +51,15 @@ class FeatureSetTest {
   }
 
   @Test
+  void theOrderNeverChoosesBetweenTwoFeaturesWithOneInterface() {
+    Feature one = feature("a", "a.show");
+    FeatureSet both = new FeatureSet(List.of(one, feature("b", "b.show")));
+
+    assertThat(new FeatureSet(List.of(one)).only(Feature.class)).isSameAs(one);
+    assertThatThrownBy(() -> both.only(Feature.class)).hasMessage("2 features implement Feature");
+  }
+
+  @Test
   void twoFeaturesCannotAnswerTheSameCall() {
     List<Feature> both = List.of(feature("a", "same"), feature("b", "same"));
 

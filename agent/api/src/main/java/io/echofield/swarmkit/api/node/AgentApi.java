@@ -23,9 +23,9 @@ import io.echofield.swarmkit.api.problem.NodeSnapshot;
 import io.echofield.swarmkit.api.problem.Problem;
 import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.api.problem.Problems;
-import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.api.rule.PeerRepairCounts;
 import io.echofield.swarmkit.api.task.TaskCalls;
+import io.echofield.swarmkit.api.task.TaskSources;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -82,21 +82,16 @@ public final class AgentApi implements DeclaredCalls {
    * Creates the API of one node.
    *
    * @param actions which this node can run
-   * @param records returns the types of all features, once these exist
    * @param stop starts to stop the agent and returns immediately
    */
   public AgentApi(
-      NodeDriver driver,
-      AgentInfo info,
-      KnownActions actions,
-      Supplier<RecordTypes> records,
-      Runnable stop) {
+      NodeDriver driver, AgentInfo info, KnownActions actions, TaskSources sources, Runnable stop) {
     this.driver = driver;
     this.client = new NodeClient(driver);
     this.known = new AckCalls(client, memory, this::problems);
     this.info = info;
     this.stop = stop;
-    this.tasks = new TaskCalls(client, info, actions, records, memory.alarmIndex());
+    this.tasks = new TaskCalls(client, info, actions, sources, memory.alarmIndex());
     Stream.of(aboutNodes(), aboutLinks(), aboutHealth(), aboutLedger(), tasks.calls())
         .flatMap(List::stream)
         .forEach(call -> calls.put(call.name(), call.brief()));

@@ -1,9 +1,8 @@
 package io.echofield.swarmkit.api.task;
 
-import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -15,7 +14,6 @@ import io.echofield.swarmkit.remedy.KnownActions;
 import io.echofield.swarmkit.remedy.Parameter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -35,56 +33,53 @@ final class ActionDocuments {
     this.own = own;
   }
 
-  ApiAnswer of(Author author) {
+  ActionList of(Author author) {
     boolean self = author.equals(node.self());
     String name = node.nameOf(author);
     Optional<Card> card = node.card(author);
     if (!self && node.roster().open()) {
-      return ApiAnswer.error(
+      throw new CallRefusal(
           Exit.FAILED,
           name + " runs only its own tasks: this swarm is open",
           "close it: echofield swarm create NAME");
     } else if (!self && card.isEmpty()) {
-      return ApiAnswer.error(
+      throw new CallRefusal(
           Exit.FAILED,
           name + " has not reported its actions: it was never reachable, or runs an older version",
           "type on " + name + ": echofield task actions");
     }
     ActionCatalog catalog = self ? own.catalog() : ActionCards.catalog(card.orElseThrow());
-    List<Map<String, Object>> actions =
+    List<ActionList.ActionRow> actions =
         catalog.actions().stream()
             .filter(action -> !action.ownRulesOnly())
             .map(action -> row(action, catalog.isOrder(action.name()), self ? "" : " --on " + name))
             .toList();
-    return Documents.of("task.actions")
-        .with("node", name)
-        .withSaid("remediation", card.map(Card::remediation).orElse(""))
-        .with("complete", self ? own.complete() : !card.orElseThrow().partial())
-        .with("actions", actions)
-        .ok();
+    boolean complete = self ? own.complete() : !card.orElseThrow().partial();
+    return new ActionList(
+        name, card.map(Card::remediation).flatMap(Documents::unlessEmpty), complete, actions);
   }
 
-  private static Map<String, Object> row(Action action, boolean order, String on) {
-
-    List<Object> parameters = new ArrayList<>();
+  private static ActionList.ActionRow row(Action action, boolean order, String on) {
+    List<ActionList.ParameterRow> parameters = new ArrayList<>();
     StringBuilder example = new StringBuilder("echofield task add " + action.name() + on);
     for (Parameter parameter : action.variable()) {
+      Optional<String> usual = parameter.defaultValue();
       parameters.add(
-          new Row()
-              .with("name", parameter.name())
-              .with("allowed", parameter.kind().allowed())
-              .with("needed", parameter.defaultValue().isEmpty())
-              .with("default", parameter.defaultValue())
-              .with("help", ActionHelp.of(parameter)));
+          new ActionList.ParameterRow(
+              parameter.name(),
+              parameter.kind().allowed(),
+              usual.isEmpty(),
+              usual,
+              ActionHelp.of(parameter)));
       example.append(" --param ").append(parameter.name()).append('=').append(sample(parameter));
     }
-    return new Row()
-        .with("action", action.name().text())
-        .with("help", ActionHelp.of(action))
-        .with("operators", action.risk().needsOperator())
-        .with("order", order)
-        .with("parameters", parameters)
-        .with("example", example.toString());
+    return new ActionList.ActionRow(
+        action.name().text(),
+        ActionHelp.of(action),
+        action.risk().needsOperator(),
+        order,
+        parameters,
+        example.toString());
   }
 
   /** Returns an example value that needs no quotes. */

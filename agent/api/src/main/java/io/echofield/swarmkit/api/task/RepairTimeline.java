@@ -2,7 +2,6 @@ package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.MessageCatalog;
-import io.echofield.swarmkit.api.ReasonParts;
 import io.echofield.swarmkit.api.rule.RuleCode;
 import io.echofield.swarmkit.api.rule.RuleReasons;
 import io.echofield.swarmkit.core.heal.Episode;
@@ -15,12 +14,12 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * Describes a task of a rule: why the rule fired, each attempt with its outcome, and the next step.
@@ -48,61 +47,66 @@ final class RepairTimeline {
         : Optional.empty();
   }
 
-  /** Adds the fields that only a rule's task has. {@code reason}: that of the task. */
-  void put(Map<String, Object> document, Reason reason, long nowMillis) {
-    document.put("rule", note.condition() + " -> " + String.join(", ", note.steps()));
-    document.put("fired", note.seen());
-    document.put("attempts", attempts(reason));
+  /** Returns the rule and the attempts. {@code reason}: that of the task. */
+  TaskWhy.Repair repair(Reason reason) {
+    return new TaskWhy.Repair(
+        note.condition() + " -> " + String.join(", ", note.steps()), note.seen(), attempts(reason));
+  }
+
+  /** Says why the rule fired. */
+  String fired() {
     Reason fired = RuleCode.RULE_FIRED.reason().with("node", node.nameOf(task.creator()));
-    document.put(
-        "why", MessageCatalog.of(fired.with("when", note.condition()).with("seen", note.seen())));
-    ReasonParts.put(document, "now", reason);
-    if (episode.isPresent()
-        && task.status() != TaskStatus.DONE
-        && task.status() != TaskStatus.CANCELLED) {
-      Reason ofRule = new RuleReasons(node, nowMillis).of(episode.get());
-      document.put("now", ReasonParts.brief(ofRule));
-      document.put("now_code", ofRule.code().word());
-      document.put("now_fields", MessageCatalog.fields(ofRule));
-      ReasonParts.put(document, "next", ofRule);
+    return MessageCatalog.of(fired.with("when", note.condition()).with("seen", note.seen()));
+  }
+
+  /** Returns the state of the rule, while it still attends to the task. */
+  Optional<Reason> ruleState(long nowMillis) {
+    return episode
+        .filter(any -> task.status() != TaskStatus.DONE && task.status() != TaskStatus.CANCELLED)
+        .map(open -> new RuleReasons(node, nowMillis).of(open));
+  }
+
+  /** What the entries of one attempt say. */
+  private static final class Said {
+    final String time;
+    Optional<String> action = Optional.empty();
+    Optional<String> failure = Optional.empty();
+    Optional<String> result = Optional.empty();
+
+    Said(StoredEntry first) {
+      time = Documents.time(first.entry().hlc().wallMillis());
+    }
+
+    /** Takes the action from an entry's text, and returns the rest. */
+    Optional<String> read(RepairNote.Outcome outcome) {
+      action = outcome.action().or(() -> action);
+      return Documents.unlessEmpty(outcome.text());
     }
   }
 
   /** Returns the attempts in the order in which they began. */
-  private List<Object> attempts(Reason reason) {
-    SortedMap<Long, Map<String, String>> attempts = new TreeMap<>();
-    Function<Long, Map<String, String>> begun = key -> new TreeMap<>();
+  private List<TaskWhy.Attempt> attempts(Reason reason) {
+    SortedMap<Long, Said> all = new TreeMap<>();
     for (StoredEntry stored : node.ledger().reader().history(task.id().key(), 0, ENTRIES_MAX)) {
-      String time = Documents.time(stored.entry().hlc().wallMillis());
       if (stored.entry().body() instanceof Body.Life life) {
-        Map<String, String> row = attempts.computeIfAbsent(order(life.gen(), life.term()), begun);
-        add(row, time, "outcome", life.phase() == Phase.FAILED ? life.reason() : "");
+        Said said = all.computeIfAbsent(order(life.gen(), life.term()), any -> new Said(stored));
+        String text = life.phase() == Phase.FAILED ? life.reason() : "";
+        said.failure = said.read(note.outcome(text)).or(() -> said.failure);
       } else if (stored.entry().body() instanceof Body.Result result) {
-        add(
-            attempts.computeIfAbsent(order(result.gen(), result.term()), begun),
-            time,
-            "result",
-            result.text());
+        Said said =
+            all.computeIfAbsent(order(result.gen(), result.term()), any -> new Said(stored));
+        said.result = said.read(note.outcome(result.text())).or(() -> said.result);
       }
     }
-    String before = "";
-    for (Map.Entry<Long, Map<String, String>> each : attempts.entrySet()) {
-      each.getValue().putIfAbsent("action", next(before));
-      before = each.getValue().get("action");
-      each.getValue()
-          .putIfAbsent("outcome", outcome(each.getKey() == order(task.gen(), task.term()), reason));
+    List<TaskWhy.Attempt> attempts = new ArrayList<>();
+    String action = "";
+    for (Map.Entry<Long, Said> each : all.entrySet()) {
+      Said said = each.getValue();
+      action = said.action.orElse(next(action));
+      String usual = outcome(each.getKey() == order(task.gen(), task.term()), reason);
+      attempts.add(new TaskWhy.Attempt(action, said.failure.orElse(usual), said.result, said.time));
     }
-    return List.copyOf(attempts.values());
-  }
-
-  /** Adds what an entry says to the row of its attempt. */
-  private void add(Map<String, String> row, String time, String field, String text) {
-    RepairNote.Outcome said = note.outcome(text);
-    row.putIfAbsent("time", time);
-    said.action().ifPresent(action -> row.put("action", action));
-    if (!said.text().isEmpty()) {
-      row.put(field, said.text());
-    }
+    return attempts;
   }
 
   private static long order(int gen, int term) {

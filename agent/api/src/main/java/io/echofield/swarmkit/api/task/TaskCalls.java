@@ -3,43 +3,34 @@ package io.echofield.swarmkit.api.task;
 import io.echofield.swarmkit.api.AgentInfo;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.Lookup;
+import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
-import io.echofield.swarmkit.api.record.RecordTypes;
+import io.echofield.swarmkit.api.task.TaskGroups.Group;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
-import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.SearchTerms;
 import io.echofield.swarmkit.core.ledger.Spec;
-import io.echofield.swarmkit.core.ledger.TaskFilter;
-import io.echofield.swarmkit.core.ledger.TaskSortKey;
-import io.echofield.swarmkit.core.ledger.TaskStatus;
-import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.remedy.KnownActions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Answers calls about tasks. Any thread but the node's own. */
 public final class TaskCalls {
@@ -50,90 +41,135 @@ public final class TaskCalls {
   private final NodeClient client;
   private final AgentInfo info;
   private final KnownActions actions;
-  private final Supplier<RecordTypes> records;
   private final AlarmIndex alarmIndex;
-  private final TaskSearch search;
+  private final TaskSources sources;
   private final TaskRequests requests;
+  private final NamedTasks named;
 
   /** {@code actions}: those of this node. */
   public TaskCalls(
       NodeClient client,
       AgentInfo info,
       KnownActions actions,
-      Supplier<RecordTypes> records,
+      TaskSources sources,
       AlarmIndex alarmIndex) {
-    this.records = records;
     this.alarmIndex = alarmIndex;
     this.client = client;
     this.info = info;
     this.actions = actions;
-    this.search = new TaskSearch(client);
+    this.sources = sources;
     this.requests = new TaskRequests(client);
+    this.named = new NamedTasks(client, sources, this::documentsOf);
   }
 
   /** Returns the calls about tasks. */
   public List<Call> calls() {
+    TaskListing listing = new TaskListing(client, info.node(), sources, this::documentsOf);
     return List.of(
-        Call.answering(
-                TaskSignatures.ADD,
-                a ->
-                    requests.answer(a, () -> addOrCheck(a, add -> client.command(add, "task.add"))))
+        call(TaskSignatures.ADD, a -> addOrCheck(a, sources.groups()::add, this::add))
             .withDryRun((calls, a) -> calls.apply("task.check", a)),
-        Call.answering(
+        call(
             TaskSignatures.CHECK,
-            a -> addOrCheck(a, add -> client.command(new Command.CheckTask(add), "task.check"))),
-        Call.answering(TaskSignatures.ACTIONS, this::taskActions),
-        Call.answering(TaskSignatures.LIST, this::taskList),
-        Call.answering(TaskSignatures.SHOW, a -> task(a, TaskDocuments::show)),
-        Call.answering(TaskSignatures.HISTORY, this::taskHistory),
-        Call.answering(TaskSignatures.WHY, a -> task(a, TaskDocuments::why)),
-        change(TaskSignatures.CANCEL, this::taskCancel),
-        change(TaskSignatures.RETRY, a -> ofTask(a, "task.retry", Command.RetryTask::new)),
-        change(TaskSignatures.REOPEN, a -> ofTask(a, "task.reopen", Command.ReopenTask::new)),
-        change(TaskSignatures.APPROVE, a -> ofTask(a, "task.approve", Command.ApproveTask::new)));
+            a -> addOrCheck(a, sources.groups()::check, one -> run(one, Command.CheckTask::new))),
+        call(TaskSignatures.ACTIONS, this::actions),
+        call(TaskSignatures.LIST, listing::list),
+        call(TaskSignatures.SHOW, named::show),
+        call(TaskSignatures.HISTORY, named::history),
+        call(TaskSignatures.WHY, named::why),
+        change(TaskSignatures.CANCEL, named::cancel),
+        change(TaskSignatures.RETRY, a -> named.change(a, Group::retry, Command.RetryTask::new)),
+        change(TaskSignatures.REOPEN, a -> named.change(a, Group::reopen, Command.ReopenTask::new)),
+        change(
+            TaskSignatures.APPROVE,
+            a -> named.change(a, Group::approve, Command.ApproveTask::new)));
+  }
+
+  private static Call call(CallSignature signature, Function<Arguments, Record> answer) {
+    return Call.of(signature, arguments -> Documents.of(signature.name(), answer.apply(arguments)));
   }
 
   /** Returns a call that changes one task. Its dry run finds that task. */
-  private static Call change(CallSignature signature, Function<Arguments, ApiAnswer> handler) {
-    return Call.answering(signature, handler)
+  private static Call change(CallSignature signature, Function<Arguments, Record> answer) {
+    return call(signature, answer)
         .withDryRun(
             (calls, arguments) -> {
               ApiAnswer shown = calls.apply("task.show", arguments);
+              TaskRow task = JsonRecords.read(TaskShow.class, shown.document()).row();
               return shown.isError()
                   ? shown
-                  : signature
-                      .would()
-                      .with("id", shown.text("task", "id"))
-                      .with("status", shown.text("task", "status"))
-                      .ok();
+                  : signature.would().with("id", task.id()).with("status", task.status()).ok();
             });
+  }
+
+  /** Decides whether the arguments describe a group or a single task. */
+  private Record addOrCheck(
+      Arguments arguments,
+      Function<Arguments, TaskAdded.OfGroup> group,
+      Function<Arguments, TaskAdded> single) {
+    if (sources.isRemoved()) {
+      throw new CallRefusal(
+          Exit.DENIED,
+          "this node was removed from the swarm, so no machine runs its new tasks",
+          "join again with a new invitation: echofield join CODE");
+    }
+    Optional<Group> earlier = arguments.optionalText("after").flatMap(named::predecessor);
+    if (MachineChoice.of(arguments).isSeveral()) {
+      return group.apply(arguments);
+    } else if (arguments.optionalText("batch").isPresent()) {
+      throw new CallRefusal(
+          Exit.USAGE,
+          "--batch needs several machines",
+          "add --all, or --on with a list or a pattern");
+    }
+    // The core would wait for the head of a group, which is done from the start.
+    return single.apply(
+        earlier.isPresent() ? earlier.get().afterOwnTask(arguments) : forAwaitedNode(arguments));
+  }
+
+  /**
+   * Lets a task wait for a node whose key is still unknown. It is then for any node with the label
+   * {@code node=NAME}, which only that node will have.
+   */
+  private Arguments forAwaitedNode(Arguments arguments) {
+    Optional<String> name = arguments.optionalText("on").map(on -> on.toLowerCase(Locale.ROOT));
+    if (name.isEmpty() || !sources.isAwaited(name.get())) {
+      return arguments;
+    }
+    Map<String, String> labels = arguments.texts("labels");
+    labels.put(NodeSettings.NODE_LABEL, name.get());
+    Map<String, Object> waiting = new TreeMap<>(arguments.values());
+    waiting.remove("on");
+    waiting.put("labels", labels);
+    return new Arguments(waiting);
+  }
+
+  private TaskAdded add(Arguments arguments) {
+    return requests.answer(arguments, () -> run(arguments, task -> task));
   }
 
   /**
    * Runs {@code command}, unless the task is wrong. One that its node would refuse is an error only
    * on request: released programs add such tasks.
    */
-  private ApiAnswer addOrCheck(Arguments arguments, Function<Command.AddTask, ApiAnswer> command) {
+  private TaskAdded run(Arguments arguments, Function<Command.AddTask, Command> command) {
     Command.AddTask add = client.ask(node -> addTask(arguments, node));
     TaskCheck.Found found =
         arguments.flag("unchecked")
             ? TaskCheck.Found.GOOD
             : client.ask(node -> new TaskCheck(node, actions).check(add));
     if (found.bad() && (found.exit() == Exit.USAGE || arguments.flag("check"))) {
-      return ApiAnswer.error(found.exit(), found.fault(), found.next());
+      throw new CallRefusal(found.exit(), found.fault(), found.next());
     }
-    ApiAnswer answer = command.apply(add);
-    String notice = found.bad() ? found.fault() : found.notice();
-    if (!answer.isError() && !notice.isEmpty()) {
-      answer.document().put("notice", notice);
-    }
-    if (!answer.isError()
-        && client.ask(
-            node ->
-                node.roster().open() && !add.target().orElse(node.self()).equals(node.self()))) {
-      answer.document().put("notice", REFUSED_IN_OPEN_SWARM);
-    }
-    return answer;
+    ApiAnswer answer = client.command(command.apply(add), "task").orRefuse();
+    boolean isRefused =
+        client.ask(
+            node -> node.roster().open() && !add.target().orElse(node.self()).equals(node.self()));
+    String notice =
+        isRefused ? REFUSED_IN_OPEN_SWARM : found.bad() ? found.fault() : found.notice();
+    return new TaskAdded(
+        JsonRecords.read(TaskAdded.class, answer.document()).id(),
+        Documents.unlessEmpty(notice),
+        Optional.empty());
   }
 
   /**
@@ -159,7 +195,7 @@ public final class TaskCalls {
         : Documents.of("task.check").withSaid("notice", found.notice()).ok();
   }
 
-  private ApiAnswer taskActions(Arguments arguments) {
+  private ActionList actions(Arguments arguments) {
     return client.ask(
         node ->
             new ActionDocuments(node, actions)
@@ -220,129 +256,10 @@ public final class TaskCalls {
         arguments.texts("params"));
   }
 
-  /** Reads the tasks of a page in small steps. */
-  private ApiAnswer taskList(Arguments arguments) {
-    int limit = (int) arguments.number("limit", TaskDocuments.PAGE_MAX, 1, TaskDocuments.PAGE_MAX);
-    // Brings the node's list of tasks up to date, in steps that do not hold its thread for long.
-    client.untilAllTasks(node -> node.ledger().listNext());
-    TaskFilter filter = filter(arguments);
-    Optional<TaskSortKey> after =
-        arguments.optionalText("after").map(text -> client.ask(node -> place(text, node)));
-    TaskSearch.Found found =
-        arguments
-            .optionalText("search")
-            .filter(text -> !text.isBlank())
-            .map(text -> search.find(text, filter, after, limit))
-            .orElseGet(() -> page(filter, after, limit));
-    List<Object> tasks = new ArrayList<>();
-    client.inSlices(
-        found.places(), (node, slice) -> tasks.addAll(documentsOf(node).rows(slice, filter)));
-    return Documents.of("task.list")
-        .with(
-            "counts",
-            client.ask(
-                node ->
-                    JsonRecords.write(
-                        TaskCounts.of(node, filter.internal(), System.currentTimeMillis()))))
-        .with("tasks", tasks)
-        .with("next", found.next().map(TaskSortKey::toString))
-        .ok();
-  }
-
-  private TaskFilter filter(Arguments arguments) {
-    return new TaskFilter(
-        arguments.optionalText("status").map(TaskCalls::status),
-        arguments.optionalText("action").map(ActionName::new),
-        arguments.optionalText("node").map(this::nodeKeys),
-        !arguments.flag("hide_internal"));
-  }
-
-  /** Returns which tasks the arguments of {@code task.list} select. */
-  public Predicate<TaskView> selection(Arguments arguments) {
-    TaskFilter filter = filter(arguments);
-    SearchTerms words = search.terms(arguments.optionalText("search").orElse(""));
-    return task -> filter.fits(task) && words.areIn(task);
-  }
-
-  private TaskSearch.Found page(TaskFilter filter, Optional<TaskSortKey> after, int limit) {
-    List<TaskSortKey> page = client.askList(node -> node.ledger().page(filter, after, limit + 1));
-    return page.size() > limit
-        ? new TaskSearch.Found(page.subList(0, limit), Optional.of(page.get(limit - 1)))
-        : new TaskSearch.Found(page, Optional.empty());
-  }
-
-  /**
-   * Returns what a task may name as its node: the node's keys, or the label {@code node=NAME} if
-   * the task was added before the node was known.
-   *
-   * @throws IllegalArgumentException if neither the node nor a task for it is known
-   */
-  private Set<String> nodeKeys(String name) {
-    Set<String> keys = client.ask(node -> new Lookup(node).keys(name));
-    Set<String> places = new TreeSet<>(keys);
-    places.add(TaskReasons.NODE_LABEL + name);
-    TaskFilter any = new TaskFilter(Optional.empty(), Optional.empty(), Optional.of(places));
-    if (keys.isEmpty()
-        && client.ask(node -> node.ledger().page(any, Optional.empty(), 1)).isEmpty()) {
-      client.ask(node -> new Lookup(node).node(name, info.node()));
-    }
-    return places;
-  }
-
-  /** Returns the place at which a page ended. Earlier versions gave the key of its last task. */
-  private static TaskSortKey place(String text, SwarmNode node) {
-    return TaskSortKey.parse(text)
-        .or(() -> node.ledger().place(new Lookup(node).task(text).id().key()))
-        .orElseThrow(
-            () -> new IllegalArgumentException("no page of tasks ended at \"" + text + "\""));
-  }
-
-  private static TaskStatus status(String word) {
-    for (TaskStatus status : TaskStatus.values()) {
-      if (status.word().equals(word)) {
-        return status;
-      }
-    }
-    throw new IllegalArgumentException(
-        "unknown status \""
-            + word
-            + "\": open (also expired and blocked), claimed, running, failed, done or cancelled");
-  }
-
-  private ApiAnswer taskHistory(Arguments arguments) {
-    long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
-    int limit = (int) arguments.number("limit", TaskDocuments.PAGE_MAX, 1, TaskDocuments.PAGE_MAX);
-    return task(arguments, (docs, view) -> docs.history(view.id().key(), after, limit));
-  }
-
-  private ApiAnswer taskCancel(Arguments arguments) {
-    String reason = arguments.optionalText("reason").orElse("");
-    ApiAnswer answer =
-        ofTask(arguments, "task.cancel", task -> new Command.CancelTask(task, reason));
-    if (!answer.isError()) {
-      Map<String, Object> task = task(arguments, TaskDocuments::brief).document();
-      Stream.of("cancelling", "code", "fields", "why")
-          .filter(task::containsKey)
-          .forEach(field -> answer.document().put(field, task.get(field)));
-    }
-    return answer;
-  }
-
-  /** Runs a command for one task. */
-  private ApiAnswer ofTask(Arguments arguments, String call, Function<TaskKey, Command> command) {
-    TaskKey task = client.ask(node -> new Lookup(node).task(arguments.text("id")).id().key());
-    return client.command(command.apply(task), call);
-  }
-
-  /** Answers with a document about one task. */
-  private ApiAnswer task(Arguments arguments, BiFunction<TaskDocuments, TaskView, Row> document) {
-    String id = arguments.text("id");
-    return client.ask(node -> document.apply(documentsOf(node), new Lookup(node).task(id)).ok());
-  }
-
   /** Returns the documents for one step of the node's thread. */
   public TaskDocuments documentsOf(SwarmNode node) {
     boolean unused = alarmIndex.follow(node); // a pause is shown without its note until then
-    return new TaskDocuments(node, alarmIndex, records.get(), System.currentTimeMillis());
+    return new TaskDocuments(
+        node, alarmIndex, sources.records(), sources.transfers(), System.currentTimeMillis());
   }
 }

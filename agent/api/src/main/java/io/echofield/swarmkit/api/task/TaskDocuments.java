@@ -1,15 +1,14 @@
 package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.api.Documents;
-import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.ReasonParts;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
@@ -17,7 +16,6 @@ import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.Cancelling;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.core.node.claim.LeaseView;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -27,11 +25,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tasks as JSON documents. Called on the node's thread. */
+/** Builds the answers about single tasks. Called on the node's thread. */
 public final class TaskDocuments {
-  /** The most tasks in one page of a list, and entries in one page of a history. */
-  static final int PAGE_MAX = 1_000;
-
   /** Characters of parameter names and values in a row of a list. */
   static final int PARAMETERS_CHARS_MAX = 200;
 
@@ -42,8 +37,14 @@ public final class TaskDocuments {
   private final TaskReasons reasons;
   private final long nowMillis;
   private final EntryDocuments entries;
+  private final TransferProgress transfers;
 
-  public TaskDocuments(SwarmNode node, AlarmIndex alarmIndex, RecordTypes records, long nowMillis) {
+  public TaskDocuments(
+      SwarmNode node,
+      AlarmIndex alarmIndex,
+      RecordTypes records,
+      TransferProgress transfers,
+      long nowMillis) {
     this.records = records;
     this.node = node;
     this.names = new NodeNames(node);
@@ -51,11 +52,12 @@ public final class TaskDocuments {
     this.reasons = new TaskReasons(node, alarmIndex, names, nowMillis);
     this.nowMillis = nowMillis;
     this.entries = new EntryDocuments(node, names);
+    this.transfers = transfers;
   }
 
   /** Returns rows for the tasks at these places, without those that no longer match the filter. */
-  public List<Object> rows(List<TaskSortKey> places, TaskFilter filter) {
-    List<Object> rows = new ArrayList<>();
+  public List<TaskRow> rows(List<TaskSortKey> places, TaskFilter filter) {
+    List<TaskRow> rows = new ArrayList<>();
     for (TaskSortKey place : places) {
       node.ledger()
           .task(place.task())
@@ -72,13 +74,58 @@ public final class TaskDocuments {
    * Includes the parameters, since they distinguish tasks with the same action. {@code task.show}
    * has them in full.
    */
-  public Row row(TaskView task) {
-    return brief(task).with("parameters", shortened(task.spec().parameters()));
+  public TaskRow row(TaskView task) {
+    return row(task, shortened(task.spec().parameters()), Optional.empty());
+  }
+
+  /** {@code progress}: replaces the usual sentence. */
+  private TaskRow row(TaskView task, Map<String, String> parameters, Optional<String> progress) {
+    Reason reason = reasons.of(task);
+    ReasonParts parts = ReasonParts.of(reason);
+    String why =
+        Stream.of(Optional.of(reason), reason.cause("waits"), doubleRun(task))
+            .flatMap(Optional::stream)
+            .map(ReasonParts::brief)
+            .collect(Collectors.joining(" "));
+    return new TaskRow(
+        task.id().toString(),
+        task.body().action().text(),
+        task.status().word(),
+        task.target().map(names::field).orElse("any"),
+        task.body().labels(),
+        task.holder().map(names::field),
+        names.field(task.creator()),
+        Optional.of(new TaskRow.Attempts(task.attempts(), task.gen(), task.term())),
+        task.spec().priority(),
+        Documents.time(task.create().hlc().wallMillis()),
+        Documents.time(task.updated().wallMillis()),
+        task.reason(),
+        Optional.of(task).filter(InternalTasks::has).map(any -> records.summary(node, task)),
+        progress.orElse(why),
+        parts.code(),
+        Optional.of(
+            new TaskRow.Findings(
+                parts.fields(),
+                parts.command(),
+                task.counts(),
+                task.doubleRun(),
+                order.expired(task))),
+        Optional.empty(),
+        cancelling(task),
+        ReasonParts.part(reason, "remark"),
+        order.blocker(task).map(earlier -> blocker(task, earlier)),
+        Optional.empty(),
+        parameters);
+  }
+
+  private TaskRow.Blocker blocker(TaskView task, TaskView earlier) {
+    return new TaskRow.Blocker(
+        earlier.id().toString(), ReasonParts.part(reasons.blocked(task, earlier), "blocked"));
   }
 
   /** Returns the parameters in their order, truncated to {@link #PARAMETERS_CHARS_MAX}. */
-  static Map<String, Object> shortened(Map<String, String> parameters) {
-    Map<String, Object> shortened = new LinkedHashMap<>();
+  static Map<String, String> shortened(Map<String, String> parameters) {
+    Map<String, String> shortened = new LinkedHashMap<>();
     int room = PARAMETERS_CHARS_MAX;
     for (Map.Entry<String, String> each : parameters.entrySet()) {
       room -= each.getKey().length();
@@ -103,69 +150,100 @@ public final class TaskDocuments {
     return !task.counts() && node.roster().revoked().containsKey(task.creator());
   }
 
-  public Row show(TaskView task) {
-    Row detailed = brief(task);
-    detailed.put("parameters", new LinkedHashMap<>(task.spec().parameters()));
-    if (task.spec().notAfterSeconds() > 0) {
-      detailed.put("expires", Documents.time(TaskOrder.expiresMillis(task)));
-    }
-    detailed.put("attempts_max", task.spec().attemptsMax());
-    detailed.put("exclusive", task.body().exclusive());
-    detailed.with("after", task.after().map(TaskId::toString));
-    detailed.put("starters", task.starters().stream().map(names::field).toList());
-    node.lease(task.id().key())
-        .ifPresent(lease -> detailed.put("lease_until", Documents.time(lease.untilWallMillis())));
-    detailed.put(
-        "remarks",
-        task.remarks().stream()
-            .filter(remark -> !task.isOutdated(remark))
-            .map(entries::remark)
-            .map(JsonRecords::write)
-            .toList());
-    return Documents.of("task.show").with("task", detailed);
+  /** Returns how far a task has come, if it is a running transfer. */
+  public Optional<String> progress(TaskView task) {
+    return transfers.progress(task, node);
   }
 
-  Row history(TaskKey key, long after, int limit) {
-    return history(key, node.ledger().reader().history(key, after, limit), limit);
+  TaskShow show(TaskView task, boolean isArchived) {
+    TaskShow.Execution execution =
+        new TaskShow.Execution(
+            Optional.of(task)
+                .filter(any -> task.spec().notAfterSeconds() > 0)
+                .map(TaskOrder::expiresMillis)
+                .map(Documents::time),
+            task.spec().attemptsMax(),
+            task.body().exclusive(),
+            task.after().map(TaskId::toString),
+            task.starters().stream().map(names::field).toList(),
+            lease(task).map(TaskWhy.Lease::leaseUntil));
+    TaskShow.Details details =
+        new TaskShow.Details(
+            row(task, task.spec().parameters(), progress(task).map("transfer: "::concat)),
+            Optional.of(execution),
+            task.remarks().stream()
+                .filter(remark -> !task.isOutdated(remark))
+                .map(entries::remark)
+                .toList(),
+            GroupTasks.head(task, node.ledger()::task).map(head -> head.id().toString()),
+            Optional.empty());
+    return new TaskShow(details, Optional.empty(), Documents.unlessFalse(isArchived));
   }
 
-  /** Answers {@code task.history} with a page of at most {@code limit} entries. */
-  public Row history(TaskKey key, List<StoredEntry> page, int limit) {
-    return Documents.of("task.history", entries.history(key, page, limit, false));
+  /** {@code archived}: all entries of the task, numbered from 1, if the archive has it. */
+  TaskHistory history(TaskKey key, Optional<List<StoredEntry>> archived, long after, int limit) {
+    List<StoredEntry> page =
+        archived
+            .map(all -> all.stream().skip(after).limit(limit).toList())
+            .orElseGet(() -> node.ledger().reader().history(key, after, limit));
+    return entries.history(key, page, limit, archived.isPresent());
   }
 
-  /** Answers {@code why.task}. */
-  public Row why(TaskView task) {
+  /** Answers {@code why.task}. For a repair, the words of its rule replace those of the task. */
+  public TaskWhy why(TaskView task, boolean isArchived) {
     Reason reason = reasons.of(task);
-    Row document = Documents.of("why.task");
-    document.put("id", task.id().toString());
-    document.put("status", task.status().word());
-    document.put("expired", order.expired(task));
-    document.with("cancelling", cancelling(task));
-    document.put(
-        "why",
+    String why =
         MessageCatalog.of(reason)
-            + doubleRun(task).map(MessageCatalog::of).map(" "::concat).orElse(""));
-    ReasonParts.put(document, reason);
-    document.put("added", new TaskSentences(names).next(task.create()));
-    document.with("since", Documents.knownTime(task.updated().wallMillis()));
-    Optional<LeaseView> lease = node.lease(task.id().key());
-    if (lease.isPresent()) {
-      document.put("holder", names.of(lease.get().holder()));
-      document.put("lease_until", Documents.time(lease.get().untilWallMillis()));
-      document.put("lease_lost", lease.get().lost());
-    }
-    node.waitingFor(task.id().key())
-        .ifPresent(here -> document.put("here", MessageCatalog.of(here)));
+            + doubleRun(task).map(MessageCatalog::of).map(" "::concat).orElse("");
     String next = ReasonParts.next(reason);
-    document.put("next", next.isEmpty() ? "nothing" : next);
-    document.put("nothing_to_do", next.isEmpty());
-    RepairTimeline.of(node, task).ifPresent(story -> story.put(document, reason, nowMillis));
-    return document;
+    Optional<RepairTimeline> timeline = RepairTimeline.of(node, task);
+    Optional<Reason> rule = timeline.flatMap(repair -> repair.ruleState(nowMillis));
+    Optional<String> now =
+        progress(task)
+            .map(text -> "Transfer: " + text + ".")
+            .or(() -> rule.map(ReasonParts::brief))
+            .or(() -> timeline.flatMap(any -> ReasonParts.part(reason, "now")));
+    return new TaskWhy(
+        task.id().toString(),
+        task.status().word(),
+        order.expired(task),
+        cancelling(task),
+        timeline.map(RepairTimeline::fired).orElse(why),
+        ReasonParts.of(reason),
+        Optional.of(new TaskSentences(names).next(task.create())),
+        Documents.knownTime(task.updated().wallMillis()),
+        lease(task),
+        node.waitingFor(task.id().key()).map(MessageCatalog::of),
+        rule.flatMap(state -> ReasonParts.part(state, "next"))
+            .orElse(next.isEmpty() ? "nothing" : next),
+        next.isEmpty(),
+        timeline.map(repair -> repair.repair(reason)),
+        now,
+        rule.map(state -> new TaskWhy.RuleState(state.code().word(), MessageCatalog.fields(state))),
+        Documents.unlessFalse(isArchived));
+  }
+
+  /** Returns the state of a task that has just been cancelled. */
+  TaskChanged cancelled(TaskView task) {
+    TaskRow row = row(task);
+    ReasonParts state =
+        new ReasonParts(row.code(), row.findings().orElseThrow().fields(), Optional.empty());
+    return new TaskChanged(
+        row.id(), Optional.empty(), row.cancelling(), Optional.of(state), Optional.of(row.why()));
+  }
+
+  private Optional<TaskWhy.Lease> lease(TaskView task) {
+    return node.lease(task.id().key())
+        .map(
+            lease ->
+                new TaskWhy.Lease(
+                    names.of(lease.holder()),
+                    Documents.time(lease.untilWallMillis()),
+                    lease.lost()));
   }
 
   private Optional<Boolean> cancelling(TaskView task) {
-    return Optional.of(true).filter(any -> Cancelling.is(task, node.roster(), nowMillis));
+    return Documents.unlessFalse(Cancelling.is(task, node.roster(), nowMillis));
   }
 
   private Optional<Reason> doubleRun(TaskView task) {
@@ -173,48 +251,5 @@ public final class TaskDocuments {
     return task.doubleRun()
         ? Optional.of(TaskCode.TASK_RAN_TWICE.reason().with("nodes", starters))
         : Optional.empty();
-  }
-
-  /** Returns the fields that every document of a task has. */
-  public Row brief(TaskView task) {
-    Row document = new Row();
-    document.put("id", task.id().toString());
-    document.put("action", task.body().action().text());
-    document.put("status", task.status().word());
-    document.put("target", task.target().map(names::field).orElse("any"));
-    document.put("labels", task.body().labels());
-    task.holder().ifPresent(holder -> document.put("holder", names.field(holder)));
-    document.put("creator", names.field(task.creator()));
-    document.put("attempts", task.attempts());
-    document.put("gen", task.gen());
-    document.put("term", task.term());
-    document.put("priority", task.spec().priority());
-    document.put("created", Documents.time(task.create().hlc().wallMillis()));
-    document.put("updated", Documents.time(task.updated().wallMillis()));
-    document.put("reason", task.reason());
-    document.with(
-        "summary",
-        Optional.of(task).filter(InternalTasks::has).map(any -> records.summary(node, task)));
-    Reason reason = reasons.of(task);
-    document.put(
-        "why",
-        Stream.of(Optional.of(reason), reason.cause("waits"), doubleRun(task))
-            .flatMap(Optional::stream)
-            .map(ReasonParts::brief)
-            .collect(Collectors.joining(" ")));
-    ReasonParts.put(document, reason);
-    document.put("proven", task.counts());
-    document.put("double_run", task.doubleRun());
-    document.put("expired", order.expired(task));
-    document.with("cancelling", cancelling(task));
-    ReasonParts.put(document, "remark", reason);
-    order
-        .blocker(task)
-        .ifPresent(
-            earlier -> {
-              document.put("blocked_by", earlier.id().toString());
-              ReasonParts.put(document, "blocked", reasons.blocked(task, earlier));
-            });
-    return document;
   }
 }

@@ -1,9 +1,6 @@
 package io.echofield.swarmkit.api.task;
 
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
-import io.echofield.swarmkit.api.CallRefusal;
-import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -29,7 +26,6 @@ import java.util.function.Supplier;
  */
 public final class TaskRequests {
   private static final String REQUEST = "request";
-  private static final String ADDED_BEFORE = "added_before";
 
   /** Requests of this process that are remembered: the first one may arrive after its repeat. */
   private static final int KNOWN_MAX = 256;
@@ -43,12 +39,12 @@ public final class TaskRequests {
   private final NodeClient client;
 
   /** The answers to the latest requests, oldest first. Guarded by itself. */
-  private final Map<Bytes, CompletableFuture<ApiAnswer>> known =
+  private final Map<Bytes, CompletableFuture<TaskAdded>> known =
       new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<Bytes, CompletableFuture<ApiAnswer>> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<Bytes, CompletableFuture<TaskAdded>> eldest) {
           return size() > KNOWN_MAX;
         }
       };
@@ -76,13 +72,13 @@ public final class TaskRequests {
    *
    * @param add adds the task
    */
-  ApiAnswer answer(Arguments arguments, Supplier<ApiAnswer> add) {
+  TaskAdded answer(Arguments arguments, Supplier<TaskAdded> add) {
     Optional<Bytes> request = salt(arguments);
     if (request.isEmpty()) {
       return add.get();
     }
-    CompletableFuture<ApiAnswer> own = new CompletableFuture<>();
-    CompletableFuture<ApiAnswer> first;
+    CompletableFuture<TaskAdded> own = new CompletableFuture<>();
+    CompletableFuture<TaskAdded> first;
     synchronized (known) {
       first = known.putIfAbsent(request.get(), own);
     }
@@ -91,36 +87,27 @@ public final class TaskRequests {
         : marked(NodeAnswers.await(first), true);
   }
 
-  private ApiAnswer first(
-      Bytes request, boolean repeated, Supplier<ApiAnswer> add, CompletableFuture<ApiAnswer> own) {
-    ApiAnswer answer = ApiAnswer.error(Exit.FAILED, "the agent failed", "see its log");
+  private TaskAdded first(
+      Bytes request, boolean repeated, Supplier<TaskAdded> add, CompletableFuture<TaskAdded> own) {
     try {
-      Optional<TaskId> earlier = repeated ? find(request) : Optional.empty();
-      answer =
+      Optional<String> earlier = repeated ? find(request).map(TaskId::toString) : Optional.empty();
+      TaskAdded added =
           earlier.isPresent()
-              ? marked(NodeClient.accepted("task.add", earlier), true)
+              ? new TaskAdded(earlier, Optional.empty(), Optional.of(true))
               : marked(add.get(), false);
-      return answer;
-    } catch (CallRefusal e) {
-      answer = e.answer();
-      return answer;
-    } finally {
-      if (answer.isError()) {
-        synchronized (known) {
-          known.remove(request);
-        }
+      own.complete(added);
+      return added;
+    } catch (RuntimeException | Error e) {
+      synchronized (known) {
+        known.remove(request);
       }
-      own.complete(answer);
+      own.completeExceptionally(e);
+      throw e;
     }
   }
 
-  private static ApiAnswer marked(ApiAnswer answer, boolean before) {
-    if (answer.isError()) {
-      return answer;
-    }
-    Map<String, Object> document = new LinkedHashMap<>(answer.document());
-    document.put(ADDED_BEFORE, before);
-    return new ApiAnswer(answer.exit(), document);
+  private static TaskAdded marked(TaskAdded task, boolean before) {
+    return new TaskAdded(task.id(), task.notice(), Optional.of(before));
   }
 
   /** Returns the task that this node added with a salt, if it is among its newest entries. */

@@ -200,8 +200,13 @@ class HealthReasonsTest {
             .flatMap(key -> first.core().ledger().task(key).stream())
             .findFirst()
             .orElseThrow();
-    return new TaskDocuments(
-            first.core(), new AlarmIndex(), new RecordTypes(List.of()), nowMillis())
-        .why(task);
+    return JsonRecords.write(
+        new TaskDocuments(
+                first.core(),
+                new AlarmIndex(),
+                new RecordTypes(List.of()),
+                (any, core) -> Optional.empty(),
+                nowMillis())
+            .why(task, false));
   }
 }

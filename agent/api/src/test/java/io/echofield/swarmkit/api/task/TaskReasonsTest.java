@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
 import io.echofield.swarmkit.core.alarm.AlarmTasks;
@@ -75,21 +76,25 @@ class TaskReasonsTest {
     while (!node.core().ledger().listNext() || !alarmIndex.follow(node.core())) {
       // continues
     }
-    return new TaskDocuments(node.core(), alarmIndex, new RecordTypes(List.of()), nowMillis());
+    return new TaskDocuments(
+        node.core(),
+        alarmIndex,
+        new RecordTypes(List.of()),
+        (any, core) -> Optional.empty(),
+        nowMillis());
   }
 
   private Map<String, Object> why(VirtualNode node, TaskId task) {
-    return documents(node).why(node.task(task).orElseThrow());
+    return JsonRecords.write(documents(node).why(node.task(task).orElseThrow(), false));
   }
 
   /** Returns the task as lists show it. */
-  @SuppressWarnings("unchecked")
   private Map<String, Object> row(VirtualNode node, TaskId task) {
     while (!node.core().ledger().listNext()) {
       // continues
     }
     TaskSortKey place = node.core().ledger().place(task.key()).orElseThrow();
-    return (Map<String, Object>) documents(node).rows(List.of(place), TaskFilter.ALL).get(0);
+    return JsonRecords.write(documents(node).rows(List.of(place), TaskFilter.ALL).get(0));
   }
 
   private static String brief(TaskId task) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api.task;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.core.alarm.AlarmIndex;
@@ -141,14 +142,14 @@ class TaskSentencesTest {
     return (String) task(node, task).get("why");
   }
 
-  @SuppressWarnings("unchecked")
   private Map<String, Object> task(VirtualNode node, TaskId task) {
-    return (Map<String, Object>) documents(node).show(node.task(task).orElseThrow()).get("task");
+    return JsonRecords.write(documents(node).show(node.task(task).orElseThrow(), false).task());
   }
 
   private List<String> sentences(VirtualNode node, TaskId task) {
-    List<?> entries = (List<?>) documents(node).history(task.key(), 0, 100).get("entries");
-    return entries.stream().map(entry -> (String) ((Map<?, ?>) entry).get("sentence")).toList();
+    return documents(node).history(task.key(), Optional.empty(), 0, 100).entries().stream()
+        .map(entry -> entry.sentence().orElseThrow())
+        .toList();
   }
 
   private TaskDocuments documents(VirtualNode node) {
@@ -156,6 +157,7 @@ class TaskSentencesTest {
         node.core(),
         new AlarmIndex(),
         new RecordTypes(List.of()),
+        (any, core) -> Optional.empty(),
         VirtualSwarm.WALL_START_MILLIS + swarm.nowMillis());
   }
 }

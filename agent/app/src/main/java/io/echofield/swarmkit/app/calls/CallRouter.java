@@ -5,11 +5,9 @@ import static io.echofield.swarmkit.api.call.CallSignature.Argument.text;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
-import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
-import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
@@ -22,11 +20,9 @@ import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
-import io.echofield.swarmkit.driver.StoreRefusedException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -37,18 +33,13 @@ import java.util.stream.Stream;
  * node and its features. Any thread.
  */
 public final class CallRouter implements DeclaredCalls {
-  /** The calls that only read one task. */
-  private static final Set<String> OF_ONE_TASK = Set.of("task.show", "task.history", "why.task");
-
   private final NodeHost agent;
   private final ChangeGate gate;
-  private final TaskRouting routing;
   private final SortedMap<String, Call> own = new TreeMap<>();
 
   public CallRouter(NodeHost agent, ChangeGate gate) {
     this.agent = agent;
     this.gate = gate;
-    this.routing = new TaskRouting(agent);
     List<Call> settings =
         List.of(
             OwnCalls.of(
@@ -130,48 +121,22 @@ public final class CallRouter implements DeclaredCalls {
 
   /** Looks the call up again, since the node may be another one after the gate. */
   private ApiAnswer answer(String call, Map<String, Object> arguments) {
-    Optional<Call> found = besideCore(call);
-    if (found.isPresent()) {
-      return found.get().answer(arguments);
-    }
-    ApiAnswer first = askCore(call, arguments);
-    // The task may have moved to the archive between the look there and that into the ledger.
-    return (first.exit() == Exit.FAILED && OF_ONE_TASK.contains(call))
-        ? askCore(call, arguments)
-        : first;
+    return besideCore(call)
+        .map(found -> found.answer(arguments))
+        .orElseGet(() -> askCore(call, arguments));
   }
 
   /** Returns the core's answer, with what the composition and the features add to it. */
   private ApiAnswer askCore(String call, Map<String, Object> arguments) {
     AgentNode node = agent.node();
-    ApiAnswer answer =
-        routing
-            .refusal(call)
-            .or(() -> askFeatures(node, call, arguments))
-            .orElseGet(() -> node.api().call(call, routing.resolved(call, arguments)));
+    ApiAnswer answer = node.api().call(call, arguments);
     if (answer.isError()) {
       return answer;
     }
     if (answer.document() instanceof Row document) {
       document.source().ifPresent(core -> AnswerAdditions.add(agent, node, core, document));
     }
-    node.features().describe(call, answer.document());
     return answer;
-  }
-
-  private static Optional<ApiAnswer> askFeatures(
-      AgentNode node, String call, Map<String, Object> arguments) {
-    try {
-      return node.features()
-          .answer(call, new Arguments(arguments))
-          .map(document -> new ApiAnswer(Exit.OK, document));
-    } catch (CallRefusal e) {
-      return Optional.of(e.answer());
-    } catch (IllegalArgumentException e) {
-      return Optional.of(ApiAnswer.error(Exit.USAGE, e.getMessage(), ""));
-    } catch (StoreRefusedException e) {
-      return Optional.of(NodeClient.refused(e));
-    }
   }
 
   /** Returns the settings of this process, even if its file has changed since. */

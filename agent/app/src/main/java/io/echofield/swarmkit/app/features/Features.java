@@ -35,7 +35,7 @@ public final class Features {
         new DashboardModule(),
         new HomeAssistantModule(),
         new AlertsModule(),
-        new RetentionModule(), // before groups, which refuse a task that only the archive has
+        new RetentionModule(),
         new GroupModule(),
         new TransferModule(),
         new SchedulesModule(), // after history, which would record the times of runs as

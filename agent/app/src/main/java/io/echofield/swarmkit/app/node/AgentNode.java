@@ -151,7 +151,7 @@ public final class AgentNode implements AutoCloseable {
             new ActionCatalog(catalog.withoutOrders().actions(), () -> this.catalog.orders()),
             live || !Plugins.areInstalled(),
             this::isArriving);
-    this.api = new AgentApi(driver, info, actions, () -> features().records(), stop);
+    this.api = new AgentApi(driver, info, actions, new NodeTaskSources(this), stop);
     this.authority = new Authority(folder.keys(), identity, driver);
     this.features = new FeatureSet(injector.getInstance(NodeComposition.FEATURES));
   }

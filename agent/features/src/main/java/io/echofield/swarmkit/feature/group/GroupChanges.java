@@ -1,10 +1,9 @@
 package io.echofield.swarmkit.feature.group;
 
 import io.echofield.swarmkit.api.CallRefusal;
-import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.TaskChanged;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.TransferKind;
@@ -33,7 +32,7 @@ final class GroupChanges {
     }
   }
 
-  Row cancel(String reason) {
+  TaskChanged cancel(String reason) {
     String fitting = Utf8.clip(reason, Body.REASON_BYTES_MAX);
     boolean isNew =
         group.notes().cancel().isEmpty()
@@ -43,14 +42,13 @@ final class GroupChanges {
       writer.note(group, GroupNotes.cancelled(fitting));
     }
     int changed = writer.cancel(group, group.read().members(), fitting);
-    return document(
-        "task.cancel",
-        changed,
+    return changed(
+        new TaskChanged.OfGroup(changed, Optional.empty()),
         isNew,
         "the group is " + (group.notes().cancel().isPresent() ? "cancelled" : "done") + " already");
   }
 
-  Row retry(RollTexts texts) {
+  TaskChanged retry(RollTexts texts) {
     requireNotCancelled();
     if (group.plan().isExpired() && !roll.isDone()) {
       throw new CallRefusal(
@@ -80,19 +78,20 @@ final class GroupChanges {
           .continuing((puts.isPresent() ? group.read() : roll).toSkip())
           .forEach(note -> writer.note(group, note));
     }
-    return document("task.retry", changed, continues, "no task of this group has failed")
-        .with("continued", continues);
+    return changed(
+        new TaskChanged.OfGroup(changed, Optional.of(continues)),
+        continues,
+        "no task of this group has failed");
   }
 
-  Row approve() {
+  TaskChanged approve() {
     requireNotCancelled();
     boolean isNew = !group.isOver() && !group.notes().isApproved();
     if (isNew) {
       writer.note(group, GroupNotes.APPROVED);
     }
-    return document(
-        "task.approve",
-        writer.approve(group, roll.members()),
+    return changed(
+        new TaskChanged.OfGroup(writer.approve(group, roll.members()), Optional.empty()),
         isNew,
         "no task of this group is left to approve");
   }
@@ -104,11 +103,16 @@ final class GroupChanges {
     }
   }
 
-  private Row document(String call, int tasks, boolean wroteNote, String nothing) {
-    if (tasks == 0 && !wroteNote) {
+  private TaskChanged changed(TaskChanged.OfGroup change, boolean wroteNote, String nothing) {
+    if (change.tasks() == 0 && !wroteNote) {
       throw new CallRefusal(
           Exit.FAILED, nothing, "see: echofield task show " + group.key().brief());
     }
-    return Documents.of(call).with("id", group.head().id().toString()).with("tasks", tasks);
+    return new TaskChanged(
+        group.head().id().toString(),
+        Optional.of(change),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 }

@@ -8,7 +8,8 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.TaskAdded;
+import io.echofield.swarmkit.api.task.TaskChanged;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -57,15 +58,15 @@ final class GroupCreation {
   }
 
   /** Checks the order, and returns the machines in the order in which they would get it. */
-  Row check(Arguments arguments) {
+  TaskAdded.OfGroup check(Arguments arguments) {
     List<String> notices = new ArrayList<>();
     GroupPlan plan = plan(arguments, notices);
     rolls.replacedBy(plan).forEach(roll -> notices.add(replaces(roll)));
-    return document("task.check", plan, notices);
+    return answer(plan, notices, Optional.empty(), Optional.empty());
   }
 
   /** Adds the group, unless an earlier call with the same request did. */
-  synchronized Row add(Arguments arguments) {
+  synchronized TaskAdded.OfGroup add(Arguments arguments) {
     Optional<String> request = arguments.optionalText(GroupPlan.REQUEST);
     Optional<GroupReader> earlier = request.flatMap(this::find);
     List<String> notices = new ArrayList<>();
@@ -75,9 +76,11 @@ final class GroupCreation {
     } catch (CallRefusal e) {
       notices.add("some tasks follow later: " + e.getMessage());
     }
-    return document("task.add", group.plan(), notices)
-        .with("id", group.head().id().toString())
-        .with("added_before", request.map(any -> earlier.isPresent()));
+    return answer(
+        group.plan(),
+        notices,
+        Optional.of(group.head().id().toString()),
+        request.map(any -> earlier.isPresent()));
   }
 
   private GroupReader write(Arguments arguments, Optional<String> request, List<String> notices) {
@@ -93,7 +96,7 @@ final class GroupCreation {
     }
     TaskKey head = plan.write(request, client::write).key();
     for (GroupReader roll : replaced) {
-      Row unused =
+      TaskChanged unused =
           runner.between(
               () -> new GroupChanges(client, roll).cancel("replaced by " + head.brief()));
       notices.add(replaces(roll));
@@ -123,15 +126,18 @@ final class GroupCreation {
         .flatMap(head -> GroupReader.of(client, head.id().key()));
   }
 
-  private Row document(String call, GroupPlan plan, List<String> notices) {
+  private TaskAdded.OfGroup answer(
+      GroupPlan plan, List<String> notices, Optional<String> id, Optional<Boolean> addedBefore) {
     List<String> shown = new ArrayList<>(notices.stream().limit(NOTICES_MAX).toList());
     if (notices.size() > shown.size()) {
       shown.add("and " + (notices.size() - shown.size()) + " more like these");
     }
-    return Documents.of(call)
-        .with("nodes", client.ask(node -> plan.machines().stream().map(node::nameOf).toList()))
-        .with("batch", Optional.of(plan.batch()).filter(any -> plan.isRoll()))
-        .withSaid("notice", String.join("\n", shown));
+    return new TaskAdded.OfGroup(
+        client.ask(node -> plan.machines().stream().map(node::nameOf).toList()),
+        Optional.of(plan.batch()).filter(any -> plan.isRoll()),
+        Documents.unlessEmpty(String.join("\n", shown)),
+        id,
+        addedBefore);
   }
 
   private GroupPlan plan(Arguments arguments, List<String> notices) {
@@ -209,7 +215,7 @@ final class GroupCreation {
   }
 
   /** Returns the arguments of a task for one machine, which waits for its own task of a group. */
-  Map<String, Object> afterOwnTask(Arguments arguments, GroupReader earlier) {
+  Arguments afterOwnTask(Arguments arguments, GroupReader earlier) {
     MachineChoice choice = MachineChoice.of(arguments);
     String id = earlier.key().brief();
     if (arguments.flag("any") || !(choice.isEmpty() || choice.isOne())) {
@@ -232,7 +238,7 @@ final class GroupCreation {
                         "choose it with a pattern, such as --on 'NAME*': a group waits for its turn"));
     Map<String, Object> changed = new TreeMap<>(arguments.values());
     changed.put("after", own.id().toString());
-    return changed;
+    return new Arguments(changed);
   }
 
   /**

@@ -4,10 +4,14 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.task.TaskCalls;
+import io.echofield.swarmkit.api.task.TaskChanged;
 import io.echofield.swarmkit.api.task.TaskCode;
 import io.echofield.swarmkit.api.task.TaskDocuments;
+import io.echofield.swarmkit.api.task.TaskRow;
+import io.echofield.swarmkit.api.task.TaskShow;
+import io.echofield.swarmkit.api.task.TaskShow.Machine;
+import io.echofield.swarmkit.api.task.TaskWhy;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -35,8 +39,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * One group as JSON. It has the fields of a task that lists and scripts read. For one answer, on
- * any thread but the node's own.
+ * Builds the answers about one group. Its row has the fields of a task that lists and scripts read.
+ * For one answer, on any thread but the node's own.
  */
 final class GroupDocuments {
   /** The entries of a task that are searched for the start of its last attempt. */
@@ -142,12 +146,12 @@ final class GroupDocuments {
   }
 
   /** {@code forPeople}: with a word that is no status. */
-  private Map<String, Object> counts(boolean forPeople) {
-    Map<String, Object> counts = new LinkedHashMap<>();
+  private Map<String, Integer> counts(boolean forPeople) {
+    Map<String, Integer> counts = new LinkedHashMap<>();
     roll.members().stream()
         .sorted(Comparator.comparing(GroupMember::state))
         .map(one -> forPeople && cancelling.contains(one) ? "cancelling" : one.state().word())
-        .forEach(word -> counts.merge(word, 1, (sum, one) -> (Integer) sum + 1));
+        .forEach(word -> counts.merge(word, 1, Integer::sum));
     return counts;
   }
 
@@ -176,7 +180,7 @@ final class GroupDocuments {
   }
 
   /** Returns the group's row in {@code task.list}. */
-  Row row() {
+  TaskRow row() {
     GroupPlan plan = group.plan();
     String created = Documents.time(group.head().create().hlc().wallMillis());
     int size = plan.machines().size();
@@ -184,62 +188,83 @@ final class GroupDocuments {
     if (plan.awaitsBoot()) {
       parameters.remove(Orders.CONFIRM); // nobody typed it
     }
-    return new Row()
-        .with("id", group.head().id().toString())
-        .with("action", plan.action().text())
-        .with("status", status())
-        .with("target", size + (size == 1 ? " machine" : " machines"))
-        .with("labels", List.of())
-        .with("creator", client.ask(node -> node.nameOf(group.head().creator())))
-        .with("priority", plan.spec().priority())
-        .with("created", created)
-        .with("updated", created)
-        .with("reason", group.notes().stop().or(group.notes()::cancel).orElse(""))
-        .with("why", sentence())
-        .with("code", "task-group")
-        .with("counts", counts(false))
-        .with("cancelling", Optional.of(true).filter(any -> !cancelling.isEmpty()))
-        .with("batch", Optional.of(plan.batch()).filter(any -> plan.isRoll()))
-        .with("stopped", group.notes().stop().isPresent())
-        .with("parameters", parameters);
+    return new TaskRow(
+        group.head().id().toString(),
+        plan.action().text(),
+        status(),
+        size + (size == 1 ? " machine" : " machines"),
+        List.of(),
+        Optional.empty(),
+        client.ask(node -> node.nameOf(group.head().creator())),
+        Optional.empty(),
+        plan.spec().priority(),
+        created,
+        created,
+        group.notes().stop().or(group.notes()::cancel).orElse(""),
+        Optional.empty(),
+        sentence(),
+        "task-group",
+        Optional.empty(),
+        Optional.of(counts(false)),
+        Documents.unlessFalse(!cancelling.isEmpty()),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.of(
+            new TaskRow.Roll(
+                Optional.of(plan.batch()).filter(any -> plan.isRoll()),
+                group.notes().stop().isPresent())),
+        parameters);
   }
 
   /** Adds to the answer of a cancel whether machines still run their tasks. */
-  Row cancelled(Row answer) {
-    return cancelling.isEmpty() ? answer : answer.with("cancelling", true).with("why", sentence());
+  TaskChanged cancelled(TaskChanged answer) {
+    return cancelling.isEmpty()
+        ? answer
+        : new TaskChanged(
+            answer.id(),
+            answer.group(),
+            Optional.of(true),
+            Optional.empty(),
+            Optional.of(sentence()));
   }
 
-  /** Answers {@code task.show}. */
-  Row show() {
-    List<Row> machines = new ArrayList<>();
+  TaskShow show() {
+    List<Machine> machines = new ArrayList<>();
     client.inSlices(
         roll.members(),
         (node, slice) -> {
           TaskDocuments documents = tasks.documentsOf(node);
           slice.forEach(one -> machines.add(machine(node, documents, one)));
         });
-    machines.sort(Comparator.comparing(row -> row.get("node").toString()));
-    return Documents.of("task.show")
-        .with("task", row().with("remarks", List.of()).withSaid("next", next(machines)))
-        .with("machines", machines);
+    machines.sort(Comparator.comparing(Machine::node));
+    Optional<String> next = Documents.unlessEmpty(next(machines));
+    return new TaskShow(
+        new TaskShow.Details(row(), Optional.empty(), List.of(), Optional.empty(), next),
+        Optional.of(machines),
+        Documents.unlessFalse(!group.entries().archived().isEmpty()));
   }
 
-  /** Answers {@code why.task}. */
-  Row why() {
-    Row why = Documents.of("why.task");
-    Map<?, ?> task = (Map<?, ?>) show().get("task");
-    Stream.of("id", "status", "why", "code", "cancelling")
-        .filter(task::containsKey)
-        .forEach(field -> why.put(field, task.get(field)));
-    Object next = task.get("next");
-    boolean isDone = task.get("status").equals("done");
-    return why.with(
-            "next",
-            next != null ? next : isDone ? "nothing" : "echofield task show " + group.key().brief())
-        .with("nothing_to_do", isDone);
+  TaskWhy.OfGroup why() {
+    TaskShow shown = show();
+    TaskRow row = shown.row();
+    boolean isDone = row.status().equals("done");
+    String next =
+        shown
+            .task()
+            .next()
+            .orElse(isDone ? "nothing" : "echofield task show " + group.key().brief());
+    return new TaskWhy.OfGroup(
+        row.id(),
+        row.status(),
+        row.why(),
+        row.code(),
+        row.cancelling(),
+        next,
+        isDone,
+        shown.archived());
   }
 
-  private String next(List<Row> machines) {
+  private String next(List<Machine> machines) {
     String id = group.key().brief();
     if (group.notes().cancel().isPresent() || !group.entries().archived().isEmpty()) {
       return "";
@@ -256,18 +281,18 @@ final class GroupDocuments {
     }
     boolean asks =
         machines.stream()
-            .map(row -> String.valueOf(row.get("code")))
+            .flatMap(machine -> machine.code().stream())
             .anyMatch(
                 List.of(TaskCode.TARGET_ASKS.word(), TaskCode.TASK_NEEDS_APPROVAL.word())
                     ::contains);
     return asks ? "echofield task approve " + id + ", to let it run on all machines" : "";
   }
 
-  private Row machine(SwarmNode node, TaskDocuments documents, GroupMember one) {
+  private Machine machine(SwarmNode node, TaskDocuments documents, GroupMember one) {
     Optional<TaskView> task = group.task(node, one.index());
-    Optional<Row> brief =
+    Optional<TaskRow> brief =
         task.filter(any -> one.state() == State.WAITING || cancelling.contains(one))
-            .map(documents::brief);
+            .map(documents::row);
     Optional<String> result =
         task.filter(any -> !one.state().isOpen()).flatMap(GroupDocuments::result);
     String last =
@@ -277,18 +302,19 @@ final class GroupDocuments {
             .reduce((earlier, later) -> later)
             .orElse("");
     Optional<TaskView> put =
-        group
-            .arriving(node, one.index())
-            .filter(any -> one.state() == State.RECEIVING && one.isReachable() && !isHalted);
+        one.state() == State.RECEIVING && one.isReachable() && !isHalted
+            ? group.arriving(node, one.index())
+            : Optional.empty();
+    Optional<String> progress =
+        put.isPresent()
+            ? put.flatMap(documents::progress).map("package: "::concat)
+            : task.flatMap(documents::progress);
     String text =
         switch (one.state()) {
           case DONE -> group.plan().awaitsBoot() ? "back after the reboot" : last;
           case FAILED -> failure(task.orElseThrow().reason(), last);
           case CANCELLED ->
-              brief
-                  .map(row -> row.get("why").toString())
-                  .or(() -> task.map(TaskView::reason))
-                  .orElse("not started");
+              brief.map(TaskRow::why).or(() -> task.map(TaskView::reason)).orElse("not started");
           case EXPIRED -> "";
           case BLOCKED, BEHIND -> behind(node, one);
           case REMOVED -> "no longer a member";
@@ -303,17 +329,17 @@ final class GroupDocuments {
                   .orElseGet(() -> waits(node, one, brief));
           case WAITING -> waits(node, one, brief);
         };
-    return new Row()
-        .with("node", node.nameOf(one.machine()))
-        .with("status", one.state().word())
-        .with("reachable", one.isReachable())
-        .with("cancelling", brief.map(row -> row.get("cancelling")))
-        .with("id", task.map(found -> found.id().toString()))
-        .with("transfer", put.map(open -> open.id().toString()))
-        .with("code", brief.map(row -> row.get("code")))
-        .with("seconds", task.flatMap(found -> seconds(node, found, one)))
-        .with("text", text)
-        .with("result", result);
+    return new Machine(
+        node.nameOf(one.machine()),
+        one.state().word(),
+        one.isReachable(),
+        brief.flatMap(TaskRow::cancelling),
+        task.map(found -> found.id().toString()),
+        put.map(open -> open.id().toString()),
+        brief.map(TaskRow::code),
+        task.flatMap(found -> seconds(node, found, one)),
+        progress.orElse(text),
+        result);
   }
 
   private String phase(TaskView task) {
@@ -353,7 +379,7 @@ final class GroupDocuments {
         .findFirst();
   }
 
-  private String waits(SwarmNode node, GroupMember one, Optional<Row> brief) {
+  private String waits(SwarmNode node, GroupMember one, Optional<TaskRow> brief) {
     if (!one.hasTask() && isHalted) {
       return "not started";
     } else if (one.contact() == Contact.INDIRECT) {
@@ -372,11 +398,9 @@ final class GroupDocuments {
     return brief
         .filter(
             row ->
-                !usual.contains(String.valueOf(row.get("code")))
-                    || (!isHalted
-                        && row.get("fields") instanceof Map<?, ?> fields
-                        && fields.containsKey("job")))
-        .map(row -> row.get("why").toString())
+                !usual.contains(row.code())
+                    || (!isHalted && row.findings().orElseThrow().fields().containsKey("job")))
+        .map(TaskRow::why)
         .orElseGet(() -> notStarted(node, one));
   }
 

@@ -3,31 +3,29 @@ package io.echofield.swarmkit.feature.group;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.Lookup;
-import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.record.RecordType;
+import io.echofield.swarmkit.api.task.ListPage;
+import io.echofield.swarmkit.api.task.TaskAdded;
+import io.echofield.swarmkit.api.task.TaskArchive;
+import io.echofield.swarmkit.api.task.TaskChanged;
+import io.echofield.swarmkit.api.task.TaskGroups;
+import io.echofield.swarmkit.api.task.TaskRow;
+import io.echofield.swarmkit.api.task.TaskShow;
+import io.echofield.swarmkit.api.task.TaskWhy;
 import io.echofield.swarmkit.core.alarm.AlarmSettings;
-import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.GroupTasks;
-import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.OnDemandTimer;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
-/**
- * Answers the calls about tasks that name several machines or a group, and runs this node's groups.
- */
-final class GroupFeature implements Feature {
+/** Supplies the groups for the calls about tasks, and runs this node's groups. */
+final class GroupFeature implements Feature, TaskGroups {
   private final FeatureContext node;
   private final NodeClient client;
   private final RollTexts texts;
@@ -57,99 +55,57 @@ final class GroupFeature implements Feature {
   }
 
   @Override
-  public Optional<Map<String, Object>> answer(String call, Arguments arguments) {
-    return switch (call) {
-      case "task.add", "task.check" -> addOrCheck(call, arguments);
-      case "task.list" ->
-          GroupList.isWanted(arguments)
-              ? Optional.of(
-                  new GroupList(client, node.api().tasks()).answer(arguments, runner.unfinished()))
-              : Optional.empty();
-      case "task.show", "why.task", "task.cancel", "task.retry", "task.approve", "task.reopen" ->
-          group(arguments.text("id")).map(group -> answer(call, arguments, group));
-      default -> Optional.empty();
-    };
-  }
-
-  private Map<String, Object> answer(String call, Arguments arguments, GroupReader group) {
-    return switch (call) {
-      case "task.show" ->
-          whole(group, new GroupDocuments(client, node.api().tasks(), group).show());
-      case "why.task" -> whole(group, new GroupDocuments(client, node.api().tasks(), group).why());
-      case "task.cancel" -> {
-        Row answer =
-            runner.between(
-                () ->
-                    new GroupChanges(client, group)
-                        .cancel(arguments.optionalText("reason").orElse("")));
-        yield new GroupDocuments(client, node.api().tasks(), group).cancelled(answer);
-      }
-      case "task.retry" -> runner.between(() -> new GroupChanges(client, group).retry(texts));
-      case "task.approve" -> runner.between(() -> new GroupChanges(client, group).approve());
-      default ->
-          throw new CallRefusal(
-              Exit.FAILED,
-              "a group cannot be reopened",
-              "add it again, or run the failed ones again: echofield task retry "
-                  + group.key().brief());
-    };
-  }
-
-  private Optional<Map<String, Object>> addOrCheck(String call, Arguments arguments) {
-    Optional<GroupReader> earlier = arguments.optionalText("after").flatMap(this::group);
-    if (MachineChoice.of(arguments).isSeveral()) {
-      return Optional.of(
-          call.equals("task.add") ? creation.add(arguments) : creation.check(arguments));
-    } else if (arguments.optionalText("batch").isPresent()) {
-      throw new CallRefusal(
-          Exit.USAGE,
-          "--batch needs several machines",
-          "add --all, or --on with a list or a pattern");
-    }
-    // The core would wait for the head, which is done from the start.
-    return earlier.map(
-        group ->
-            node.api().call(call, creation.afterOwnTask(arguments, group)).orRefuse().document());
-  }
-
-  /** Refuses an answer if the group was forgotten while it was read, since parts may be missing. */
-  private Row whole(GroupReader group, Row answer) {
-    if (client.ask(core -> core.ledger().floor().forgets(group.head().create()))) {
-      throw new CallRefusal(
-          Exit.FAILED,
-          "the swarm has just forgotten that group",
-          "ask on the base, which has the archive");
-    }
-    return answer;
-  }
-
-  private Optional<GroupReader> group(String id) {
-    TaskView task = client.ask(core -> new Lookup(core).task(id));
-    if (!task.body().action().equals(InternalTasks.GROUP) || !task.counts()) {
+  public Optional<Group> find(TaskView head) {
+    if (!isHead(head) || !head.counts()) {
       return Optional.empty();
     }
-    return Optional.of(
-        GroupReader.of(client, task.id().key())
-            .orElseThrow(
-                () ->
-                    new CallRefusal(
-                        Exit.FAILED,
-                        "this node does not have all of that group yet",
-                        "try again later, or on the node that added it")));
+    Optional<GroupReader> group = GroupReader.of(client, head.id().key());
+    return found(
+        group,
+        "this node does not have all of that group yet",
+        "try again later, or on the node that added it");
   }
 
   @Override
-  public void describe(String call, Map<String, Object> answer) {
-    if (call.equals("task.show")
-        && !answer.containsKey("machines")
-        && answer.get("task") instanceof Row task) {
-      TaskKey key = new TaskId(Bytes.ofHex(task.get("id").toString())).key();
-      task.with("group", client.ask(core -> head(core, key)).map(head -> head.id().toString()));
+  public Optional<Group> find(TaskView head, TaskArchive archive) {
+    if (!isHead(head)) {
+      return Optional.empty();
     }
+    TaskKey key = head.id().key();
+    // Only the head can tell which further tasks must be read.
+    Optional<GroupReader> group =
+        GroupReader.of(client, key, new TaskEntries(archive.withParts(List.of(key))))
+            .flatMap(
+                bare ->
+                    GroupReader.of(client, key, new TaskEntries(archive.withParts(bare.tasks()))));
+    return found(
+        group,
+        "the archive lacks a part of that group",
+        "see its tasks: echofield task list --archived");
   }
 
-  private static Optional<TaskView> head(SwarmNode core, TaskKey key) {
-    return core.ledger().task(key).flatMap(task -> GroupTasks.head(task, core.ledger()::task));
+  private static boolean isHead(TaskView task) {
+    return task.body().action().equals(GroupPlan.TYPE.action());
+  }
+
+  private Optional<Group> found(Optional<GroupReader> group, String incomplete, String next) {
+    return Optional.of(
+        new Found(group.orElseThrow(() -> new CallRefusal(Exit.FAILED, incomplete, next))));
+  }
+
+  @Override
+  public ListPage<TaskRow> page(Optional<TaskSortKey> after, int limit) {
+    return new GroupList(client, node.api().tasks()).page(after, limit, runner.unfinished());
+  }
+
+  @Override
+  public TaskAdded.OfGroup add(Arguments arguments) {
+    return creation.add(arguments);
+  }
+
+  @Override
+  public TaskAdded.OfGroup check(Arguments arguments) {
+    return creation.check(arguments);
   }
 
   @Override
@@ -166,5 +122,71 @@ final class GroupFeature implements Feature {
   public void stop() {
     runner.close();
     rebootTimer.close();
+  }
+
+  private final class Found implements Group {
+    private final GroupReader group;
+
+    Found(GroupReader group) {
+      this.group = group;
+    }
+
+    @Override
+    public TaskShow show() {
+      return whole(documents().show());
+    }
+
+    @Override
+    public TaskWhy.OfGroup why() {
+      return whole(documents().why());
+    }
+
+    @Override
+    public TaskChanged cancel(String reason) {
+      TaskChanged answer = runner.between(() -> new GroupChanges(client, group).cancel(reason));
+      return documents().cancelled(answer);
+    }
+
+    @Override
+    public TaskChanged retry() {
+      return runner.between(() -> new GroupChanges(client, group).retry(texts));
+    }
+
+    @Override
+    public TaskChanged approve() {
+      return runner.between(() -> new GroupChanges(client, group).approve());
+    }
+
+    @Override
+    public TaskChanged reopen() {
+      throw new CallRefusal(
+          Exit.FAILED,
+          "a group cannot be reopened",
+          "add it again, or run the failed ones again: echofield task retry "
+              + group.key().brief());
+    }
+
+    @Override
+    public Arguments afterOwnTask(Arguments arguments) {
+      return creation.afterOwnTask(arguments, group);
+    }
+
+    private GroupDocuments documents() {
+      return new GroupDocuments(client, node.api().tasks(), group);
+    }
+
+    /**
+     * Refuses an answer if the group was forgotten while it was read, since parts may be missing.
+     */
+    private <T> T whole(T answer) {
+      if (group.entries().archived().isEmpty()
+          && client.ask(core -> core.ledger().floor().forgets(group.head().create()))) {
+        throw new CallRefusal(
+            Exit.FAILED,
+            "the swarm has just forgotten that group",
+            "ask on the base, which has the archive");
+      }
+      return answer;
+    }
   }
 }

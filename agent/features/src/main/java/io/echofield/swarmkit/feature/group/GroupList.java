@@ -1,12 +1,9 @@
 package io.echofield.swarmkit.feature.group;
 
-import io.echofield.swarmkit.api.Arguments;
-import io.echofield.swarmkit.api.Documents;
-import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.ListPage;
 import io.echofield.swarmkit.api.task.TaskCalls;
-import io.echofield.swarmkit.api.task.TaskCounts;
+import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
@@ -17,14 +14,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Answers {@code task.list} for people: without internal tasks, and with one row for each group in
- * the place of its first task. For one answer, on any thread but the node's own.
+ * Lists the ledger for people: without internal tasks, and with one row for each group in the place
+ * of its first task. For one answer, on any thread but the node's own.
  */
 final class GroupList {
-  private static final int ROWS_MAX = 1_000;
   private static final int PAGE_TASKS = 500;
 
   /** A page ends early once its groups have so many machines for each row that was asked for. */
@@ -34,7 +29,7 @@ final class GroupList {
 
   private final NodeClient client;
   private final TaskCalls tasks;
-  private final List<Object> rows = new ArrayList<>();
+  private final List<TaskRow> rows = new ArrayList<>();
   private final Set<TaskKey> heads = new TreeSet<>();
 
   /** The tasks of the groups that have a row. */
@@ -45,24 +40,11 @@ final class GroupList {
     this.tasks = tasks;
   }
 
-  /** Whether the arguments ask for this list. A filter shows the single tasks that fit it. */
-  static boolean isWanted(Arguments arguments) {
-    return arguments.flag("hide_internal")
-        && Stream.of("status", "node", "action", "search")
-            .flatMap(name -> arguments.optionalText(name).stream())
-            .allMatch(String::isBlank)
-        && arguments
-            .optionalText("after")
-            .filter(text -> TaskSortKey.parse(text).isEmpty())
-            .isEmpty();
-  }
-
   /**
    * {@code unfinished}: this node's groups, which come first because they may have no open task.
    */
-  Row answer(Arguments arguments, List<TaskKey> unfinished) {
-    int limit = (int) arguments.number("limit", ROWS_MAX, 1, ROWS_MAX);
-    Optional<TaskSortKey> last = arguments.optionalText("after").flatMap(TaskSortKey::parse);
+  ListPage<TaskRow> page(Optional<TaskSortKey> start, int limit, List<TaskKey> unfinished) {
+    Optional<TaskSortKey> last = start;
     if (last.isEmpty()) {
       unfinished.stream().limit(limit - 1L).forEach(this::addGroup);
     }
@@ -74,7 +56,7 @@ final class GroupList {
       for (int at = 0; at < page.size(); ) {
         boolean isFull = rows.size() >= limit || folded.size() - before >= limit * MACHINES_A_ROW;
         if (isFull && !folded.contains(page.get(at).task())) {
-          return document(last);
+          return new ListPage<>(rows, last.map(TaskSortKey::toString));
         }
         int room = Math.max(1, Math.min(limit - rows.size(), NodeClient.SLICE_TASKS));
         at +=
@@ -84,7 +66,7 @@ final class GroupList {
         last = Optional.of(page.get(at - 1));
       }
       if (page.size() < PAGE_TASKS) {
-        return document(Optional.empty());
+        return new ListPage<>(rows, Optional.empty());
       }
     }
   }
@@ -134,15 +116,5 @@ final class GroupList {
                                   .task(node, index)
                                   .ifPresent(task -> folded.add(task.id().key()))));
             });
-  }
-
-  private Row document(Optional<TaskSortKey> next) {
-    return Documents.of("task.list")
-        .with(
-            "counts",
-            client.ask(
-                node -> JsonRecords.write(TaskCounts.of(node, false, System.currentTimeMillis()))))
-        .with("tasks", rows)
-        .with("next", next.map(TaskSortKey::toString));
   }
 }

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.feature.group;
 
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.RollStop;
@@ -102,7 +101,7 @@ final class GroupRunner implements AutoCloseable {
   }
 
   /** Changes a group between two steps, so that none acts on what it read before. */
-  synchronized Row between(Supplier<Row> change) {
+  synchronized <T> T between(Supplier<T> change) {
     return change.get();
   }
 

@@ -1,20 +1,14 @@
 package io.echofield.swarmkit.feature.group;
 
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
-import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Groups;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Reads the groups of the ledger and of the archive for retention. */
@@ -39,18 +33,5 @@ record StoredGroups(FeatureContext node) implements Groups {
     List<TaskKey> heads = new ArrayList<>();
     client.eachTask(InternalTasks.GROUP, (core, head) -> heads.add(head.id().key()));
     return heads.stream().flatMap(head -> GroupReader.of(client, head).stream());
-  }
-
-  @Override
-  public Optional<Row> archived(
-      String call,
-      TaskKey head,
-      Function<Collection<TaskKey>, Map<TaskKey, List<StoredEntry>>> archive) {
-    NodeClient client = new NodeClient(node.driver());
-    // Only the head can tell which further tasks must be read.
-    return GroupReader.of(client, head, new TaskEntries(archive.apply(List.of(head))))
-        .flatMap(bare -> GroupReader.of(client, head, new TaskEntries(archive.apply(bare.tasks()))))
-        .map(group -> new GroupDocuments(client, node.api().tasks(), group))
-        .map(documents -> call.equals("task.show") ? documents.show() : documents.why());
   }
 }

@@ -1,13 +1,11 @@
 package io.echofield.swarmkit.feature.retention;
 
-import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
-import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Lookup;
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.api.task.TaskDocuments;
+import io.echofield.swarmkit.api.task.ListPage;
+import io.echofield.swarmkit.api.task.TaskArchive;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -16,8 +14,8 @@ import io.echofield.swarmkit.core.ledger.InternalTasks;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.Groups;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -39,56 +37,46 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Answers calls about tasks from the archive. Any thread but the node's. */
-final class ArchivedTasks {
+/** Reads tasks from the archive. Any thread but the node's. */
+final class ArchivedTasks implements Feature, TaskArchive {
   private static final Pattern ID = Pattern.compile("[0-9a-f]{4,32}");
   private static final Pattern PLACE = Pattern.compile("(.+\\.bundle):([0-9]{1,9})");
   private static final int KEY_DIGITS = 2 * TaskKey.BYTES;
-  private static final int PAGE_MAX = 1_000;
+
+  /** Entries of one task that are read from the ledger. */
+  private static final int LATE_MAX = 1_000;
 
   /** Volumes that one call reads, in some seconds; a further call continues there. */
   private static final int VOLUMES_MAX = 4;
 
   private record Listed(int index, TaskView task) {}
 
-  private final FeatureContext node;
   private final NodeClient client;
-  private final Groups groups;
   private final ArchiveFolder archive;
 
-  ArchivedTasks(FeatureContext node, NodeClient client, Groups groups, ArchiveFolder archive) {
-    this.node = node;
-    this.client = client;
-    this.groups = groups;
-    this.archive = archive;
+  ArchivedTasks(FeatureContext node) {
+    this.client = new NodeClient(node.driver());
+    this.archive = new ArchiveFolder(node.dataDir(), node.swarmId(), node.signer());
   }
 
-  /** See {@link Feature#answer}. */
-  Optional<Map<String, Object>> answer(String call, Arguments arguments) {
+  @Override
+  public Optional<List<StoredEntry>> find(String id) {
     try {
-      return switch (call) {
-        case "task.list" ->
-            arguments.flag("archived") ? Optional.of(list(arguments)) : Optional.empty();
-        case "task.show",
-            "task.history",
-            "why.task",
-            "task.cancel",
-            "task.retry",
-            "task.reopen",
-            "task.approve" ->
-            find(arguments.text("id").toLowerCase(Locale.ROOT))
-                .map(
-                    entries ->
-                        group(call, entries)
-                            .orElseGet(
-                                () -> client.ask(core -> document(call, arguments, entries, core)))
-                            .with("archived", true));
-        case "task.add", "task.check" -> {
-          refuseArchived(arguments.optionalText("after").orElse(""));
-          yield Optional.empty();
-        }
-        default -> Optional.empty();
-      };
+      return byPrefix(id.toLowerCase(Locale.ROOT));
+    } catch (IOException e) {
+      throw unreadable(e);
+    }
+  }
+
+  @Override
+  public ListPage<TaskView> page(Predicate<TaskView> wanted, Optional<String> after, int limit) {
+    Optional<Matcher> place = after.map(PLACE::matcher);
+    if (place.isPresent() && !place.get().matches()) {
+      throw new IllegalArgumentException(
+          "no page of archived tasks ended at \"" + after.get() + "\"");
+    }
+    try {
+      return list(wanted, place, limit);
     } catch (IOException e) {
       throw unreadable(e);
     }
@@ -102,28 +90,12 @@ final class ArchivedTasks {
         e);
   }
 
-  /** A head is done from the start, whatever became of its group. */
-  private Optional<Row> group(String call, List<StoredEntry> entries) {
-    if (!List.of("task.show", "why.task").contains(call)
-        || entries.stream().noneMatch(stored -> creates(stored.entry(), InternalTasks.GROUP))) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        groups
-            .archived(call, entries.get(0).entry().key().orElseThrow(), this::withParts)
-            .orElseThrow(
-                () ->
-                    new CallRefusal(
-                        Exit.FAILED,
-                        "the archive lacks a part of that group",
-                        "see its tasks: echofield task list --archived")));
-  }
-
   private static boolean creates(Entry entry, ActionName action) {
     return entry.body() instanceof Body.Create create && create.action().equals(action);
   }
 
-  private Map<TaskKey, List<StoredEntry>> withParts(Collection<TaskKey> tasks) {
+  @Override
+  public Map<TaskKey, List<StoredEntry>> withParts(Collection<TaskKey> tasks) {
     Set<Long> keys = tasks.stream().map(key -> key.bytes().longAt(0)).collect(Collectors.toSet());
     try {
       return byTask(
@@ -133,17 +105,8 @@ final class ArchivedTasks {
     }
   }
 
-  private void refuseArchived(String earlier) throws IOException {
-    if (find(earlier.toLowerCase(Locale.ROOT)).isPresent()) {
-      throw new CallRefusal(
-          Exit.FAILED,
-          "task " + earlier + " is archived, so no task can wait for it",
-          "leave out --after; for its result: echofield task show " + earlier);
-    }
-  }
-
   /** Returns the entries of a task that only the archive has, with those that came late. */
-  private Optional<List<StoredEntry>> find(String prefix) throws IOException {
+  private Optional<List<StoredEntry>> byPrefix(String prefix) throws IOException {
     if (!ID.matcher(prefix).matches() || client.ask(core -> !mayBeArchived(core, prefix))) {
       return Optional.empty();
     }
@@ -178,7 +141,7 @@ final class ArchivedTasks {
 
   private static List<StoredEntry> withLate(SwarmNode core, TaskKey key, List<Entry> archived) {
     Set<Entry> all = new LinkedHashSet<>(archived);
-    core.ledger().reader().history(key, 0, PAGE_MAX).stream()
+    core.ledger().reader().history(key, 0, LATE_MAX).stream()
         .filter(late -> !late.entry().body().isSkind() || core.ledger().proven(late))
         .forEach(late -> all.add(late.entry()));
     return stored(all);
@@ -197,35 +160,9 @@ final class ArchivedTasks {
     return stored;
   }
 
-  private Row document(
-      String call, Arguments arguments, List<StoredEntry> entries, SwarmNode core) {
-    TaskView task = core.ledger().taskOf(entries).orElseThrow();
-    TaskDocuments documents = node.api().tasks().documentsOf(core);
-    int limit = (int) arguments.number("limit", PAGE_MAX, 1, PAGE_MAX);
-    long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
-    return switch (call) {
-      case "task.show" -> documents.show(task);
-      case "why.task" -> documents.why(task);
-      case "task.history" ->
-          documents.history(
-              task.id().key(), entries.stream().skip(after).limit(limit).toList(), limit);
-      default ->
-          throw new CallRefusal(
-              Exit.FAILED,
-              "task " + task.id().key().brief() + " is archived and cannot be changed",
-              "to run it again, add it again; see: echofield task show " + task.id().key().brief());
-    };
-  }
-
   /** Lists the newest first. A place is a volume and the number of tasks before it there. */
-  private Row list(Arguments arguments) throws IOException {
-    int limit = (int) arguments.number("limit", PAGE_MAX, 1, PAGE_MAX);
-    Predicate<TaskView> wanted = node.api().tasks().selection(arguments);
-    Optional<Matcher> after = arguments.optionalText("after").map(PLACE::matcher);
-    if (after.isPresent() && !after.get().matches()) {
-      throw new IllegalArgumentException(
-          "no page of archived tasks ended at \"" + arguments.text("after") + "\"");
-    }
+  private ListPage<TaskView> list(Predicate<TaskView> wanted, Optional<Matcher> after, int limit)
+      throws IOException {
     List<Path> volumes = archive.volumes();
     if (volumes.isEmpty()) {
       throw new CallRefusal(
@@ -253,14 +190,7 @@ final class ArchivedTasks {
         break;
       }
     }
-    List<Object> rows = new ArrayList<>();
-    client.inSlices(
-        found,
-        (core, slice) -> {
-          TaskDocuments documents = node.api().tasks().documentsOf(core);
-          slice.forEach(listed -> rows.add(documents.row(listed.task())));
-        });
-    return Documents.of("task.list").with("archived", true).with("tasks", rows).with("next", next);
+    return new ListPage<>(found.stream().map(Listed::task).toList(), next);
   }
 
   private List<Listed> newest(Path volume, int before, int max, Predicate<TaskView> wanted)

@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Answers {@code swarm.keep} and calls about archived tasks, and adds to {@code status}. */
+/** Answers {@code swarm.keep}, and adds to {@code status}. */
 final class RetentionFeature implements Feature {
   private static final String CALL = "swarm.keep";
 
@@ -37,7 +37,6 @@ final class RetentionFeature implements Feature {
   private final RetentionPort port;
   private final NodeClient client;
   private final ArchiveFolder archive;
-  private final ArchivedTasks archived;
   private final FloorService floors;
 
   RetentionFeature(FeatureContext node, RetentionPort port, Groups groups) {
@@ -45,7 +44,6 @@ final class RetentionFeature implements Feature {
     this.port = port;
     this.client = new NodeClient(node.driver());
     this.archive = new ArchiveFolder(node.dataDir(), node.swarmId(), node.signer());
-    this.archived = new ArchivedTasks(node, client, groups, archive);
     this.floors = new FloorService(node, client, port, groups, archive);
   }
 
@@ -117,11 +115,6 @@ final class RetentionFeature implements Feature {
     return row.with("keep", Optional.of(tasks).filter(any -> tasks != KeepPoll.ALL))
         .with("floor", core.ledger().floor().number())
         .with("waiting_for", MemberRows.of(core, missing));
-  }
-
-  @Override
-  public Optional<Map<String, Object>> answer(String call, Arguments arguments) {
-    return archived.answer(call, arguments);
   }
 
   @Override

@@ -9,6 +9,11 @@ import io.echofield.swarmkit.feature.Groups;
 /** {@code swarm keep}, floors and the archive. */
 public final class RetentionModule extends FeatureModule {
   @ProvidesIntoSet
+  Feature archive(FeatureContext node) {
+    return new ArchivedTasks(node);
+  }
+
+  @ProvidesIntoSet
   Feature feature(FeatureContext node, RetentionPort port, Groups groups) {
     return new RetentionFeature(node, port, groups);
   }

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.api.node.Overview;
+import io.echofield.swarmkit.api.task.TransferProgress;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -16,12 +17,11 @@ import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.wire.FrameCipher;
 import io.echofield.swarmkit.wire.FrameWire;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Joins transfers to the node. All their parts are made only when the first one is needed. */
-final class TransferFeature implements Feature {
+final class TransferFeature implements Feature, TransferProgress {
   private final FeatureContext node;
   private final Supplier<TransferParts> maker;
 
@@ -111,13 +111,6 @@ final class TransferFeature implements Feature {
   }
 
   @Override
-  public void describe(String call, Map<String, Object> answer) {
-    if (call.equals("task.show") || call.equals("why.task")) {
-      used().ifPresent(made -> new TransferList(node, made).addProgress(answer));
-    }
-  }
-
-  @Override
   public Optional<Record> addition(Record answer) {
     boolean any = answer instanceof Overview && used().filter(TransferParts::hasTasks).isPresent();
     return any ? Optional.of(new InUse(true)) : Optional.empty();
@@ -125,6 +118,11 @@ final class TransferFeature implements Feature {
 
   /** Tells the dashboard to show the transfers. */
   private record InUse(boolean hasTransfers) {}
+
+  @Override
+  public Optional<String> progress(TaskView task, SwarmNode core) {
+    return used().flatMap(made -> new TransferList(node, made).progress(task, core));
+  }
 
   private synchronized Optional<TransferParts> used() {
     return parts;

@@ -16,10 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /** Describes transfers and their progress. */
 record TransferList(FeatureContext node, TransferParts parts) {
@@ -118,40 +115,14 @@ record TransferList(FeatureContext node, TransferParts parts) {
         : percent;
   }
 
-  /** A machine of an upgrade has no task while its package arrives. */
-  private static String idOf(Map<?, ?> task) {
-    return String.valueOf(task.get(task.containsKey("transfer") ? "transfer" : "id"));
-  }
-
-  /** Adds the progress to an answer about a running transfer, or a group of them. */
-  void addProgress(Map<String, Object> answer) {
-    Map<String, Transfer> running =
-        parts.runner().open().stream()
-            .filter(Transfer::runs)
-            .collect(Collectors.toMap(one -> one.task().id().toString(), one -> one));
-    if (running.isEmpty()) {
-      return;
-    }
-    new NodeClient(node.driver())
-        .run(
-            core -> {
-              // In steps, because commands that wait print each new text.
-              Function<Map<?, ?>, Optional<String>> text =
-                  task ->
-                      Optional.ofNullable(running.get(idOf(task)))
-                          .map(transfer -> text(row(transfer, core), 10));
-              if (answer.get("machines") instanceof List<?> machines) {
-                for (Object machine : machines) {
-                  if (machine instanceof Row row) {
-                    String what = row.containsKey("transfer") ? "package: " : "";
-                    text.apply(row).ifPresent(now -> row.with("text", what + now));
-                  }
-                }
-              } else if (answer.get("task") instanceof Row task) {
-                text.apply(task).ifPresent(now -> task.with("why", "transfer: " + now));
-              } else {
-                text.apply(answer).ifPresent(now -> answer.put("now", "Transfer: " + now + "."));
-              }
-            });
+  /**
+   * Returns the progress of a running transfer. In steps, because commands that wait print each new
+   * text.
+   */
+  Optional<String> progress(TaskView task, SwarmNode core) {
+    return parts.runner().open().stream()
+        .filter(one -> one.runs() && one.task().id().equals(task.id()))
+        .findFirst()
+        .map(transfer -> text(row(transfer, core), 10));
   }
 }

@@ -226,6 +226,9 @@ class TransfersIT {
       Path file = random(maps.resolve("rover.csv"), 20_000_000);
       String id = fleet.add("task add file-get --on van-1 --param path=" + file + " --unchecked");
       await(PATIENCE).until(this::newest, row -> row.number("bytes") > 0);
+      await(PATIENCE)
+          .until(() -> fleet.type("task show " + id).out().contains("running: transfer: "));
+      assertThat(fleet.type("why task " + id).out()).containsPattern("Now: Transfer: [0-9]+ %");
       Files.write(file, new byte[20_000_000], StandardOpenOption.WRITE);
       cable.limit(0);
       assertThat(fleet.type("task output " + id + " --wait").err())

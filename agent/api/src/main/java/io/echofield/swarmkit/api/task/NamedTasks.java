@@ -1,0 +1,158 @@
+package io.echofield.swarmkit.api.task;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Lookup;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.api.task.TaskGroups.Group;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Answers the calls that name a task or group by its ID. Any thread but the node's own.
+ *
+ * <p>A task that the swarm has forgotten comes from the archive and cannot be changed; any other
+ * comes from the ledger. In both, the head of a group stands for the whole group, except in its
+ * history.
+ */
+final class NamedTasks {
+  /** {@code archived}: the task's entries, if the archive has it. */
+  private record Found(String id, Optional<List<StoredEntry>> archived) {
+    TaskView task(SwarmNode node) {
+      return archived.flatMap(node.ledger()::taskOf).orElseGet(() -> new Lookup(node).task(id));
+    }
+  }
+
+  private final NodeClient client;
+  private final TaskSources sources;
+  private final Function<SwarmNode, TaskDocuments> documents;
+
+  NamedTasks(NodeClient client, TaskSources sources, Function<SwarmNode, TaskDocuments> documents) {
+    this.client = client;
+    this.sources = sources;
+    this.documents = documents;
+  }
+
+  TaskShow show(Arguments arguments) {
+    return read(
+        arguments,
+        found ->
+            group(found)
+                .map(Group::show)
+                .orElseGet(
+                    () ->
+                        ask(found, (docs, task) -> docs.show(task, found.archived().isPresent()))));
+  }
+
+  Record why(Arguments arguments) {
+    return read(
+        arguments,
+        found ->
+            group(found)
+                .<Record>map(Group::why)
+                .orElseGet(
+                    () ->
+                        ask(found, (docs, task) -> docs.why(task, found.archived().isPresent()))));
+  }
+
+  TaskHistory history(Arguments arguments) {
+    long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
+    int limit = TaskListing.limit(arguments);
+    return read(
+        arguments,
+        found ->
+            ask(
+                found,
+                (docs, task) -> docs.history(task.id().key(), found.archived(), after, limit)));
+  }
+
+  TaskChanged cancel(Arguments arguments) {
+    String reason = arguments.optionalText("reason").orElse("");
+    Found found = changeable(arguments);
+    return group(found)
+        .map(group -> group.cancel(reason))
+        .orElseGet(
+            () -> {
+              TaskChanged unused = run(found, task -> new Command.CancelTask(task, reason));
+              return ask(found, TaskDocuments::cancelled);
+            });
+  }
+
+  /** Changes a group in its own way, or a single task by a command. */
+  TaskChanged change(
+      Arguments arguments,
+      Function<Group, TaskChanged> ofGroup,
+      Function<TaskKey, Command> command) {
+    Found found = changeable(arguments);
+    return group(found).map(ofGroup).orElseGet(() -> run(found, command));
+  }
+
+  /** Returns the group that a new task is to wait for; empty if the ID is that of a single task. */
+  Optional<Group> predecessor(String id) {
+    Found found = find(id);
+    if (found.archived().isPresent()) {
+      throw new CallRefusal(
+          Exit.FAILED,
+          "task " + id + " is archived, so no task can wait for it",
+          "leave out --after; for its result: echofield task show " + id);
+    }
+    return group(found);
+  }
+
+  private Found find(String id) {
+    return new Found(id, sources.archive().find(id));
+  }
+
+  private Optional<Group> group(Found found) {
+    TaskView head = client.ask(found::task);
+    return found.archived().isPresent()
+        ? sources.groups().find(head, sources.archive())
+        : sources.groups().find(head);
+  }
+
+  private <T> T read(Arguments arguments, Function<Found, T> answer) {
+    Found found = find(arguments.text("id"));
+    try {
+      return answer.apply(found);
+    } catch (CallRefusal e) {
+      // The task may have moved to the archive since the look there.
+      Found moved = found.archived().isPresent() ? found : find(found.id());
+      if (moved.equals(found)) {
+        throw e;
+      }
+      return answer.apply(moved);
+    }
+  }
+
+  private Found changeable(Arguments arguments) {
+    Found found = find(arguments.text("id"));
+    if (found.archived().isPresent()) {
+      String id = client.ask(found::task).id().key().brief();
+      throw new CallRefusal(
+          Exit.FAILED,
+          "task " + id + " is archived and cannot be changed",
+          "to run it again, add it again; see: echofield task show " + id);
+    }
+    return found;
+  }
+
+  private TaskChanged run(Found found, Function<TaskKey, Command> command) {
+    TaskId id = client.ask(found::task).id();
+    client.command(command.apply(id.key()), "task").orRefuse();
+    return new TaskChanged(
+        id.toString(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
+  }
+
+  private <T> T ask(Found found, BiFunction<TaskDocuments, TaskView, T> document) {
+    return client.ask(node -> document.apply(documents.apply(node), found.task(node)));
+  }
+}

@@ -1,0 +1,167 @@
+package io.echofield.swarmkit.api.task;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.Lookup;
+import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.ledger.SearchTerms;
+import io.echofield.swarmkit.core.ledger.TaskFilter;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Answers {@code task.list}. Any thread but the node's own.
+ *
+ * <p>With {@code archived}, the list comes from the archive. With {@code hide_internal} and no
+ * filter it is for people, and has one row for each group. Any other list has the single tasks of
+ * the ledger that fit the filter.
+ */
+final class TaskListing {
+  /** The most tasks in one page of a list, and entries in one page of a history. */
+  private static final int PAGE_MAX = 1_000;
+
+  private final NodeClient client;
+  private final NodeId self;
+  private final TaskSources sources;
+  private final Function<SwarmNode, TaskDocuments> documents;
+  private final TaskSearch search;
+
+  TaskListing(
+      NodeClient client,
+      NodeId self,
+      TaskSources sources,
+      Function<SwarmNode, TaskDocuments> documents) {
+    this.client = client;
+    this.self = self;
+    this.sources = sources;
+    this.documents = documents;
+    this.search = new TaskSearch(client);
+  }
+
+  static int limit(Arguments arguments) {
+    return (int) arguments.number("limit", PAGE_MAX, 1, PAGE_MAX);
+  }
+
+  TaskList list(Arguments arguments) {
+    int limit = limit(arguments);
+    if (arguments.flag("archived")) {
+      return fromArchive(arguments, limit);
+    }
+    // Brings the node's list of tasks up to date, in steps that do not hold its thread for long.
+    client.untilAllTasks(node -> node.ledger().listNext());
+    Optional<String> after = arguments.optionalText("after");
+    boolean internal = !arguments.flag("hide_internal");
+    boolean foldsGroups =
+        !internal
+            && Stream.of("status", "node", "action", "search")
+                .flatMap(name -> arguments.optionalText(name).stream())
+                .allMatch(String::isBlank)
+            && after.filter(text -> TaskSortKey.parse(text).isEmpty()).isEmpty();
+    ListPage<TaskRow> page =
+        foldsGroups
+            ? sources.groups().page(after.flatMap(TaskSortKey::parse), limit)
+            : fromLedger(arguments, limit);
+    TaskCounts counts =
+        client.ask(node -> TaskCounts.of(node, internal, System.currentTimeMillis()));
+    return new TaskList(
+        Optional.empty(), Optional.of(counts), page.tasks(), page.next().map(Object.class::cast));
+  }
+
+  private TaskList fromArchive(Arguments arguments, int limit) {
+    TaskFilter filter = filter(arguments);
+    SearchTerms words = search.terms(arguments.optionalText("search").orElse(""));
+    ListPage<TaskView> page =
+        sources
+            .archive()
+            .page(
+                task -> filter.fits(task) && words.areIn(task),
+                arguments.optionalText("after"),
+                limit);
+    List<TaskRow> rows = new ArrayList<>();
+    client.inSlices(
+        page.tasks(),
+        (node, slice) -> slice.stream().map(documents.apply(node)::row).forEach(rows::add));
+    return new TaskList(
+        Optional.of(true), Optional.empty(), rows, page.next().map(Object.class::cast));
+  }
+
+  /** Reads the tasks of a page in small steps. */
+  private ListPage<TaskRow> fromLedger(Arguments arguments, int limit) {
+    TaskFilter filter = filter(arguments);
+    Optional<TaskSortKey> after =
+        arguments.optionalText("after").map(text -> client.ask(node -> place(text, node)));
+    TaskSearch.Found found =
+        arguments
+            .optionalText("search")
+            .filter(text -> !text.isBlank())
+            .map(text -> search.find(text, filter, after, limit))
+            .orElseGet(() -> page(filter, after, limit));
+    List<TaskRow> rows = new ArrayList<>();
+    client.inSlices(
+        found.places(), (node, slice) -> rows.addAll(documents.apply(node).rows(slice, filter)));
+    return new ListPage<>(rows, found.next().map(TaskSortKey::toString));
+  }
+
+  private TaskFilter filter(Arguments arguments) {
+    return new TaskFilter(
+        arguments.optionalText("status").map(TaskListing::status),
+        arguments.optionalText("action").map(ActionName::new),
+        arguments.optionalText("node").map(this::nodeKeys),
+        !arguments.flag("hide_internal"));
+  }
+
+  private TaskSearch.Found page(TaskFilter filter, Optional<TaskSortKey> after, int limit) {
+    List<TaskSortKey> page = client.askList(node -> node.ledger().page(filter, after, limit + 1));
+    return page.size() > limit
+        ? new TaskSearch.Found(page.subList(0, limit), Optional.of(page.get(limit - 1)))
+        : new TaskSearch.Found(page, Optional.empty());
+  }
+
+  /**
+   * Returns what a task may name as its node: the node's keys, or the label {@code node=NAME} if
+   * the task was added before the node was known.
+   *
+   * @throws IllegalArgumentException if neither the node nor a task for it is known
+   */
+  private Set<String> nodeKeys(String name) {
+    Set<String> keys = client.ask(node -> new Lookup(node).keys(name));
+    Set<String> places = new TreeSet<>(keys);
+    places.add(TaskReasons.NODE_LABEL + name);
+    TaskFilter any = new TaskFilter(Optional.empty(), Optional.empty(), Optional.of(places));
+    if (keys.isEmpty()
+        && client.ask(node -> node.ledger().page(any, Optional.empty(), 1)).isEmpty()) {
+      client.ask(node -> new Lookup(node).node(name, self));
+    }
+    return places;
+  }
+
+  /** Returns the place at which a page ended. Earlier versions gave the key of its last task. */
+  private static TaskSortKey place(String text, SwarmNode node) {
+    return TaskSortKey.parse(text)
+        .or(() -> node.ledger().place(new Lookup(node).task(text).id().key()))
+        .orElseThrow(
+            () -> new IllegalArgumentException("no page of tasks ended at \"" + text + "\""));
+  }
+
+  private static TaskStatus status(String word) {
+    for (TaskStatus status : TaskStatus.values()) {
+      if (status.word().equals(word)) {
+        return status;
+      }
+    }
+    throw new IllegalArgumentException(
+        "unknown status \""
+            + word
+            + "\": open (also expired and blocked), claimed, running, failed, done or cancelled");
+  }
+}

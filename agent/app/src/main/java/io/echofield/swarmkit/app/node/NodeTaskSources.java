@@ -1,0 +1,55 @@
+package io.echofield.swarmkit.app.node;
+
+import io.echofield.swarmkit.api.record.RecordTypes;
+import io.echofield.swarmkit.api.task.TaskArchive;
+import io.echofield.swarmkit.api.task.TaskGroups;
+import io.echofield.swarmkit.api.task.TaskSources;
+import io.echofield.swarmkit.api.task.TransferProgress;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import java.util.stream.Stream;
+
+/** Gives the calls about tasks what the features and the membership of a node know. */
+record NodeTaskSources(AgentNode node) implements TaskSources {
+  @Override
+  public TaskArchive archive() {
+    return node.features().only(TaskArchive.class);
+  }
+
+  @Override
+  public TaskGroups groups() {
+    return node.features().only(TaskGroups.class);
+  }
+
+  @Override
+  public TransferProgress transfers() {
+    return node.features().only(TransferProgress.class);
+  }
+
+  @Override
+  public RecordTypes records() {
+    return node.features().records();
+  }
+
+  @Override
+  public boolean isRemoved() {
+    return node.closed().isPresent() && node.authority().hasLeft();
+  }
+
+  @Override
+  public boolean isAwaited(String name) {
+    Stream<NodeId> invited =
+        node.admissions().invitations().open(System.currentTimeMillis()).stream()
+            .flatMap(invitation -> invitation.node().stream());
+    return Stream.concat(node.settings().peers().stream(), invited)
+            .map(NodeId::text)
+            .anyMatch(name::equals)
+        && !node.driver().query(core -> isKnown(core, name)).join();
+  }
+
+  private static boolean isKnown(SwarmNode core, String name) {
+    return core.roster().members().stream().anyMatch(each -> each.name().text().equals(name))
+        || core.board().peers().stream().map(Peer::name).anyMatch(name::equals);
+  }
+}
