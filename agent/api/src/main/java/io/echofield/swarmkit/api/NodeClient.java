@@ -58,7 +58,7 @@ public final class NodeClient {
    */
   public void untilAllTasks(Function<SwarmNode, Boolean> step) {
     while (!ask(step)) {
-      if (ask(node -> node.ledger().lacksRoom())) {
+      if (ask(node -> node.ledger().index().lacksRoom())) {
         throw new CallRefusal(
             Exit.CANNOT_CREATE, "the disk has no room for the index of old tasks", MAKE_SPACE);
       }
@@ -69,13 +69,13 @@ public final class NodeClient {
   public <T> T askList(Function<SwarmNode, T> question) {
     Optional<T> answer = Optional.empty();
     while (answer.isEmpty()) {
-      untilAllTasks(node -> node.ledger().listNext());
+      untilAllTasks(node -> node.ledger().index().listNext());
       // The question itself may find a task file damaged.
       answer =
           ask(
               node ->
                   Optional.of(question.apply(node))
-                      .filter(any -> node.ledger().unreadEntries() == 0));
+                      .filter(any -> node.ledger().index().unreadEntries() == 0));
     }
     return answer.get();
   }
@@ -89,21 +89,24 @@ public final class NodeClient {
 
   /** The same for the tasks of any filter. */
   public void eachTask(TaskFilter filter, BiConsumer<SwarmNode, TaskView> read) {
-    each(filter, after -> askList(node -> node.ledger().page(filter, after, PAGE_TASKS)), read);
+    each(
+        filter,
+        after -> askList(node -> node.ledger().index().page(filter, after, PAGE_TASKS)),
+        read);
   }
 
   /**
-   * Like {@link #eachTask}, for the {@code Ledger.records} that are computed so far. One for which
-   * {@code applies} returns false is not listed again until its task changes.
+   * Like {@link #eachTask}, for the {@code FoldedTasks.records} that are computed so far. One for
+   * which {@code applies} returns false is not listed again until its task changes.
    */
   public void eachRecord(ActionName action, BiPredicate<SwarmNode, TaskView> applies) {
     TaskFilter filter = TaskFilter.of(action);
     each(
         filter,
-        after -> ask(node -> node.ledger().records(filter, after, PAGE_TASKS)),
+        after -> ask(node -> node.ledger().index().records(filter, after, PAGE_TASKS)),
         (node, task) -> {
           if (!applies.test(node, task)) {
-            node.ledger().outdate(task.id().key());
+            node.ledger().index().outdate(task.id().key());
           }
         });
   }

@@ -395,7 +395,7 @@ final class CommitLoop implements NodeLoop {
     try {
       next = otherFactory.create(store.restored(), store.reader(), keeper.look());
       // Otherwise it would compute every task again.
-      next.ledger().takeOver(node.ledger());
+      next.ledger().memory().takeOver(node.ledger());
     } catch (UncheckedIOException e) {
       batch.breakOff(e);
       return false;

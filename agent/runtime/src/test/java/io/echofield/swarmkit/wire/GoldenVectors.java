@@ -390,8 +390,8 @@ final class GoldenVectors {
             new Reading("temp_c", -3_500, HealthState.OK)),
         86_400,
         3,
-        GoldenLedger.ledger().openTasks(),
-        GoldenLedger.ledger().hash().longAt(0),
+        GoldenLedger.ledger().index().openTasks(),
+        GoldenLedger.ledger().index().hash().longAt(0),
         4);
   }
 

@@ -171,7 +171,7 @@ final class LedgerList {
       }
       hash.into(all);
     }
-    Bytes whole = GoldenLedger.ledger().hash();
+    Bytes whole = GoldenLedger.ledger().index().hash();
     if (!whole.equals(Bytes.copyOf(all.digest()))) {
       throw new IllegalStateException("the ledger hash is made as it stands in PROTOCOL.md");
     }

@@ -352,7 +352,7 @@ class NodeDriverTest {
     NodeDriver look = driver(List.of());
     look.startWithoutLinks();
     try {
-      long tasks = resultOf(look.query(node -> node.ledger().taskCount()));
+      long tasks = resultOf(look.query(node -> node.ledger().index().taskCount()));
       assertThat(tasks).isEqualTo(1);
     } finally {
       look.stop(Waits.ample().toMillis());

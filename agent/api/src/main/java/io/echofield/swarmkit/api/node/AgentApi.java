@@ -237,13 +237,13 @@ public final class AgentApi implements DeclaredCalls {
       long arrivals = ledger.arrivals();
       boolean streams = arrivals - first.accumulateAndGet(arrivals, Math::min) > STREAM_ENTRIES;
       if (exact) {
-        return streams ? ledger.listNext() : ledger.hashNext();
+        return streams ? ledger.index().listNext() : ledger.index().hashNext();
       }
-      return ledger.recentNext()
+      return ledger.index().recentNext()
           && (streams
-              || ledger.hashCost() > HASH_COST_MAX
-              || ledger.lacksRoom()
-              || ledger.hashNext());
+              || ledger.index().hashCost() > HASH_COST_MAX
+              || ledger.index().lacksRoom()
+              || ledger.index().hashNext());
     };
   }
 
@@ -278,7 +278,8 @@ public final class AgentApi implements DeclaredCalls {
 
   /** Reads changed tasks in small steps. */
   private void readTasks() {
-    client.untilTrue(node -> node.ledger().recentNext() && memory.alarmIndex().follow(node));
+    client.untilTrue(
+        node -> node.ledger().index().recentNext() && memory.alarmIndex().follow(node));
   }
 
   /** Answers with the list of problems, which on a running node depends on all tasks. */
@@ -382,11 +383,12 @@ public final class AgentApi implements DeclaredCalls {
 
   /** Reads the newest tasks in small steps. */
   private ApiAnswer whyHealth() {
-    client.untilTrue(node -> node.ledger().recentNext());
+    client.untilTrue(node -> node.ledger().index().recentNext());
     List<TaskSortKey> newest =
         ask(
             node ->
                 node.ledger()
+                    .index()
                     .page(
                         TaskFilter.ALL.withoutInternal(),
                         Optional.empty(),
@@ -431,8 +433,8 @@ public final class AgentApi implements DeclaredCalls {
 
   private static ApiAnswer ledgerHash(SwarmNode node) {
     return Documents.of("ledger.hash")
-        .with("ledger", node.ledger().hash().hex())
-        .with("tasks", node.ledger().taskCount())
+        .with("ledger", node.ledger().index().hash().hex())
+        .with("tasks", node.ledger().index().taskCount())
         .ok();
   }
 

@@ -188,8 +188,9 @@ final class Metrics {
 
   private void ledger(SwarmNode node) {
     out.begin("echofield_tasks", "Tasks of the swarm by status.");
-    if (node.ledger().unreadEntries() == 0) {
+    if (node.ledger().index().unreadEntries() == 0) {
       node.ledger()
+          .index()
           .statuses()
           .forEach((status, tasks) -> out.sample(tasks, "status", status.word()));
     }

@@ -84,8 +84,8 @@ final class NodeDocuments {
             Documents.unlessEmpty(info.broker().get()),
             Optional.of(node.uptimeSeconds()),
             ledger().orElse(NO_HASH),
-            node.ledger().openTasks(),
-            node.ledger().doubleRuns(),
+            node.ledger().index().openTasks(),
+            node.ledger().index().doubleRuns(),
             forks(),
             links().pending(),
             snapshot.peers().stream().map(this::row).toList(),
@@ -229,7 +229,9 @@ final class NodeDocuments {
         reported(
             node.report(),
             ledger(),
-            node.ledger().listNext() ? Optional.of(node.ledger().openTasks()) : Optional.empty(),
+            node.ledger().index().listNext()
+                ? Optional.of(node.ledger().index().openTasks())
+                : Optional.empty(),
             Optional.of(node.uptimeSeconds()));
     return new NodeRow(
         info.node().text(),
@@ -309,6 +311,6 @@ final class NodeDocuments {
 
   /** Returns the beginning of the ledger hash, once it has been computed. */
   private Optional<String> ledger() {
-    return node.ledger().recentHash().map(hash -> hash.hex().substring(0, 8));
+    return node.ledger().index().recentHash().map(hash -> hash.hex().substring(0, 8));
   }
 }

@@ -63,7 +63,7 @@ final class OverviewDocument {
         documents.nodeRows().sorted(Comparator.comparing(NodeRow::node)).toList(),
         documents.links().rows(),
         // Only if the index is up to date, so that counting costs nothing.
-        node.ledger().listNext()
+        node.ledger().index().listNext()
             ? Optional.of(TaskCounts.of(node, true, nowMillis))
             : Optional.empty(),
         pending,

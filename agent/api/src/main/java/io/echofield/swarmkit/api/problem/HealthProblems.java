@@ -44,7 +44,7 @@ final class HealthProblems {
   HealthProblems(NodeSnapshot snapshot) {
     this.snapshot = snapshot;
     this.node = snapshot.node();
-    boolean listed = node.ledger().recentNext();
+    boolean listed = node.ledger().index().recentNext();
     this.repairs = listed ? RepairUnderWay.all(node) : Map.of();
     this.jobs = new BlockingJobs(node, snapshot.nowMillis());
     if (listed) {

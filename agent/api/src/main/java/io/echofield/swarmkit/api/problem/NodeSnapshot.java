@@ -71,10 +71,10 @@ public record NodeSnapshot(
   /** Returns the reachable nodes whose ledgers remain different. */
   public List<PeerView> differing() {
     // A hash that is still being computed cannot be compared.
-    if (!info.live() || !node.comparable() || !node.ledger().isHashAtHand()) {
+    if (!info.live() || !node.comparable() || !node.ledger().index().isHashAtHand()) {
       return List.of();
     }
-    String own = node.ledger().hash().hex().substring(0, 16);
+    String own = node.ledger().index().hash().hex().substring(0, 16);
     return peers.stream()
         // What other nodes report about a node may be a minute old.
         .filter(view -> view.via().isEmpty() && view.state().isThere())

@@ -44,8 +44,8 @@ final class OwnProblems {
     if (node.clockSuspects() > 0) {
       add(ProblemCode.ENTRIES_AHEAD.reason().with("count", node.clockSuspects()));
     }
-    long unread = node.ledger().unreadEntries();
-    if (node.ledger().lacksRoom()) {
+    long unread = node.ledger().index().unreadEntries();
+    if (node.ledger().index().lacksRoom()) {
       add(ProblemCode.INDEX_LACKS_ROOM.reason());
     } else if (unread > 0 && !node.ledger().isSmall()) {
       add(

@@ -163,11 +163,11 @@ public record RecordType<T>(
 
   /**
    * Returns the records among the latest tasks of a released type, the winner first. On the node's
-   * thread, after {@code Ledger.recentNext}.
+   * thread, after {@code FoldedTasks.recentNext}.
    */
   public List<StoredRecord<T>> recent(SwarmNode node, int tasksMax) {
     TaskFilter filter = TaskFilter.of(action);
-    return node.ledger().records(filter, Optional.empty(), tasksMax).stream()
+    return node.ledger().index().records(filter, Optional.empty(), tasksMax).stream()
         .flatMap(place -> node.ledger().task(place.task()).stream())
         .flatMap(task -> read(node, task).stream())
         .sorted(RecordVersion.NEWEST_FIRST)

@@ -29,7 +29,7 @@ public record Records(NodeClient client) {
   public <T> List<StoredRecord<T>> current(RecordType<T> type) {
     boolean ofEach = type.writers() == RecordType.Writers.MEMBERS;
     List<StoredRecord<T>> all = new ArrayList<>();
-    client.untilAllTasks(node -> node.ledger().listNext());
+    client.untilAllTasks(node -> node.ledger().index().listNext());
     client.eachRecord(
         type.action(),
         (node, task) -> {
@@ -51,7 +51,7 @@ public record Records(NodeClient client) {
       }
     }
     // So the cost of the next call does not grow with the past.
-    client.inSlices(replaced, (node, slice) -> slice.forEach(node.ledger()::outdate));
+    client.inSlices(replaced, (node, slice) -> slice.forEach(node.ledger().index()::outdate));
     current.sort(
         Comparator.<StoredRecord<T>, String>comparing(StoredRecord::subject)
             .thenComparing(StoredRecord::by));

@@ -41,9 +41,9 @@ public record TaskCounts(
 
   /** Counts them, internal tasks only if {@code internal}. On the node's thread. */
   public static TaskCounts of(SwarmNode node, boolean internal, long nowMillis) {
-    Map<TaskStatus, Long> by = node.ledger().statuses(internal);
+    Map<TaskStatus, Long> by = node.ledger().index().statuses(internal);
     List<TaskView> newest =
-        node.ledger().page(TaskFilter.ALL, Optional.empty(), TASKS_MAX).stream()
+        node.ledger().index().page(TaskFilter.ALL, Optional.empty(), TASKS_MAX).stream()
             .filter(TaskSortKey::unsettled)
             .flatMap(place -> node.ledger().task(place.task()).stream())
             .filter(task -> UNDER_WAY.contains(task.status()))
@@ -62,7 +62,7 @@ public record TaskCounts(
         by.get(TaskStatus.FAILED),
         by.get(TaskStatus.DONE),
         by.get(TaskStatus.CANCELLED),
-        node.ledger().givenUpTasks(),
+        node.ledger().index().givenUpTasks(),
         expired,
         blocked,
         Optional.of(UNDER_WAY.stream().mapToLong(by::get).sum() - expired - blocked));

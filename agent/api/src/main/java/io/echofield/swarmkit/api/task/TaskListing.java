@@ -58,7 +58,7 @@ final class TaskListing {
       return fromArchive(arguments, limit);
     }
     // Brings the node's list of tasks up to date, in steps that do not hold its thread for long.
-    client.untilAllTasks(node -> node.ledger().listNext());
+    client.untilAllTasks(node -> node.ledger().index().listNext());
     Optional<String> after = arguments.optionalText("after");
     boolean internal = !arguments.flag("hide_internal");
     boolean foldsGroups =
@@ -121,7 +121,8 @@ final class TaskListing {
   }
 
   private TaskSearch.Found page(TaskFilter filter, Optional<TaskSortKey> after, int limit) {
-    List<TaskSortKey> page = client.askList(node -> node.ledger().page(filter, after, limit + 1));
+    List<TaskSortKey> page =
+        client.askList(node -> node.ledger().index().page(filter, after, limit + 1));
     return page.size() > limit
         ? new TaskSearch.Found(page.subList(0, limit), Optional.of(page.get(limit - 1)))
         : new TaskSearch.Found(page, Optional.empty());
@@ -139,7 +140,7 @@ final class TaskListing {
     places.add(TaskReasons.NODE_LABEL + name);
     TaskFilter any = new TaskFilter(Optional.empty(), Optional.empty(), Optional.of(places));
     if (keys.isEmpty()
-        && client.ask(node -> node.ledger().page(any, Optional.empty(), 1)).isEmpty()) {
+        && client.ask(node -> node.ledger().index().page(any, Optional.empty(), 1)).isEmpty()) {
       client.ask(node -> new Lookup(node).node(name, self));
     }
     return places;
@@ -148,7 +149,7 @@ final class TaskListing {
   /** Returns the place at which a page ended. Earlier versions gave the key of its last task. */
   private static TaskSortKey place(String text, SwarmNode node) {
     return TaskSortKey.parse(text)
-        .or(() -> node.ledger().place(new Lookup(node).task(text).id().key()))
+        .or(() -> node.ledger().index().place(new Lookup(node).task(text).id().key()))
         .orElseThrow(
             () -> new IllegalArgumentException("no page of tasks ended at \"" + text + "\""));
   }

@@ -42,7 +42,7 @@ final class TaskSearch {
     for (int read = 0; read < READ_MAX; read += PAGE_TASKS) {
       Optional<TaskSortKey> from = last;
       List<TaskSortKey> page =
-          client.askList(node -> node.ledger().search(filter, words, from, PAGE_TASKS));
+          client.askList(node -> node.ledger().index().search(filter, words, from, PAGE_TASKS));
       for (int at = 0; at < page.size() && found.size() <= max; at += NodeClient.SLICE_TASKS) {
         List<TaskSortKey> slice =
             page.subList(at, Math.min(page.size(), at + NodeClient.SLICE_TASKS));

@@ -87,7 +87,7 @@ class LostBaseTest {
             List::of,
             any -> Optional.empty());
     FleetHistory memory = new FleetHistory();
-    while (!van.core().ledger().listNext() || !memory.alarmIndex().follow(van.core())) {
+    while (!van.core().ledger().index().listNext() || !memory.alarmIndex().follow(van.core())) {
       swarm.run(1);
     }
     NodeSnapshot snapshot = NodeSnapshot.of(van.core(), info, List.of(), memory, van.wallMillis());

@@ -133,7 +133,7 @@ class ProblemsTest {
             () -> "",
             List::of,
             any -> Optional.empty());
-    while (!base.core().ledger().listNext() || !memory.alarmIndex().follow(base.core())) {
+    while (!base.core().ledger().index().listNext() || !memory.alarmIndex().follow(base.core())) {
       swarm.run(1);
     }
     NodeSnapshot snapshot = NodeSnapshot.of(base.core(), info, links(), memory, base.wallMillis());

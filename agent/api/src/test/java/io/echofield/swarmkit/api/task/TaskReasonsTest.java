@@ -73,7 +73,7 @@ class TaskReasonsTest {
 
   private TaskDocuments documents(VirtualNode node) {
     AlarmIndex alarmIndex = new AlarmIndex();
-    while (!node.core().ledger().listNext() || !alarmIndex.follow(node.core())) {
+    while (!node.core().ledger().index().listNext() || !alarmIndex.follow(node.core())) {
       // continues
     }
     return new TaskDocuments(
@@ -90,10 +90,10 @@ class TaskReasonsTest {
 
   /** Returns the task as lists show it. */
   private Map<String, Object> row(VirtualNode node, TaskId task) {
-    while (!node.core().ledger().listNext()) {
+    while (!node.core().ledger().index().listNext()) {
       // continues
     }
-    TaskSortKey place = node.core().ledger().place(task.key()).orElseThrow();
+    TaskSortKey place = node.core().ledger().index().place(task.key()).orElseThrow();
     return JsonRecords.write(documents(node).rows(List.of(place), TaskFilter.ALL).get(0));
   }
 

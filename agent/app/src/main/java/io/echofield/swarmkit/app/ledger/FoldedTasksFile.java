@@ -64,15 +64,15 @@ public final class FoldedTasksFile implements AutoCloseable {
           arrivals,
           ledger.removedEntries(),
           ledger.standing(),
-          ledger.taskFiles(),
-          ledger.hashCost() == 0);
+          ledger.memory().taskFiles(),
+          ledger.index().hashCost() == 0);
     }
   }
 
   private record Folded(Saved saved, ByteBuffer memory) {
     static Folded of(SwarmNode node) {
       Ledger ledger = node.ledger();
-      return new Folded(Saved.of(ledger, ledger.arrivals()), ledger.remember());
+      return new Folded(Saved.of(ledger, ledger.arrivals()), ledger.memory().remember());
     }
   }
 
@@ -93,7 +93,7 @@ public final class FoldedTasksFile implements AutoCloseable {
   }
 
   private long recall(SwarmNode node) {
-    saved = Saved.of(node.ledger(), node.ledger().use(files));
+    saved = Saved.of(node.ledger(), node.ledger().memory().use(files));
     LOG.debug("folded-tasks=recalled arrivals={}", saved.arrivals());
     return saved.arrivals();
   }

@@ -79,7 +79,7 @@ public final class SharedLinksFeature implements Feature {
   }
 
   private Optional<StoredRecord<SharedAddresses>> read() {
-    client.untilTrue(node -> node.ledger().recentNext());
+    client.untilTrue(node -> node.ledger().index().recentNext());
     return client.ask(SharedAddresses::of);
   }
 

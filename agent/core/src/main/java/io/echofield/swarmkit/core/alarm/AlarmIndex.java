@@ -97,7 +97,7 @@ public final class AlarmIndex {
     if (unread.isEmpty() && unlisted.isEmpty()) {
       findChanged(node);
     }
-    if (unread.isEmpty() && !unlisted.isEmpty() && node.ledger().recentNext()) {
+    if (unread.isEmpty() && !unlisted.isEmpty() && node.ledger().index().recentNext()) {
       list(node);
     }
     for (int i = 0; i < STEP_TASKS && !unread.isEmpty(); i++) {
@@ -137,7 +137,7 @@ public final class AlarmIndex {
     // After a failure of the store, there may also be fewer entries than before.
     if (arrival > newest
         || rosterVersion != node.roster().version()
-        || (partial && ledger.unreadEntries() == 0)) {
+        || (partial && ledger.index().unreadEntries() == 0)) {
       arrival = -1;
       partial = false;
     }
@@ -168,13 +168,15 @@ public final class AlarmIndex {
 
   /** Lists tasks until a page is full or none is left. */
   private void list(SwarmNode node) {
-    partial |= node.ledger().unreadEntries() > 0;
+    partial |= node.ledger().index().unreadEntries() > 0;
     while (!unlisted.isEmpty()) {
       TaskFilter filter = TaskFilter.of(unlisted.getFirst());
-      List<TaskSortKey> page = node.ledger().records(filter, listed, PAGE_TASKS);
+      List<TaskSortKey> page = node.ledger().index().records(filter, listed, PAGE_TASKS);
       page.stream()
           .map(TaskSortKey::task)
-          .filter(key -> node.ledger().changedAt(key) > listedAfter || incidents.containsKey(key))
+          .filter(
+              key ->
+                  node.ledger().index().changedAt(key) > listedAfter || incidents.containsKey(key))
           .forEach(unread::add);
       if (page.size() == PAGE_TASKS) {
         listed = Optional.of(page.get(PAGE_TASKS - 1));
@@ -245,7 +247,7 @@ public final class AlarmIndex {
   public static List<TaskKey> records(Ledger ledger) {
     return AlarmTasks.ACTIONS.stream()
         .map(action -> TaskFilter.of(action))
-        .flatMap(filter -> ledger.records(filter, Optional.empty(), RECORDS_MAX).stream())
+        .flatMap(filter -> ledger.index().records(filter, Optional.empty(), RECORDS_MAX).stream())
         .map(TaskSortKey::task)
         .toList();
   }

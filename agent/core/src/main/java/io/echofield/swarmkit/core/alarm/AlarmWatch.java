@@ -119,7 +119,7 @@ public final class AlarmWatch {
 
   /** Reads some of what is new in the ledger; returns whether {@link #look} can decide now. */
   public boolean catchUp(SwarmNode node) {
-    return node.ledger().recentNext() && alarmIndex.follow(node);
+    return node.ledger().index().recentNext() && alarmIndex.follow(node);
   }
 
   /**
@@ -140,7 +140,7 @@ public final class AlarmWatch {
   /** Returns what each machine waits for from people. Reads no tasks if all are done. */
   private List<StalledTask> stalledTasks(SwarmNode node, Now now) {
     boolean any =
-        node.ledger().statuses().entrySet().stream()
+        node.ledger().index().statuses().entrySet().stream()
             .anyMatch(
                 each ->
                     each.getKey() != TaskStatus.DONE

@@ -34,9 +34,9 @@ final class OutdatedRecords {
     int order = before == null ? 0 : next.at().compareTo(before.at());
     if (order > 0) {
       latest.put(subject, next);
-      node.ledger().outdate(before.task());
+      node.ledger().index().outdate(before.task());
     } else if (order < 0) {
-      node.ledger().outdate(next.task());
+      node.ledger().index().outdate(next.task());
     }
     return order >= 0;
   }
@@ -58,7 +58,7 @@ final class OutdatedRecords {
   private boolean outdateIfOld(SwarmNode node, TaskKey key, long overMillis) {
     boolean old = Math.min(node.now().wallMillis(), newestIncidentMillis) - overMillis > keptMillis;
     if (old) {
-      node.ledger().outdate(key);
+      node.ledger().index().outdate(key);
     }
     return old;
   }

@@ -98,11 +98,11 @@ final class UnsentAlerts {
     // After a failure of the store, there may also be fewer entries than before.
     if (arrival > newest
         || rosterVersion != node.roster().version()
-        || (partial && ledger.unreadEntries() == 0)) {
+        || (partial && ledger.index().unreadEntries() == 0)) {
       arrival = -1;
     }
     if (arrival < 0 || newest - arrival > ENTRIES_MAX) {
-      if (!ledger.recentNext()) {
+      if (!ledger.index().recentNext()) {
         return false;
       }
       findInLists(node);
@@ -128,7 +128,7 @@ final class UnsentAlerts {
 
   private void findInLists(SwarmNode node) {
     backlog = true;
-    partial = (partial && arrival >= 0) || node.ledger().unreadEntries() > 0;
+    partial = (partial && arrival >= 0) || node.ledger().index().unreadEntries() > 0;
     rosterVersion = node.roster().version();
     sendsSinceMillis = sendsSinceMillis(node);
     unread.addAll(unsent.keySet());
@@ -138,9 +138,9 @@ final class UnsentAlerts {
       lists.add(TaskFilter.ALL.with(TaskStatus.DONE));
     }
     for (TaskFilter list : lists) {
-      node.ledger().page(list, Optional.empty(), TASKS_MAX).stream()
+      node.ledger().index().page(list, Optional.empty(), TASKS_MAX).stream()
           .map(TaskSortKey::task)
-          .filter(key -> node.ledger().changedAt(key) > arrival)
+          .filter(key -> node.ledger().index().changedAt(key) > arrival)
           .forEach(unread::add);
     }
   }
@@ -148,7 +148,7 @@ final class UnsentAlerts {
   /** Returns when this node declared that it sends alerts; now, if it is about to. */
   private static long sendsSinceMillis(SwarmNode node) {
     TaskFilter own = TaskFilter.of(AlarmTasks.NOTICES).on(node.self());
-    return node.ledger().records(own, Optional.empty(), 1).stream()
+    return node.ledger().index().records(own, Optional.empty(), 1).stream()
         .flatMap(place -> node.ledger().task(place.task()).stream())
         .filter(task -> AlarmTasks.notices(task).orElse(false))
         .mapToLong(task -> task.create().hlc().wallMillis())

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -25,7 +27,7 @@ import java.util.function.Predicate;
  * entries are read in the order of arrival, the newest first, so lists are of use long before they
  * are complete. One thread.
  */
-final class FoldedTasks {
+public final class FoldedTasks {
   /** Tasks computed in one step: some 10 ms. */
   static final int STEP_TASKS = 128;
 
@@ -183,8 +185,11 @@ final class FoldedTasks {
     return damaged;
   }
 
-  /** Returns about what {@link #value} costs now, in computed tasks; 0 if none changed. */
-  long cost() {
+  /**
+   * Returns what {@link #hash} costs now, in computed tasks; 0 if nothing changed. Tasks that were
+   * never computed are estimated by the number of entries.
+   */
+  public long hashCost() {
     if (!stale) {
       return 0;
     }
@@ -192,7 +197,7 @@ final class FoldedTasks {
     for (TaskBucket bucket : buckets) {
       known += bucket.hash().isPresent() ? 0 : Math.max(1, bucket.changed().size() + cost(bucket));
     }
-    long unread = unread();
+    long unread = unreadEntries();
     long unknown = (unread + TaskBucket.COUNT - 1) / TaskBucket.COUNT * TaskBucket.COUNT;
     return begun ? Math.max(known, unknown) : unknown;
   }
@@ -201,18 +206,21 @@ final class FoldedTasks {
     return (bucket.canonical().roughBytes() + filed.bucketBytes()) / HASHED_BYTES_A_TASK;
   }
 
-  /** Returns the number of entries that must still be read before the lists have all tasks. */
-  long unread() {
+  /** Returns the number of oldest entries whose tasks are still to be computed; mostly 0. */
+  public long unreadEntries() {
     return begun ? unreadTo : source.arrivals().getAsLong();
   }
 
-  /** {@link Ledger#recentNext}. */
-  boolean recentNext() {
+  /**
+   * As {@link #listNext}, but costs the same for a ledger of any size: lists and counts may still
+   * lack the finished or unknown tasks of the {@link #unreadEntries}.
+   */
+  public boolean recentNext() {
     return next(false);
   }
 
-  /** {@link Ledger#listNext}. */
-  boolean listNext() {
+  /** As {@link #hashNext}, for {@link #page}. */
+  public boolean listNext() {
     if (filed.lacksRoom()) {
       boolean unused = filed.takeFrom(buckets, unreadTo);
     }
@@ -315,8 +323,12 @@ final class FoldedTasks {
     return true;
   }
 
-  /** Like {@link #listNext}, for the hash. */
-  boolean hashNext() {
+  /**
+   * Computes the next changed tasks, for about 10 ms, so that {@link #hash} does not take long.
+   *
+   * @return whether none are left
+   */
+  public boolean hashNext() {
     return listNext() && hashBuckets();
   }
 
@@ -340,7 +352,8 @@ final class FoldedTasks {
     return true;
   }
 
-  Bytes value() {
+  /** Returns the ledger hash: equal on all nodes with equal tasks. 32 bytes. */
+  public Bytes hash() {
     if (stale) {
       while (!next(true) || !hashBuckets()) {
         // continue until all tasks are computed
@@ -353,11 +366,6 @@ final class FoldedTasks {
     return value.orElseThrow();
   }
 
-  /** Returns the hash when it was last computed; empty if it never was. */
-  Optional<Bytes> lastValue() {
-    return value;
-  }
-
   /** Returns the number of tasks whose flags pass a test, without those that are still unread. */
   long count(Predicate<TaskRows.Flags> test) {
     while (!recentNext()) {
@@ -367,8 +375,8 @@ final class FoldedTasks {
         + filed.count(test);
   }
 
-  /** Returns the place of a task in lists; empty if it has no row. */
-  Optional<TaskSortKey> place(TaskKey key) {
+  /** Returns the place of a task in lists; empty if it is unknown. */
+  public Optional<TaskSortKey> place(TaskKey key) {
     TaskRows rows = bucket(key).rows();
     int row = rows.find(key);
     long arrivals = source.arrivals().getAsLong();
@@ -378,17 +386,24 @@ final class FoldedTasks {
     return place;
   }
 
-  /** {@link Ledger#changedAt}. */
-  long changedAt(TaskKey key) {
+  /**
+   * Returns the arrival number at which the status, holder or target of a task last changed in
+   * lists. For a task that has left the heap it may be a later one.
+   */
+  public long changedAt(TaskKey key) {
     TaskRows rows = bucket(key).rows();
     int row = rows.find(key);
     return row < 0 ? filed.lastChange() : rows.changed(row);
   }
 
-  /** {@link Ledger#page}. */
-  List<TaskSortKey> page(TaskFilter filter, Optional<TaskSortKey> after, int max) {
+  /**
+   * Returns the next tasks of a list in its order, at most {@code max}. Computes none: some may no
+   * longer be known or fit the filter. If it finds a task file damaged, the page is incomplete and
+   * there are {@link #unreadEntries} afterwards.
+   */
+  public List<TaskSortKey> page(TaskFilter filter, Optional<TaskSortKey> after, int max) {
     if (after.isPresent() || max > FIRST_PAGE_TASKS_MAX) {
-      return page(filter, SearchTerms.NONE, after, max);
+      return search(filter, SearchTerms.NONE, after, max);
     }
     if (firstPages.size() > FIRST_PAGES_MAX || firstPagesArrival != source.arrivals().getAsLong()) {
       firstPages.clear();
@@ -397,14 +412,14 @@ final class FoldedTasks {
     FirstPage which = new FirstPage(filter, max);
     List<TaskSortKey> page = firstPages.get(which);
     if (page == null) {
-      page = page(filter, SearchTerms.NONE, after, max);
+      page = search(filter, SearchTerms.NONE, after, max);
       firstPages.put(which, page);
     }
     return page;
   }
 
-  /** {@link Ledger#search}. */
-  List<TaskSortKey> page(
+  /** As {@link #page}, without most of the tasks that lack one of the words. */
+  public List<TaskSortKey> search(
       TaskFilter filter, SearchTerms words, Optional<TaskSortKey> after, int max) {
     TaskPage page = new TaskPage(filter, words, after.orElseGet(this::start), max);
     buckets.forEach(bucket -> page.offer(bucket.rows(), row -> true));
@@ -413,8 +428,11 @@ final class FoldedTasks {
     return page.places();
   }
 
-  /** {@link Ledger#records}. */
-  List<TaskSortKey> records(TaskFilter filter, Optional<TaskSortKey> after, int max) {
+  /**
+   * As {@link #page}, for the {@link InternalTasks} that record a state and are not outdated. Reads
+   * no file.
+   */
+  public List<TaskSortKey> records(TaskFilter filter, Optional<TaskSortKey> after, int max) {
     TaskPage page = new TaskPage(filter, SearchTerms.NONE, after.orElseGet(this::start), max);
     buckets.forEach(bucket -> page.offer(bucket.rows(), row -> bucket.rows().flags(row).record()));
     return page.places();
@@ -424,8 +442,8 @@ final class FoldedTasks {
     return TaskSortKey.start(source.arrivals().getAsLong());
   }
 
-  /** {@link Ledger#outdate}. */
-  void outdate(TaskKey key) {
+  /** Leaves a task out of the {@link #records} until it is computed again: it no longer applies. */
+  public void outdate(TaskKey key) {
     unfiled += bucket(key).rows().outdate(key) ? 1 : 0;
     fileIfDue();
   }
@@ -459,7 +477,8 @@ final class FoldedTasks {
   /** Writes what is computed so far, for {@link #recall} in a later process. */
   void save(ByteBuffer to) {
     to.putLong(missedAfter < missedTo ? missedAfter : source.arrivals().getAsLong());
-    to.putLong(unread()).putLong(begun ? recentAfter : Math.max(0, unread() - RECENT_ENTRIES));
+    to.putLong(unreadEntries())
+        .putLong(begun ? recentAfter : Math.max(0, unreadEntries() - RECENT_ENTRIES));
     to.put((byte) (value.isPresent() ? 1 : 0));
     to.put(value.map(Bytes::toArray).orElse(new byte[HASH_BYTES]));
     buckets.forEach(bucket -> bucket.save(to));
@@ -494,5 +513,70 @@ final class FoldedTasks {
     firstPages.clear();
     value = hashed ? Optional.of(Bytes.copyOf(hash)) : Optional.empty();
     return included;
+  }
+
+  /** Returns whether {@link #hash} fits into one step of the node. */
+  public boolean isHashAtHand() {
+    return isSmall() || hashCost() <= STEP_TASKS;
+  }
+
+  /** Returns the hash if it is at hand, else the one that was computed last; empty if none was. */
+  public Optional<Bytes> recentHash() {
+    return isHashAtHand() ? Optional.of(hash()) : value;
+  }
+
+  /** Whether {@link #listNext} cannot go on, because the disk takes no more task files. */
+  public boolean lacksRoom() {
+    return filed.lacksRoom() && unreadEntries() > 0;
+  }
+
+  /** Returns how many tasks failed and have no attempt left. Counts after {@link #recentNext}. */
+  public long givenUpTasks() {
+    return count(TaskRows.Flags::givenUp);
+  }
+
+  /** Returns how many tasks are not settled. Counts after {@link #recentNext}. */
+  public long openTasks() {
+    return count(TaskRows.Flags::open);
+  }
+
+  /** Returns how many tasks have a known create. Counts after {@link #recentNext}. */
+  public long taskCount() {
+    return count(any -> true);
+  }
+
+  /** Returns how many tasks have each status in lists. Counts after {@link #recentNext}. */
+  public SortedMap<TaskStatus, Long> statuses() {
+    return statuses(true);
+  }
+
+  /** Like {@link #statuses()}; counts {@link InternalTasks} only if {@code internal}. */
+  public SortedMap<TaskStatus, Long> statuses(boolean internal) {
+    SortedMap<TaskStatus, Long> statuses = new TreeMap<>();
+    for (TaskStatus status : TaskStatus.values()) {
+      statuses.put(
+          status, count(flags -> flags.status() == status && (internal || !flags.internal())));
+    }
+    return statuses;
+  }
+
+  /**
+   * Returns how many tasks have a double run in their current generation. Counts after {@link
+   * #recentNext}.
+   */
+  public long doubleRuns() {
+    return count(TaskRows.Flags::doubleRun);
+  }
+
+  /**
+   * Returns the next task keys in ascending order. In a large ledger whose lists are up to date,
+   * only those of unsettled tasks.
+   */
+  public List<TaskKey> mayBeUnsettled(Optional<TaskKey> after, int max) {
+    return !isSmall() && listNext() ? unsettled(after, max) : source.reader().tasks(after, max);
+  }
+
+  private boolean isSmall() {
+    return source.arrivals().getAsLong() <= Ledger.SMALL_ENTRIES_MAX;
   }
 }

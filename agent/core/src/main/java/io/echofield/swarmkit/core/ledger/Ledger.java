@@ -7,7 +7,6 @@ import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.time.HybridTime;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,19 +36,6 @@ public final class Ledger implements Trust {
 
   /** Heads in one revoke, so that it fits in an entry. */
   public static final int HEADS_MAX = 16;
-
-  /**
-   * Most entries that may have arrived after an earlier process saved its task states. With more,
-   * computing the newest tasks again gives the first answer sooner.
-   */
-  private static final int RECALL_ENTRIES_MAX = 100_000;
-
-  /**
-   * Format of {@link #remember}: a new number whenever rows or task states change their meaning.
-   */
-  private static final int MEMORY_FORMAT = 8;
-
-  private static final int MEMORY_HEAD_BYTES = Integer.BYTES + 3 * Long.BYTES;
 
   // fixed
   private final RosterState roster;
@@ -126,6 +112,15 @@ public final class Ledger implements Trust {
   /** Returns a reader that sees all merges, committed or not. */
   public LedgerReader reader() {
     return reader;
+  }
+
+  /** Returns the lists, the counts and the hash of all tasks. */
+  public FoldedTasks index() {
+    return folded;
+  }
+
+  public IndexMemory memory() {
+    return new IndexMemory(this);
   }
 
   /** Notes that all merges so far are committed. */
@@ -372,228 +367,14 @@ public final class Ledger implements Trust {
     return fold.fold(revoked.completed(key, live), this);
   }
 
-  /** Returns the ledger hash: equal on all nodes with equal tasks. 32 bytes. */
-  public Bytes hash() {
-    return folded.value();
-  }
-
-  /**
-   * Returns what {@link #hash} costs now, in computed tasks; 0 if nothing changed. Tasks that were
-   * never computed are estimated by the number of entries.
-   */
-  public long hashCost() {
-    return folded.cost();
-  }
-
-  /** Returns whether {@link #hash} fits into one step of the node. */
-  public boolean isHashAtHand() {
-    return isSmall() || hashCost() <= FoldedTasks.STEP_TASKS;
-  }
-
-  /** Returns the hash if it is at hand, else the one that was computed last; empty if none was. */
-  public Optional<Bytes> recentHash() {
-    return isHashAtHand() ? Optional.of(hash()) : folded.lastValue();
-  }
-
-  /**
-   * Computes the next changed tasks, for about 10 ms, so that {@link #hash} does not take long.
-   *
-   * @return whether none are left
-   */
-  public boolean hashNext() {
-    return folded.hashNext();
-  }
-
-  /** As {@link #hashNext}, for {@link #page}. */
-  public boolean listNext() {
-    return folded.listNext();
-  }
-
-  /**
-   * As {@link #listNext}, but costs the same for a ledger of any size: lists and counts may still
-   * lack the finished or unknown tasks of the {@link #unreadEntries}.
-   */
-  public boolean recentNext() {
-    return folded.recentNext();
-  }
-
-  /** Returns the number of oldest entries whose tasks are still to be computed; mostly 0. */
-  public long unreadEntries() {
-    return folded.unread();
-  }
-
-  /** Whether {@link #listNext} cannot go on, because the disk takes no more task files. */
-  public boolean lacksRoom() {
-    return folded.filed().lacksRoom() && folded.unread() > 0;
-  }
-
-  /**
-   * Keeps finished tasks in files from now on, and recalls the task states that were saved there.
-   *
-   * @return as {@link #recall}
-   */
-  public long use(TaskFiles files) {
-    return use(files, FiledTasks.Sizes.USUAL);
-  }
-
-  long use(TaskFiles files, FiledTasks.Sizes sizes) {
-    folded.filed().use(files, sizes);
-    return files.memory().map(this::recall).orElse(0L);
-  }
-
-  /** Returns the numbers of the files that {@link #remember} refers to. */
-  public List<Long> taskFiles() {
-    return folded.filed().numbers();
-  }
-
-  /** Continues with the task states of another ledger on the same, fully committed store. */
-  public void takeOver(Ledger earlier) {
-    FiledTasks filed = earlier.folded.filed();
-    filed.port().ifPresent(files -> folded.filed().use(files, filed.sizes()));
-    long unused = recall(earlier.remember());
-  }
-
-  /** Uses the task files of a ledger whose uncommitted changes are void, unless it has them. */
-  public void resume(Ledger earlier) {
-    FiledTasks filed = earlier.folded.filed();
-    if (folded.filed().port().isEmpty() && filed.port().isPresent()) {
-      long unused = use(filed.port().get(), filed.sizes());
-    }
-  }
-
   /** Returns the lowest word of the sum over all live entries of tasks. */
   private long taskSum() {
     return live.sum().w3() - rosterEntries.digest().sum().w3();
   }
 
-  /**
-   * Returns the task states computed so far, for {@link #recall} in a later process. Without them
-   * that process computes every task before it can return the ledger hash or list old tasks.
-   */
-  public ByteBuffer remember() {
-    ByteBuffer memory =
-        ByteBuffer.allocate(MEMORY_HEAD_BYTES + folded.savedBytes())
-            .putInt(MEMORY_FORMAT)
-            .putLong(standing())
-            .putLong(arrivals)
-            .putLong(idAt(arrivals));
-    folded.save(memory);
-    return memory.flip();
-  }
-
-  /**
-   * Takes the task states that an earlier process computed, if they are of this store and not too
-   * many entries came since.
-   *
-   * <p>Before they are used, their live entries are compared with those of the store: a wrong
-   * memory costs time and nothing else.
-   *
-   * @param memory from {@link #remember}
-   * @return the last arrival that it includes, 0 if it is refused
-   */
-  public long recall(ByteBuffer memory) {
-    if (memory.getInt() != MEMORY_FORMAT) {
-      return 0;
-    }
-    long standing = memory.getLong();
-    long last = memory.getLong();
-    long lastId = memory.getLong();
-    boolean valid = standing == standing() && last <= arrivals && lastId == idAt(last);
-    return folded.recall(memory, valid, RECALL_ENTRIES_MAX);
-  }
-
   /** Returns a number that differs if the roster or the set of verifiable signatures differs. */
   public long standing() {
     return roster.keySum() + rosterEntries.digest().sum().w3();
-  }
-
-  /** Returns the beginning of an entry's ID, 0 if there is none at this arrival. */
-  private long idAt(long arrival) {
-    return reader.arrivals(arrival - 1, 1).stream()
-        .filter(stored -> stored.arrival() == arrival)
-        .mapToLong(stored -> stored.entry().id().bytes().longAt(0))
-        .findFirst()
-        .orElse(0);
-  }
-
-  /** Returns the place of a task in lists; empty if it is unknown. */
-  public Optional<TaskSortKey> place(TaskKey key) {
-    return folded.place(key);
-  }
-
-  /**
-   * Returns the next tasks of a list in its order, at most {@code max}. Computes none: some may no
-   * longer be known or fit the filter. If it finds a task file damaged, the page is incomplete and
-   * there are {@link #unreadEntries} afterwards.
-   */
-  public List<TaskSortKey> page(TaskFilter filter, Optional<TaskSortKey> after, int max) {
-    return folded.page(filter, after, max);
-  }
-
-  /** As {@link #page}, without most of the tasks that lack one of the words. */
-  public List<TaskSortKey> search(
-      TaskFilter filter, SearchTerms words, Optional<TaskSortKey> after, int max) {
-    return folded.page(filter, words, after, max);
-  }
-
-  /**
-   * As {@link #page}, for the {@link InternalTasks} that record a state and are not outdated. Reads
-   * no file.
-   */
-  public List<TaskSortKey> records(TaskFilter filter, Optional<TaskSortKey> after, int max) {
-    return folded.records(filter, after, max);
-  }
-
-  /** Leaves a task out of the {@link #records} until it is computed again: it no longer applies. */
-  public void outdate(TaskKey key) {
-    folded.outdate(key);
-  }
-
-  /**
-   * Returns the next task keys in ascending order. In a large ledger whose lists are up to date,
-   * only those of unsettled tasks.
-   */
-  public List<TaskKey> mayBeUnsettled(Optional<TaskKey> after, int max) {
-    return !isSmall() && listNext() ? folded.unsettled(after, max) : reader.tasks(after, max);
-  }
-
-  /**
-   * Returns the arrival number at which the status, holder or target of a task last changed in
-   * lists. For a task that has left the heap it may be a later one.
-   */
-  public long changedAt(TaskKey key) {
-    return folded.changedAt(key);
-  }
-
-  /** Returns how many tasks failed and have no attempt left. Counts after {@link #recentNext}. */
-  public long givenUpTasks() {
-    return folded.count(TaskRows.Flags::givenUp);
-  }
-
-  /** Returns how many tasks are not settled. Counts after {@link #recentNext}. */
-  public long openTasks() {
-    return folded.count(TaskRows.Flags::open);
-  }
-
-  /** Returns how many tasks have a known create. Counts after {@link #recentNext}. */
-  public long taskCount() {
-    return folded.count(any -> true);
-  }
-
-  /** Returns how many tasks have each status in lists. Counts after {@link #recentNext}. */
-  public SortedMap<TaskStatus, Long> statuses() {
-    return statuses(true);
-  }
-
-  /** Like {@link #statuses()}; counts {@link InternalTasks} only if {@code internal}. */
-  public SortedMap<TaskStatus, Long> statuses(boolean internal) {
-    SortedMap<TaskStatus, Long> statuses = new TreeMap<>();
-    for (TaskStatus status : TaskStatus.values()) {
-      statuses.put(
-          status,
-          folded.count(flags -> flags.status() == status && (internal || !flags.internal())));
-    }
-    return statuses;
   }
 
   /** Forgets the task states that may differ now that the key of an author is known. */
@@ -609,14 +390,6 @@ public final class Ledger implements Trust {
   private void standingChanged() {
     verdicts.clear();
     folded.forgetAll();
-  }
-
-  /**
-   * Returns how many tasks have a double run in their current generation. Counts after {@link
-   * #recentNext}.
-   */
-  public long doubleRuns() {
-    return folded.count(TaskRows.Flags::doubleRun);
   }
 
   /** Returns whether new entries of an author are accepted. */

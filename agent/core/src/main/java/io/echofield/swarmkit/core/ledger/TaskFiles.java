@@ -14,7 +14,9 @@ import java.util.function.Supplier;
  * thread that owns the node.
  */
 public interface TaskFiles {
-  /** Returns what was last saved of {@link Ledger#remember}; empty if it is missing or damaged. */
+  /**
+   * Returns what was last saved of {@code IndexMemory.remember}; empty if it is missing or damaged.
+   */
   Optional<ByteBuffer> memory();
 
   /**

@@ -61,11 +61,12 @@ public final class BlockingJobs {
   }
 
   private Stream<TaskView> jobs(TaskStatus status) {
-    if (!node.ledger().recentNext() || node.ledger().statuses().getOrDefault(status, 0L) == 0) {
+    if (!node.ledger().index().recentNext()
+        || node.ledger().index().statuses().getOrDefault(status, 0L) == 0) {
       return Stream.empty();
     }
     TaskFilter filter = new TaskFilter(Optional.of(status), Optional.empty(), Optional.empty());
-    return node.ledger().page(filter, Optional.empty(), TASKS_MAX).stream()
+    return node.ledger().index().page(filter, Optional.empty(), TASKS_MAX).stream()
         .flatMap(place -> node.ledger().task(place.task()).stream())
         .filter(task -> task.counts() && task.status() == status && isJob(task));
   }

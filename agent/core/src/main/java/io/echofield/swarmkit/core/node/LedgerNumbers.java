@@ -49,15 +49,15 @@ final class LedgerNumbers {
       changes = changes();
       changedMono = nowMono;
     }
-    long cost = ledger.hashCost();
+    long cost = ledger.index().hashCost();
     // Even with nothing to fold the numbers may be new, because a query may have asked for the
     // hash.
     if (hash.isEmpty() || cost == 0 || nowMono >= dueMono(cost)) {
       renewedMono = cost > 0 ? nowMono : renewedMono;
-      folding = !ledger.isHashAtHand();
+      folding = !ledger.index().isHashAtHand();
       foldingFromChange = changes;
       if (!folding) {
-        renew(Optional.of(ledger.hash()));
+        renew(Optional.of(ledger.index().hash()));
       }
     }
     boolean changed = news;
@@ -71,7 +71,7 @@ final class LedgerNumbers {
   }
 
   private void renew(Optional<Bytes> newHash) {
-    long open = ledger.openTasks();
+    long open = ledger.index().openTasks();
     news |= !hash.equals(newHash) || open != openTasks;
     hash = newHash;
     openTasks = open;
@@ -79,7 +79,7 @@ final class LedgerNumbers {
 
   /** Whether the last {@link #look} left no change out. */
   boolean isCurrent() {
-    return !folding && ledger.hashCost() == 0;
+    return !folding && ledger.index().hashCost() == 0;
   }
 
   boolean isFolding() {
@@ -92,10 +92,10 @@ final class LedgerNumbers {
       return;
     }
     boolean overtaken = changes() - foldingFromChange > OVERTAKEN_ENTRIES;
-    if (overtaken ? ledger.listNext() : ledger.hashNext()) {
+    if (overtaken ? ledger.index().listNext() : ledger.index().hashNext()) {
       folding = false;
-      renew(overtaken ? hash : Optional.of(ledger.hash()));
-    } else if (ledger.lacksRoom()) {
+      renew(overtaken ? hash : Optional.of(ledger.index().hash()));
+    } else if (ledger.index().lacksRoom()) {
       folding = false;
     }
   }

@@ -85,7 +85,8 @@ public record StalledTask(
     TaskFilter failed =
         new TaskFilter(Optional.of(TaskStatus.FAILED), Optional.empty(), Optional.empty());
     Set<TaskKey> orders = new TreeSet<>();
-    for (TaskSortKey place : node.ledger().page(failed, Optional.empty(), GROUPED_TASKS_MAX)) {
+    for (TaskSortKey place :
+        node.ledger().index().page(failed, Optional.empty(), GROUPED_TASKS_MAX)) {
       Optional<StalledTask> found =
           node.ledger()
               .task(place.task())
@@ -116,7 +117,7 @@ public record StalledTask(
 
   /** Returns the newest accepted tasks that are not settled. */
   static List<TaskView> unsettled(SwarmNode node) {
-    return node.ledger().page(TaskFilter.ALL, Optional.empty(), TASKS_MAX).stream()
+    return node.ledger().index().page(TaskFilter.ALL, Optional.empty(), TASKS_MAX).stream()
         .takeWhile(TaskSortKey::unsettled)
         .flatMap(place -> node.ledger().task(place.task()).stream())
         .filter(TaskView::counts)

@@ -193,7 +193,7 @@ public final class SwarmNode {
    */
   public void resume(SwarmNode predecessor, List<Job.RunRemedy> running) {
     NodeCore earlier = predecessor.core;
-    node.ledger.resume(earlier.node.ledger);
+    node.ledger.memory().resume(earlier.node.ledger);
     node.own.resume(earlier.node.own);
     node.engine.resume(earlier.node.engine);
     node.out.counter(Write.Counter.Name.SESSION, node.engine.session());

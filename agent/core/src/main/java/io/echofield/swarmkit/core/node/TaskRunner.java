@@ -213,10 +213,12 @@ final class TaskRunner {
 
   /** Searches the next part of the ledger for due tasks. */
   private void seek(Now now) {
-    if (!node.ledger.isSmall() && !node.ledger.listNext() && !node.ledger.lacksRoom()) {
+    if (!node.ledger.isSmall()
+        && !node.ledger.index().listNext()
+        && !node.ledger.index().lacksRoom()) {
       return;
     }
-    List<TaskKey> page = node.ledger.mayBeUnsettled(soughtTo, tickTasks());
+    List<TaskKey> page = node.ledger.index().mayBeUnsettled(soughtTo, tickTasks());
     for (TaskKey key : page) {
       if (!due.contains(key)) {
         toDo(key).ifPresent(task -> found(task, now));

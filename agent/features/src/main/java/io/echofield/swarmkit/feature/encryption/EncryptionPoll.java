@@ -23,7 +23,7 @@ public final class EncryptionPoll {
 
   /** Reads the poll once the recent tasks are computed. Any thread but the node's. */
   static <T> T ask(NodeClient client, Function<MemberPoll, T> question) {
-    client.untilTrue(core -> core.ledger().recentNext());
+    client.untilTrue(core -> core.ledger().index().recentNext());
     return client.ask(core -> question.apply(of(core)));
   }
 

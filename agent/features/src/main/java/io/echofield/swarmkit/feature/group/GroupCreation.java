@@ -109,12 +109,12 @@ final class GroupCreation {
   }
 
   private Optional<GroupReader> find(String request) {
-    client.untilTrue(node -> node.ledger().recentNext());
+    client.untilTrue(node -> node.ledger().index().recentNext());
     return client
         .ask(
             node -> {
               TaskFilter own = TaskFilter.of(GroupPlan.TYPE.action()).on(node.self());
-              return node.ledger().page(own, Optional.empty(), LOOK_BACK_GROUPS).stream()
+              return node.ledger().index().page(own, Optional.empty(), LOOK_BACK_GROUPS).stream()
                   .flatMap(place -> node.ledger().task(place.task()).stream())
                   .filter(
                       head ->

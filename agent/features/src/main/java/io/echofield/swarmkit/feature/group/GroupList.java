@@ -52,7 +52,7 @@ final class GroupList {
     while (true) {
       Optional<TaskSortKey> after = last;
       List<TaskSortKey> page =
-          client.askList(node -> node.ledger().page(FILTER, after, PAGE_TASKS));
+          client.askList(node -> node.ledger().index().page(FILTER, after, PAGE_TASKS));
       for (int at = 0; at < page.size(); ) {
         boolean isFull = rows.size() >= limit || folded.size() - before >= limit * MACHINES_A_ROW;
         if (isFull && !folded.contains(page.get(at).task())) {

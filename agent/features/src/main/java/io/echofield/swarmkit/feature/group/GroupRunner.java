@@ -111,7 +111,7 @@ final class GroupRunner implements AutoCloseable {
       return;
     }
     List<TaskKey> own = new ArrayList<>();
-    client.untilAllTasks(node -> node.ledger().listNext());
+    client.untilAllTasks(node -> node.ledger().index().listNext());
     client.eachRecord(
         GroupPlan.TYPE.action(),
         (node, head) -> head.creator().equals(node.self()) && own.add(head.id().key()));
@@ -131,8 +131,8 @@ final class GroupRunner implements AutoCloseable {
     client.run(
         node -> {
           // Else its newest note would make it a record again.
-          boolean unused = node.ledger().recentNext();
-          node.ledger().outdate(key);
+          boolean unused = node.ledger().index().recentNext();
+          node.ledger().index().outdate(key);
         });
   }
 

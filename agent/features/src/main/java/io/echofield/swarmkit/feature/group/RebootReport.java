@@ -70,7 +70,7 @@ final class RebootReport implements ExecutionHook {
 
   private void remember(ActionName action) throws RemedyException {
     NodeClient client = new NodeClient(context.driver());
-    client.untilTrue(node -> node.ledger().recentNext());
+    client.untilTrue(node -> node.ledger().index().recentNext());
     TaskView task =
         client
             .ask(node -> running(node, action))
@@ -84,7 +84,7 @@ final class RebootReport implements ExecutionHook {
 
   private static Optional<TaskView> running(SwarmNode node, ActionName action) {
     TaskFilter own = TaskFilter.of(action).with(TaskStatus.RUNNING).on(node.self());
-    return node.ledger().page(own, Optional.empty(), 1).stream()
+    return node.ledger().index().page(own, Optional.empty(), 1).stream()
         .flatMap(place -> node.ledger().task(place.task()).stream())
         .findFirst();
   }

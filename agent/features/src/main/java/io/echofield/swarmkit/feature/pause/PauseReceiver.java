@@ -43,7 +43,7 @@ final class PauseReceiver implements AutoCloseable {
 
   private void follow() throws IOException {
     NodeClient client = new NodeClient(node.driver());
-    client.untilTrue(core -> core.ledger().recentNext());
+    client.untilTrue(core -> core.ledger().index().recentNext());
     List<StoredRecord<PauseRequest>> due = new ArrayList<>();
     client.eachRecord(
         PauseRequest.TYPE.action(),

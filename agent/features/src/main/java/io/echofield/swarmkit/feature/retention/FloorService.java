@@ -73,8 +73,8 @@ final class FloorService implements AutoCloseable {
   }
 
   private void run() {
-    client.untilTrue(core -> core.ledger().recentNext());
-    if (client.ask(core -> core.ledger().unreadEntries() > 0)) {
+    client.untilTrue(core -> core.ledger().index().recentNext());
+    if (client.ask(core -> core.ledger().index().unreadEntries() > 0)) {
       timer.plan(INDEX_MILLIS); // the question may be among the tasks that are not computed yet
       return;
     } else if (!client.ask(core -> KeepPoll.of(core).isAsked())) {

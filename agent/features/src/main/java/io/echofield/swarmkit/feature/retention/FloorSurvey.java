@@ -57,8 +57,8 @@ final class FloorSurvey {
   FloorSurvey(SwarmNode node, long keep, int tasksMax) {
     this.tasksMax = tasksMax;
     this.dead = new DeadTasks(node);
-    this.oldLeft = node.ledger().taskCount() - keep;
-    this.finishedLeft = oldLeft - node.ledger().openTasks();
+    this.oldLeft = node.ledger().index().taskCount() - keep;
+    this.finishedLeft = oldLeft - node.ledger().index().openTasks();
   }
 
   /** Whether more tasks are to go than one floor takes. */
@@ -122,7 +122,7 @@ final class FloorSurvey {
   /** Reads the next unsettled tasks; returns whether none is left. */
   boolean nextUnsettled(SwarmNode node) {
     Ledger ledger = node.ledger();
-    List<TaskKey> page = ledger.mayBeUnsettled(readUnsettled, PAGE_TASKS);
+    List<TaskKey> page = ledger.index().mayBeUnsettled(readUnsettled, PAGE_TASKS);
     for (TaskKey key : page) {
       readUnsettled = Optional.of(key);
       Optional<TaskView> task = ledger.task(key).filter(one -> !one.settled() && one.counts());

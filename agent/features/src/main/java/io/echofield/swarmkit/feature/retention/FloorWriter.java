@@ -86,7 +86,8 @@ public final class FloorWriter {
   public Result run() throws IOException {
     // A restored base may lack its own later floors, and would forget more than was asked.
     if (base.ask(
-        node -> node.awaitsLostEntries() || node.isForgetting() || !node.ledger().listNext())) {
+        node ->
+            node.awaitsLostEntries() || node.isForgetting() || !node.ledger().index().listNext())) {
       return Result.UNFINISHED;
     }
     Start start =
@@ -96,8 +97,8 @@ public final class FloorWriter {
                     node.ledger(),
                     node.ledger().floor(),
                     KeepPoll.tasks(node),
-                    node.ledger().taskCount(),
-                    node.ledger().openTasks()));
+                    node.ledger().index().taskCount(),
+                    node.ledger().index().openTasks()));
     boolean same = rest.keep() == start.keep() && rest.floorNumber() == start.floor().number();
     // The open tasks of a burst stay in one floor, and make the next one due when they end.
     boolean due =
@@ -130,7 +131,7 @@ public final class FloorWriter {
     FloorSurvey survey = ask(start, node -> new FloorSurvey(node, start.keep(), tasksMax));
     untilTrue(start, survey::nextOld);
     Set<TaskKey> needed = new HashSet<>(base.neededTasks());
-    untilTrue(start, node -> node.ledger().listNext() && survey.nextUnsettled(node));
+    untilTrue(start, node -> node.ledger().index().listNext() && survey.nextUnsettled(node));
     needed.addAll(survey.awaited);
     needed.addAll(ask(start, node -> KeepPoll.of(node).questions()));
     needed.addAll(ask(start, FloorWriter::shownFailures));
@@ -215,7 +216,7 @@ public final class FloorWriter {
         node -> {
           if (!node.ledger().equals(start.ledger())
               || node.isForgetting()
-              || node.ledger().lacksRoom()
+              || node.ledger().index().lacksRoom()
               || !node.ledger().floor().equals(start.floor())) {
             throw new LedgerChanged();
           }

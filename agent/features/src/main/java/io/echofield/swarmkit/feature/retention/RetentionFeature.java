@@ -71,7 +71,7 @@ final class RetentionFeature implements Feature {
           "an open swarm keeps all tasks",
           "echofield swarm create TITLE --keep 100000");
     }
-    client.untilAllTasks(core -> core.ledger().listNext());
+    client.untilAllTasks(core -> core.ledger().index().listNext());
     long tasks = KeepPoll.tasks(arguments, "tasks").orElse(-1);
     if (tasks >= 0 && port.authority().isEmpty()) {
       throw new CallRefusal(
@@ -83,11 +83,13 @@ final class RetentionFeature implements Feature {
         && tasks != client.<Long>ask(KeepPoll::tasks)) {
       client.command(client.ask(core -> KeepPoll.question(core, tasks)), CALL).orRefuse();
       // The answer reads the new limit from the index.
-      client.untilAllTasks(core -> core.ledger().listNext());
+      client.untilAllTasks(core -> core.ledger().index().listNext());
     }
     List<Path> volumes = archive.volumes();
     return client
-        .ask(core -> state(core, Documents.of(CALL)).with("tasks", core.ledger().taskCount()))
+        .ask(
+            core ->
+                state(core, Documents.of(CALL)).with("tasks", core.ledger().index().taskCount()))
         .withSaid("archive", volumes.isEmpty() ? "" : volumes.get(0).getParent().toString())
         .with("archive_bytes", volumes.stream().mapToLong(file -> file.toFile().length()).sum())
         .with("archive_missing", port.authority().isPresent() ? missingVolumes() : List.of())
@@ -126,7 +128,7 @@ final class RetentionFeature implements Feature {
 
   /** Does not wait for the index: until that is built, it advises nothing. */
   private static Optional<Suggestion> advice(SwarmNode core) {
-    if (core.ledger().unreadEntries() > 0) {
+    if (core.ledger().index().unreadEntries() > 0) {
       return Optional.empty();
     } else if (!KeepPoll.of(core).isAsked()) {
       return Optional.of(

@@ -49,7 +49,7 @@ record SharedVersions(List<Rollout> shares, List<Rollout> ignored) {
   static SharedVersions recent(SwarmNode node) {
     // Lists lack what was written a moment ago until its tasks are computed.
     int steps = 0;
-    while (steps < RECENT_STEPS_MAX && !node.ledger().recentNext()) {
+    while (steps < RECENT_STEPS_MAX && !node.ledger().index().recentNext()) {
       steps++;
     }
     return new SharedVersions(

@@ -30,7 +30,7 @@ record TransferList(FeatureContext node, TransferParts parts) {
     for (TransferKind kind : TransferKind.values()) {
       TaskFilter filter = TaskFilter.of(kind.action());
       client.inSlices(
-          client.askList(core -> core.ledger().page(filter, Optional.empty(), TASKS_MAX)),
+          client.askList(core -> core.ledger().index().page(filter, Optional.empty(), TASKS_MAX)),
           (core, slice) ->
               slice.stream()
                   .flatMap(place -> core.ledger().task(place.task()).flatMap(Transfer::of).stream())

@@ -68,7 +68,7 @@ class OutdatedRecordsTest {
 
   private int records() {
     Ledger ledger = node.core().ledger();
-    ledger.hash();
-    return ledger.records(TaskFilter.ALL, Optional.empty(), 10).size();
+    ledger.index().hash();
+    return ledger.index().records(TaskFilter.ALL, Optional.empty(), 10).size();
   }
 }

@@ -49,7 +49,7 @@ class FiledTasksLawsTest {
     histories = new TaskHistories(seed);
     SplittableRandom random = histories.random();
     LedgerOnHeap under = new LedgerOnHeap(histories, roster(1));
-    under.ledger.use(files, TINY);
+    under.ledger.memory().use(files, TINY);
     List<Entry> entries = new ArrayList<>(histories.withCollision(5));
     entries.addAll(histories.ofTasks(150, 1_300));
     entries.addAll(roster(2));
@@ -58,12 +58,12 @@ class FiledTasksLawsTest {
       under.merge(entry);
       int choice = random.nextInt(400);
       if (choice < 40) {
-        under.ledger.listNext();
+        under.ledger.index().listNext();
       } else if (choice < 50) {
-        under.ledger.hashNext();
+        under.ledger.index().hashNext();
       } else if (choice < 56) {
         under.commit();
-        files.memory = Optional.of(under.ledger.remember());
+        files.memory = Optional.of(under.ledger.memory().remember());
       } else if (choice < 59) {
         under = restarted(under, TINY);
       } else if (choice == 59 && random.nextInt(3) == 0 && !files.files.isEmpty()) {
@@ -71,7 +71,7 @@ class FiledTasksLawsTest {
       } else if (choice == 60) {
         assertAsComputed(under);
       }
-      mostFiles = Math.max(mostFiles, under.ledger.taskFiles().size());
+      mostFiles = Math.max(mostFiles, under.ledger.memory().taskFiles().size());
     }
     assertAsComputed(under);
     assertThat(mostFiles).isGreaterThan(1);
@@ -80,20 +80,20 @@ class FiledTasksLawsTest {
   @Test
   void aStartAndANewTaskReadOneBucketAndNoOldTask() {
     LedgerOnHeap under = withFinished(3_000);
-    under.ledger.hash();
-    files.memory = Optional.of(under.ledger.remember());
+    under.ledger.index().hash();
+    files.memory = Optional.of(under.ledger.memory().remember());
     long all = filedBytes();
     assertThat(files.memory.get().remaining()).isLessThan((int) all / 3);
     under.merge(finished(1));
 
     Ledger ledger = restarted(under, SMALL).ledger;
     files.readBytes = 0;
-    assertThat(ledger.listNext()).as("one step").isTrue();
-    assertThat(ledger.taskCount()).isEqualTo(3_001);
-    assertThat(ledger.page(TaskFilter.ALL, Optional.empty(), 10)).hasSize(10);
-    assertThat(ledger.page(FAILED, Optional.empty(), 10)).hasSize(10);
+    assertThat(ledger.index().listNext()).as("one step").isTrue();
+    assertThat(ledger.index().taskCount()).isEqualTo(3_001);
+    assertThat(ledger.index().page(TaskFilter.ALL, Optional.empty(), 10)).hasSize(10);
+    assertThat(ledger.index().page(FAILED, Optional.empty(), 10)).hasSize(10);
     assertThat(files.readBytes).isZero();
-    assertThat(ledger.hashNext()).as("one step").isTrue();
+    assertThat(ledger.index().hashNext()).as("one step").isTrue();
     assertThat(files.readBytes).isLessThan(all / 100);
   }
 
@@ -101,34 +101,34 @@ class FiledTasksLawsTest {
   void withoutSavedStatesTheNewestTasksComeFirstAndARestartLosesNoProgress() {
     int tasks = FoldedTasks.RECENT_ENTRIES / 2 + 1_500;
     LedgerOnHeap under = restarted(withFinished(tasks), SMALL);
-    assertThat(under.ledger.taskCount()).isBetween(tasks - 1_500L, tasks - 1_000L);
-    long unread = under.ledger.unreadEntries();
+    assertThat(under.ledger.index().taskCount()).isBetween(tasks - 1_500L, tasks - 1_000L);
+    long unread = under.ledger.index().unreadEntries();
     assertThat(unread).isPositive();
 
     TaskKey oldest = under.ledger.reader().arrivals(2, 1).get(0).entry().key().orElseThrow();
     under.merge(entry(oldest.bytes(), new Body.Note("late")));
     under.commit();
-    files.memory = Optional.of(under.ledger.remember());
+    files.memory = Optional.of(under.ledger.memory().remember());
     under = restarted(under, SMALL);
-    assertThat(under.ledger.unreadEntries()).isEqualTo(unread);
-    assertThat(under.ledger.hash()).isEqualTo(hashOf(under));
-    assertThat(under.ledger.taskCount()).isEqualTo(tasks);
+    assertThat(under.ledger.index().unreadEntries()).isEqualTo(unread);
+    assertThat(under.ledger.index().hash()).isEqualTo(hashOf(under));
+    assertThat(under.ledger.index().taskCount()).isEqualTo(tasks);
   }
 
   @Test
   void aFullDiskPausesTheComputationBeforeTheHeapIsFull() {
     files.full = true;
     LedgerOnHeap under = restarted(withFinished(FoldedTasks.RECENT_ENTRIES / 2 + 500), SMALL);
-    long recent = under.ledger.taskCount();
+    long recent = under.ledger.index().taskCount();
     for (int i = 0; i < 100; i++) {
-      assertThat(under.ledger.listNext()).isFalse();
+      assertThat(under.ledger.index().listNext()).isFalse();
     }
-    assertThat(under.ledger.lacksRoom()).isTrue();
-    assertThat(under.ledger.taskCount()).isEqualTo(recent);
+    assertThat(under.ledger.index().lacksRoom()).isTrue();
+    assertThat(under.ledger.index().taskCount()).isEqualTo(recent);
 
     files.full = false;
     list(under.ledger);
-    assertThat(under.ledger.taskCount()).isEqualTo(FoldedTasks.RECENT_ENTRIES / 2 + 500);
+    assertThat(under.ledger.index().taskCount()).isEqualTo(FoldedTasks.RECENT_ENTRIES / 2 + 500);
   }
 
   @Test
@@ -139,12 +139,12 @@ class FiledTasksLawsTest {
     under.merge(record);
     under.merge(finished(1_000));
     list(under.ledger);
-    assertThat(under.ledger.records(TaskFilter.ALL, Optional.empty(), 10))
+    assertThat(under.ledger.index().records(TaskFilter.ALL, Optional.empty(), 10))
         .extracting(TaskSortKey::task)
         .containsExactly(key);
 
-    under.ledger.outdate(key);
-    assertThat(under.ledger.records(TaskFilter.ALL, Optional.empty(), 10)).isEmpty();
+    under.ledger.index().outdate(key);
+    assertThat(under.ledger.index().records(TaskFilter.ALL, Optional.empty(), 10)).isEmpty();
     assertAsComputed(under);
   }
 
@@ -155,13 +155,13 @@ class FiledTasksLawsTest {
   private LedgerOnHeap restarted(LedgerOnHeap under, FiledTasks.Sizes sizes) {
     under.commit();
     LedgerOnHeap next = under.reopened();
-    next.ledger.use(files, sizes);
+    next.ledger.memory().use(files, sizes);
     return next;
   }
 
   private LedgerOnHeap withFinished(int tasks) {
     LedgerOnHeap under = new LedgerOnHeap(histories, roster(1));
-    under.ledger.use(files, SMALL);
+    under.ledger.memory().use(files, SMALL);
     under.merge(finished(tasks));
     under.commit();
     return under;
@@ -211,7 +211,7 @@ class FiledTasksLawsTest {
   }
 
   private static void list(Ledger ledger) {
-    while (!ledger.listNext()) {
+    while (!ledger.index().listNext()) {
       // goes on
     }
   }
@@ -219,12 +219,12 @@ class FiledTasksLawsTest {
   /** Compares hash, counts and lists with the tasks as they are computed one by one. */
   private void assertAsComputed(LedgerOnHeap under) {
     Ledger ledger = under.ledger;
-    assertThat(ledger.hash()).isEqualTo(hashOf(under));
+    assertThat(ledger.index().hash()).isEqualTo(hashOf(under));
     List<TaskView> tasks = tasks(under);
-    assertThat(ledger.openTasks())
+    assertThat(ledger.index().openTasks())
         .isEqualTo(tasks.stream().filter(task -> task.counts() && !task.settled()).count());
-    assertThat(ledger.taskCount()).isEqualTo(tasks.size());
-    assertThat(ledger.mayBeUnsettled(Optional.empty(), Integer.MAX_VALUE))
+    assertThat(ledger.index().taskCount()).isEqualTo(tasks.size());
+    assertThat(ledger.index().mayBeUnsettled(Optional.empty(), Integer.MAX_VALUE))
         .containsAll(
             tasks.stream().filter(task -> !task.settled()).map(task -> task.id().key()).toList());
     for (TaskFilter filter : List.of(TaskFilter.ALL, FAILED)) {
@@ -246,8 +246,8 @@ class FiledTasksLawsTest {
     Optional<TaskSortKey> after = Optional.empty();
     while (true) {
       list(ledger);
-      List<TaskSortKey> page = ledger.page(filter, after, 37);
-      if (ledger.unreadEntries() > 0) {
+      List<TaskSortKey> page = ledger.index().page(filter, after, 37);
+      if (ledger.index().unreadEntries() > 0) {
         return pages(ledger, filter);
       } else if (page.isEmpty()) {
         return all;

@@ -41,10 +41,10 @@ class FoldedTasksLawsTest {
 
   private static List<TaskSortKey> page(
       Ledger ledger, TaskFilter filter, Optional<TaskSortKey> after, int max) {
-    while (!ledger.listNext()) {
+    while (!ledger.index().listNext()) {
       // goes on
     }
-    return ledger.page(filter, after, max);
+    return ledger.index().page(filter, after, max);
   }
 
   /** Returns the keys of all pages, each with at most this many tasks. */
@@ -73,6 +73,7 @@ class FoldedTasksLawsTest {
     List<TaskView> tasks = under.views().values().stream().flatMap(Optional::stream).toList();
     under
         .ledger
+        .index()
         .statuses()
         .forEach(
             (status, count) ->
@@ -126,14 +127,14 @@ class FoldedTasksLawsTest {
     List<Entry> entries = history(histories);
     int half = entries.size() / 2;
     LedgerOnHeap before = new LedgerOnHeap(histories, entries.subList(0, half));
-    before.ledger.hash();
-    ByteBuffer memory = before.ledger.remember();
+    before.ledger.index().hash();
+    ByteBuffer memory = before.ledger.memory().remember();
     before.merge(entries.subList(half, entries.size()));
     before.commit();
     LedgerOnHeap after = before.reopened();
-    assertThat(after.ledger.recall(memory)).isPositive();
-    assertThat(after.ledger.hash()).isEqualTo(before.ledger.hash());
-    assertThat(after.ledger.openTasks()).isEqualTo(before.ledger.openTasks());
+    assertThat(after.ledger.memory().recall(memory)).isPositive();
+    assertThat(after.ledger.index().hash()).isEqualTo(before.ledger.index().hash());
+    assertThat(after.ledger.index().openTasks()).isEqualTo(before.ledger.index().openTasks());
     assertThat(pages(after.ledger, TaskFilter.ALL, 5))
         .isEqualTo(pages(before.ledger, TaskFilter.ALL, 5));
   }
@@ -147,14 +148,14 @@ class FoldedTasksLawsTest {
     int last = entries.size() - 1;
     LedgerOnHeap one = new LedgerOnHeap(histories, entries.subList(0, last - 1));
     one.merge(entries.get(last));
-    one.ledger.hash();
+    one.ledger.index().hash();
     List<Entry> others = new ArrayList<>(entries);
     others.remove(last / 2);
     LedgerOnHeap other = new LedgerOnHeap(histories, others);
     assertThat(other.ledger.arrivals()).isEqualTo(one.ledger.arrivals());
     LedgerOnHeap fresh = new LedgerOnHeap(histories, others);
-    assertThat(other.ledger.recall(one.ledger.remember())).isPositive();
-    assertThat(other.ledger.hash()).isEqualTo(fresh.ledger.hash());
+    assertThat(other.ledger.memory().recall(one.ledger.memory().remember())).isPositive();
+    assertThat(other.ledger.index().hash()).isEqualTo(fresh.ledger.index().hash());
   }
 
   @Test
@@ -163,6 +164,6 @@ class FoldedTasksLawsTest {
     List<Entry> entries = history(histories);
     LedgerOnHeap one = new LedgerOnHeap(histories, entries);
     LedgerOnHeap shorter = new LedgerOnHeap(histories, entries.subList(0, ENTRIES / 2));
-    assertThat(shorter.ledger.recall(one.ledger.remember())).isZero();
+    assertThat(shorter.ledger.memory().recall(one.ledger.memory().remember())).isZero();
   }
 }

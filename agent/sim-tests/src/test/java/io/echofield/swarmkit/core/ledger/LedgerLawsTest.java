@@ -42,10 +42,10 @@ class LedgerLawsTest {
     LedgerOnHeap a = new LedgerOnHeap(histories, entries);
     LedgerOnHeap b = new LedgerOnHeap(histories, histories.shuffled(entries));
     assertThat(b.views()).isEqualTo(a.views());
-    assertThat(b.ledger.hash()).isEqualTo(a.ledger.hash());
+    assertThat(b.ledger.index().hash()).isEqualTo(a.ledger.index().hash());
     assertThat(b.ledger.live()).isEqualTo(a.ledger.live());
     assertThat(b.heads()).isEqualTo(a.heads());
-    assertThat(b.ledger.openTasks()).isEqualTo(a.ledger.openTasks());
+    assertThat(b.ledger.index().openTasks()).isEqualTo(a.ledger.index().openTasks());
     assertThat(b.roster.members()).isEqualTo(a.roster.members());
     assertThat(a.roster.version()).isEqualTo(3);
   }
@@ -58,13 +58,13 @@ class LedgerLawsTest {
     List<Entry> a = histories.subset(entries);
     List<Entry> b = histories.subset(entries);
     List<Entry> c = histories.subset(entries);
-    Bytes left = joined(histories, joined(histories, a, b), c).ledger.hash();
-    Bytes right = joined(histories, a, joined(histories, b, c).entries()).ledger.hash();
+    Bytes left = joined(histories, joined(histories, a, b), c).ledger.index().hash();
+    Bytes right = joined(histories, a, joined(histories, b, c).entries()).ledger.index().hash();
     assertThat(left).isEqualTo(right);
-    assertThat(joined(histories, a, b).ledger.hash())
-        .isEqualTo(joined(histories, b, a).ledger.hash());
-    assertThat(joined(histories, a, a).ledger.hash())
-        .isEqualTo(new LedgerOnHeap(histories, a).ledger.hash());
+    assertThat(joined(histories, a, b).ledger.index().hash())
+        .isEqualTo(joined(histories, b, a).ledger.index().hash());
+    assertThat(joined(histories, a, a).ledger.index().hash())
+        .isEqualTo(new LedgerOnHeap(histories, a).ledger.index().hash());
   }
 
   @ParameterizedTest(name = "seed {0}")
@@ -97,8 +97,8 @@ class LedgerLawsTest {
       boolean look = histories.random().nextInt(10) == 0;
       if (look) {
         LedgerOnHeap scratch = new LedgerOnHeap(histories, known);
-        assertThat(under.ledger.hash()).isEqualTo(scratch.ledger.hash());
-        assertThat(under.ledger.openTasks()).isEqualTo(scratch.ledger.openTasks());
+        assertThat(under.ledger.index().hash()).isEqualTo(scratch.ledger.index().hash());
+        assertThat(under.ledger.index().openTasks()).isEqualTo(scratch.ledger.index().openTasks());
       }
     }
   }
@@ -111,7 +111,7 @@ class LedgerLawsTest {
     before.commit();
     LedgerOnHeap after = before.reopened();
     assertThat(after.views()).isEqualTo(before.views());
-    assertThat(after.ledger.hash()).isEqualTo(before.ledger.hash());
+    assertThat(after.ledger.index().hash()).isEqualTo(before.ledger.index().hash());
     assertThat(after.ledger.live()).isEqualTo(before.ledger.live());
     assertThat(after.heads()).isEqualTo(before.heads());
     assertThat(after.ledger.arrivals()).isEqualTo(before.ledger.arrivals());

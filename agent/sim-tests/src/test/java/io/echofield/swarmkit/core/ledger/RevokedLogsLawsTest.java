@@ -121,13 +121,13 @@ class RevokedLogsLawsTest {
       for (Entry entry : scene.histories.shuffled(known)) {
         b.merge(entry);
         if (scene.histories.random().nextInt(8) == 0) {
-          b.ledger.hash();
+          b.ledger.index().hash();
         }
       }
       assertThat(b.views()).isEqualTo(a.views());
-      assertThat(b.ledger.hash()).isEqualTo(a.ledger.hash());
+      assertThat(b.ledger.index().hash()).isEqualTo(a.ledger.index().hash());
       a.commit();
-      assertThat(a.reopened().ledger.hash()).isEqualTo(b.ledger.hash());
+      assertThat(a.reopened().ledger.index().hash()).isEqualTo(b.ledger.index().hash());
     }
   }
 
@@ -138,14 +138,14 @@ class RevokedLogsLawsTest {
     List<Entry> entries = scene.histories.shuffled(scene.entries);
     int known = scene.histories.random().nextInt(entries.size());
     LedgerOnHeap before = new LedgerOnHeap(scene.histories, entries.subList(0, known));
-    before.ledger.hash();
-    ByteBuffer memory = before.ledger.remember();
+    before.ledger.index().hash();
+    ByteBuffer memory = before.ledger.memory().remember();
     before.merge(entries.subList(known, entries.size()));
     before.commit();
     LedgerOnHeap after = before.reopened();
-    after.ledger.recall(memory);
-    assertThat(after.ledger.hash())
-        .isEqualTo(new LedgerOnHeap(scene.histories, entries).ledger.hash());
+    after.ledger.memory().recall(memory);
+    assertThat(after.ledger.index().hash())
+        .isEqualTo(new LedgerOnHeap(scene.histories, entries).ledger.index().hash());
   }
 
   @ParameterizedTest(name = "seed {0}")

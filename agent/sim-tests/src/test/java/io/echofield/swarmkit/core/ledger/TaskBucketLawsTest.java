@@ -24,18 +24,18 @@ class TaskBucketLawsTest {
     for (Entry entry : histories.shuffled(histories.ofTasks(TASKS, 3 * ENTRIES))) {
       early.merge(entry);
       if (early.ledger.arrivals() == Ledger.SMALL_ENTRIES_MAX) {
-        early.ledger.hash();
+        early.ledger.index().hash();
       }
     }
-    assertThat(early.ledger.listNext()).as("nothing is left to compute").isTrue();
-    Bytes hash = early.ledger.hash();
-    SortedMap<TaskStatus, Long> statuses = early.ledger.statuses();
+    assertThat(early.ledger.index().listNext()).as("nothing is left to compute").isTrue();
+    Bytes hash = early.ledger.index().hash();
+    SortedMap<TaskStatus, Long> statuses = early.ledger.index().statuses();
     early.commit();
 
     Ledger late = early.reopened().ledger;
-    assertThat(late.recentHash()).isEmpty();
-    assertThat(late.hash()).isEqualTo(hash);
-    assertThat(late.statuses()).isEqualTo(statuses);
+    assertThat(late.index().recentHash()).isEmpty();
+    assertThat(late.index().hash()).isEqualTo(hash);
+    assertThat(late.index().statuses()).isEqualTo(statuses);
   }
 
   @Test
@@ -43,7 +43,7 @@ class TaskBucketLawsTest {
     TaskHistories histories = new TaskHistories(2);
     LedgerOnHeap under = new LedgerOnHeap(histories, roster(histories));
     under.merge(histories.ofTasks(TASKS, ENTRIES));
-    under.ledger.hash();
+    under.ledger.index().hash();
     List<TaskView> tasks = tasks(under);
     String id = tasks.get(0).id().toString();
     Set<Author> named = Set.of(histories.target.author());
@@ -59,7 +59,7 @@ class TaskBucketLawsTest {
   }
 
   private static List<TaskKey> found(LedgerOnHeap under, SearchTerms words) {
-    return under.ledger.search(TaskFilter.ALL, words, Optional.empty(), TASKS).stream()
+    return under.ledger.index().search(TaskFilter.ALL, words, Optional.empty(), TASKS).stream()
         .map(TaskSortKey::task)
         .toList();
   }

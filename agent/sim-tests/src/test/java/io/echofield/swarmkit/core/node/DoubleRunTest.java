@@ -60,7 +60,7 @@ class DoubleRunTest {
     assertThat(view.doubleRun()).isTrue();
     assertThat(view.starters()).hasSize(2);
     assertThat(view.remarks().stream().filter(e -> e.body() instanceof Body.Result)).hasSize(2);
-    assertThat(swarm.node(0).core().ledger().doubleRuns()).isEqualTo(1);
+    assertThat(swarm.node(0).core().ledger().index().doubleRuns()).isEqualTo(1);
     assertThat(swarm.converged()).isTrue();
   }
 

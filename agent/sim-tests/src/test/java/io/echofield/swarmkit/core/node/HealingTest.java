@@ -126,7 +126,7 @@ class HealingTest {
 
   /** What all nodes know that the node waits for. */
   private static List<StalledTask.For> pleas(VirtualNode node) {
-    while (!node.core().ledger().listNext()) {}
+    while (!node.core().ledger().index().listNext()) {}
     return StalledTask.all(node.core(), 0).stream().map(StalledTask::kind).toList();
   }
 

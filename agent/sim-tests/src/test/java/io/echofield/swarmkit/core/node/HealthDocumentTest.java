@@ -49,7 +49,8 @@ class HealthDocumentTest {
     swarm.runUntil(() -> other.executed.size() == tasks, MINUTE);
     swarm.run(40 * SECOND);
     for (VirtualNode node : swarm.nodes()) {
-      assertThat(shown(node).ledgerPrefix()).isEqualTo(node.core().ledger().hash().longAt(0));
+      assertThat(shown(node).ledgerPrefix())
+          .isEqualTo(node.core().ledger().index().hash().longAt(0));
     }
     long before = documents();
     swarm.run(8 * MINUTE);
@@ -68,7 +69,8 @@ class HealthDocumentTest {
     assertThat(documents()).isEqualTo(before);
     swarm.run(5 * MINUTE + CHECK_MILLIS);
     for (VirtualNode node : swarm.nodes()) {
-      assertThat(shown(node).ledgerPrefix()).isEqualTo(node.core().ledger().hash().longAt(0));
+      assertThat(shown(node).ledgerPrefix())
+          .isEqualTo(node.core().ledger().index().hash().longAt(0));
     }
   }
 

@@ -44,7 +44,7 @@ class LedgerNumbersTest {
     assertThat(look(0)).isTrue();
     assertThat(numbers.openTasks()).isEqualTo(3);
     assertThat(Long.toHexString(numbers.hashPrefix()))
-        .isEqualTo(ledger.hash().hex().substring(0, 16).replaceFirst("^0+", ""));
+        .isEqualTo(ledger.index().hash().hex().substring(0, 16).replaceFirst("^0+", ""));
   }
 
   @Test
@@ -63,7 +63,7 @@ class LedgerNumbersTest {
     add(3);
     look(0);
     add(1);
-    String hash = ledger.hash().hex();
+    String hash = ledger.index().hash().hex();
     assertThat(look(5_000)).isTrue();
     assertThat(numbers.openTasks()).isEqualTo(4);
     assertThat(Long.toHexString(numbers.hashPrefix()))
@@ -86,7 +86,7 @@ class LedgerNumbersTest {
     int millis = 60_000;
     for (int now = 100; now <= millis; now += 100) {
       add(5);
-      long cost = ledger.hashCost();
+      long cost = ledger.index().hashCost();
       if (look(now)) {
         folds++;
         folded += cost;

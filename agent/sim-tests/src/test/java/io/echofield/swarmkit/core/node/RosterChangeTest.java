@@ -131,15 +131,17 @@ class RosterChangeTest {
   void aNewMemberWithoutEntriesKeepsTheTaskStatesOfALargeLedger() {
     fillLedger();
     assertThat(swarm.runUntil(() -> !x.core().busy(), MINUTE)).isNotNegative();
-    Bytes hash = x.core().ledger().hash();
+    Bytes hash = x.core().ledger().index().hash();
 
     x.importEntries(operator(OPERATOR));
 
     assertThat(x.core().roster().version()).isEqualTo(2);
-    assertThat(x.core().ledger().hashCost()).as("the roster's bucket").isLessThanOrEqualTo(1);
+    assertThat(x.core().ledger().index().hashCost())
+        .as("the roster's bucket")
+        .isLessThanOrEqualTo(1);
     assertThat(x.core().busy()).isFalse();
     x.restart();
-    assertThat(x.core().ledger().hash()).isEqualTo(hash);
+    assertThat(x.core().ledger().index().hash()).isEqualTo(hash);
   }
 
   @Test
@@ -147,16 +149,16 @@ class RosterChangeTest {
   void aRemovalKeepsTheTaskStatesOfALargeLedgerIfItAcceptsAllOfTheMember() {
     fillLedger();
     assertThat(swarm.runUntil(() -> !x.core().busy(), MINUTE)).isNotNegative();
-    Bytes hash = x.core().ledger().hash();
+    Bytes hash = x.core().ledger().index().hash();
     List<Body.RosterItem.Head> heads = x.core().ledger().headsOf(x.author());
 
     x.importEntries(
         List.of(swarm.parts().rosterItem(2, 1, new Body.RosterItem.Revoke(x.author(), heads))));
 
     assertThat(x.core().roster().revoked()).containsOnlyKeys(x.author());
-    assertThat(x.core().ledger().hashCost()).isZero();
+    assertThat(x.core().ledger().index().hashCost()).isZero();
     x.restart();
-    assertThat(x.core().ledger().hash()).isEqualTo(hash);
+    assertThat(x.core().ledger().index().hash()).isEqualTo(hash);
   }
 
   @Test
@@ -166,13 +168,13 @@ class RosterChangeTest {
     List<Body.RosterItem.Head> heads = x.core().ledger().headsOf(x.author());
     TaskId later = x.add(x, "noop").orElseThrow();
     swarm.run(MINUTE);
-    Bytes hash = x.core().ledger().hash();
+    Bytes hash = x.core().ledger().index().hash();
 
     x.importEntries(
         List.of(swarm.parts().rosterItem(2, 1, new Body.RosterItem.Revoke(x.author(), heads))));
 
     assertThat(view(x, later).counts()).isFalse();
-    assertThat(x.core().ledger().hash()).isNotEqualTo(hash);
+    assertThat(x.core().ledger().index().hash()).isNotEqualTo(hash);
   }
 
   @Test
@@ -184,15 +186,15 @@ class RosterChangeTest {
     x.cut(cell);
     List<Entry> roster = operator(OPERATOR);
     x.importEntries(reopened(last, roster));
-    Bytes hash = x.core().ledger().hash();
+    Bytes hash = x.core().ledger().index().hash();
 
     x.importEntries(roster);
 
-    assertThat(x.core().ledger().hashCost()).isGreaterThan(Ledger.SMALL_ENTRIES_MAX);
+    assertThat(x.core().ledger().index().hashCost()).isGreaterThan(Ledger.SMALL_ENTRIES_MAX);
     swarm.run(MINUTE);
     assertThat(runs(x, last)).isEqualTo(2);
     assertThat(x.core().report().orElseThrow().ledgerPrefix())
-        .isEqualTo(x.core().ledger().hash().longAt(0))
+        .isEqualTo(x.core().ledger().index().hash().longAt(0))
         .isNotEqualTo(hash.longAt(0));
   }
 
@@ -300,7 +302,7 @@ class RosterChangeTest {
     assertThat(runs(swarm, own)).isZero();
     b.restart();
     swarm.run(MINUTE);
-    assertThat(b.core().ledger().hash()).isEqualTo(a.core().ledger().hash());
+    assertThat(b.core().ledger().index().hash()).isEqualTo(a.core().ledger().index().hash());
     assertThat(any).allSatisfy(task -> assertThat(runs(swarm, task)).isEqualTo(1));
   }
 

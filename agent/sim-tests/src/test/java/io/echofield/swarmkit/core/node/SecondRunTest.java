@@ -86,7 +86,7 @@ class SecondRunTest implements SwarmWatcher {
   }
 
   private BlockingJobs jobs() {
-    base.core().ledger().listNext();
+    base.core().ledger().index().listNext();
     return new BlockingJobs(base.core(), base.wallMillis());
   }
 }

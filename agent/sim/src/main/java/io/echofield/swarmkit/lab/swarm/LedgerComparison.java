@@ -19,7 +19,7 @@ public final class LedgerComparison {
     }
     Iterator<LogState> logs = others.logs().values().iterator();
     return ledger.logs().values().stream().allMatch(log -> equal(log, logs.next()))
-        && ledger.hash().equals(others.hash());
+        && ledger.index().hash().equals(others.index().hash());
   }
 
   private static boolean equal(LogState one, LogState other) {
@@ -31,7 +31,7 @@ public final class LedgerComparison {
 
   /** Returns the state of a ledger that must be equal on all nodes in the end. */
   static String text(Ledger ledger) {
-    StringBuilder state = new StringBuilder(ledger.hash().hex());
+    StringBuilder state = new StringBuilder(ledger.index().hash().hex());
     state.append(' ').append(ledger.live());
     for (LogState log : ledger.logs().values()) {
       state.append('\n').append(log.log()).append(' ').append(log.held().ranges());

@@ -89,11 +89,11 @@ final class MergeRun {
    * @throws IllegalStateException if not
    */
   void requireSettled(int entries) {
-    if (store.size() != entries || ledger.openTasks() != 0) {
+    if (store.size() != entries || ledger.index().openTasks() != 0) {
       throw new IllegalStateException(
           Texts.format(
               "%d entries were merged and %d are there, %d tasks are open",
-              entries, store.size(), ledger.openTasks()));
+              entries, store.size(), ledger.index().openTasks()));
     }
   }
 

@@ -74,7 +74,7 @@ class TaskLoadTest {
     assertThat(run.take(entries.get(0).canonical())).isFalse();
     run.commit();
     run.requireSettled(entries.size());
-    assertThat(run.ledger().taskCount()).isEqualTo(TASKS);
+    assertThat(run.ledger().index().taskCount()).isEqualTo(TASKS);
     assertThatThrownBy(() -> run.requireSettled(entries.size() + 1))
         .isInstanceOf(IllegalStateException.class);
   }

@@ -187,7 +187,7 @@ final class FloorsOnDiskTest {
 
     write(writer);
 
-    assertThat(base.core().ledger().taskCount()).isLessThanOrEqualTo(KEEP * 5 / 4);
+    assertThat(base.core().ledger().index().taskCount()).isLessThanOrEqualTo(KEEP * 5 / 4);
   }
 
   @Test
@@ -225,7 +225,7 @@ final class FloorsOnDiskTest {
         base.add(swarm.node(i % 2), "noop");
       }
       swarm.run(5_000);
-      assertThat(swarm.node(1).core().ledger().listNext()).isTrue();
+      assertThat(swarm.node(1).core().ledger().index().listNext()).isTrue();
       KeepPoll.of(swarm.node(1).core()).dueAnswer().ifPresent(swarm.node(1)::command);
       swarm.run(1_000);
       write(writer);

@@ -108,6 +108,6 @@ class ScenarioInterpreterTest {
   }
 
   private long tasks() {
-    return node().core().ledger().taskCount();
+    return node().core().ledger().index().taskCount();
   }
 }

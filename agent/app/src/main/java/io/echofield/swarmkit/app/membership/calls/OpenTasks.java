@@ -106,11 +106,11 @@ final class OpenTasks {
     List<TaskView> open = new ArrayList<>();
     Optional<TaskKey> after = Optional.empty();
     List<TaskKey> page;
-    while (!node.ledger().listNext() && !node.ledger().lacksRoom()) {
+    while (!node.ledger().index().listNext() && !node.ledger().index().lacksRoom()) {
       // continue until all tasks are computed
     }
     do {
-      page = node.ledger().mayBeUnsettled(after, PAGE_MAX);
+      page = node.ledger().index().mayBeUnsettled(after, PAGE_MAX);
       for (TaskKey key : page) {
         after = Optional.of(key);
         node.ledger().task(key).filter(OpenTasks::canMove).filter(which).ifPresent(open::add);

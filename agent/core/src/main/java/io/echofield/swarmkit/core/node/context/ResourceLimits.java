@@ -87,7 +87,7 @@ public final class ResourceLimits {
 
   /** Returns the number of waiting tasks if they are so many that cancelling them frees heap. */
   public static Optional<Long> tasksWorthCancelling(Ledger ledger) {
-    return Optional.of(ledger.openTasks()).filter(tasks -> tasks >= WAITING_TASKS_MIN);
+    return Optional.of(ledger.index().openTasks()).filter(tasks -> tasks >= WAITING_TASKS_MIN);
   }
 
   /** Whether a node that reports this refuses new tasks. */

@@ -96,7 +96,7 @@ class ClaimTest {
     }
     swarm.run(2 * MINUTE);
     assertThat(tasks).allSatisfy(task -> assertThat(runs(swarm, task)).isEqualTo(1));
-    assertThat(swarm.node(0).core().ledger().doubleRuns()).isZero();
+    assertThat(swarm.node(0).core().ledger().index().doubleRuns()).isZero();
   }
 
   @Test
@@ -230,7 +230,7 @@ class ClaimTest {
         swarm.runUntil(
             () -> tasks.stream().allMatch(t -> is(swarm.node(0), t, TaskStatus.DONE)), 5 * MINUTE);
     assertThat(took).isBetween(0L, MINUTE);
-    assertThat(swarm.node(0).core().ledger().doubleRuns()).isZero();
+    assertThat(swarm.node(0).core().ledger().index().doubleRuns()).isZero();
     assertThat(swarm.nodes()).allSatisfy(n -> assertThat(n.executed).hasSizeBetween(20, 80));
     long claims = tasks.stream().mapToLong(t -> claims(swarm.node(0), t)).sum();
     assertThat(claims).isLessThan(220);

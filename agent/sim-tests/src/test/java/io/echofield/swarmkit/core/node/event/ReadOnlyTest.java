@@ -116,7 +116,7 @@ class ReadOnlyTest {
     swarm.run(5 * MINUTE);
     assertThat(full.core().deferred()).isGreaterThanOrEqualTo(20);
     assertThat(full.core().rejections().counts()).isEmpty();
-    assertThat(full.core().ledger().taskCount()).isZero();
+    assertThat(full.core().ledger().index().taskCount()).isZero();
     LogId log = new LogId(peer.author(), (int) peer.core().epoch());
     assertThat(peer.core().ledger().log(log).signedSeq()).isPositive();
     assertThat(full.core().ledger().log(log).signedSeq()).isZero();
@@ -157,7 +157,7 @@ class ReadOnlyTest {
     assertThat(holder.add(holder, "noop")).isEmpty();
     late.start();
     assertThat(three.runUntil(three::converged, MINUTE)).isNotNegative();
-    assertThat(late.core().ledger().taskCount()).isEqualTo(30);
+    assertThat(late.core().ledger().index().taskCount()).isEqualTo(30);
   }
 
   @Test

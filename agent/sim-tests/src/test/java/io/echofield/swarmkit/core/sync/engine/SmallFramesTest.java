@@ -32,7 +32,7 @@ class SmallFramesTest {
     VirtualNode a = swarm.node(0);
     a.add(swarm.node(1), "an-action-with-a-rather-long-nam");
     assertThat(swarm.runUntil(swarm::converged, HOUR)).isNotNegative();
-    assertThat(swarm.node(1).core().ledger().taskCount()).isOne();
+    assertThat(swarm.node(1).core().ledger().index().taskCount()).isOne();
   }
 
   /** With leases and large counters. */

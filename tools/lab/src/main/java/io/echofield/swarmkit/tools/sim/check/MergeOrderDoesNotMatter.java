@@ -52,7 +52,7 @@ final class MergeOrderDoesNotMatter extends Checker {
     Ledger held = node.core().ledger();
     if (!anew.live().equals(held.live())) {
       violated(node, "another order of the same entries gives another LIVE");
-    } else if (!anew.hash().equals(held.hash())) {
+    } else if (!anew.index().hash().equals(held.index().hash())) {
       violated(node, "another order of the same entries gives other tasks");
     }
   }

@@ -51,7 +51,7 @@ final class ViewsAreAFunctionOfEntries extends Checker {
     if (!a.live().equals(b.live())) {
       violated(
           node, "holds the same entries as " + simulation().nameOf(other) + " but not as LIVE");
-    } else if (!a.hash().equals(b.hash())) {
+    } else if (!a.index().hash().equals(b.index().hash())) {
       violated(
           node,
           "holds the same entries as " + simulation().nameOf(other) + " but sees others tasks");

@@ -120,7 +120,7 @@ public final class KeyedNode implements RosterPort {
   MemberPoll poll() {
     boolean indexed = false;
     while (!indexed) {
-      indexed = node.core().ledger().recentNext();
+      indexed = node.core().ledger().index().recentNext();
     }
     return EncryptionPoll.of(node.core());
   }

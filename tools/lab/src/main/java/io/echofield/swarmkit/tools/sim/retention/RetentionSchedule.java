@@ -192,7 +192,7 @@ public final class RetentionSchedule implements Tamper {
 
   private void answer() {
     for (VirtualNode node : running()) {
-      if (!invariants.released.contains(node) && node.core().ledger().listNext()) {
+      if (!invariants.released.contains(node) && node.core().ledger().index().listNext()) {
         KeepPoll.of(node.core()).dueAnswer().ifPresent(node::command);
       }
     }
