@@ -96,7 +96,7 @@ public final class NodeClient {
   }
 
   /**
-   * Like {@link #eachTask}, for the {@code FoldedTasks.records} that are computed so far. One for
+   * Like {@link #eachTask}, for the {@code TaskIndex.records} that are computed so far. One for
    * which {@code applies} returns false is not listed again until its task changes.
    */
   public void eachRecord(ActionName action, BiPredicate<SwarmNode, TaskView> applies) {

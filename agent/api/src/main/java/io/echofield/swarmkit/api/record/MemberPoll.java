@@ -30,7 +30,7 @@ public final class MemberPoll {
   private final List<TaskKey> questions;
 
   /**
-   * Reads the questions; {@code FoldedTasks.recentNext} must have returned true.
+   * Reads the questions; {@code TaskIndex.recentNext} must have returned true.
    *
    * @param question the type of the records that ask
    * @param answer the text of the notes that answer

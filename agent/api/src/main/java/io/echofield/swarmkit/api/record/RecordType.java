@@ -163,7 +163,7 @@ public record RecordType<T>(
 
   /**
    * Returns the records among the latest tasks of a released type, the winner first. On the node's
-   * thread, after {@code FoldedTasks.recentNext}.
+   * thread, after {@code TaskIndex.recentNext}.
    */
   public List<StoredRecord<T>> recent(SwarmNode node, int tasksMax) {
     TaskFilter filter = TaskFilter.of(action);

@@ -44,7 +44,7 @@ record SharedAddresses(List<String> urls, boolean replace) {
     return URL.matcher(url).matches() && !new StoredLink(url).place().equals(url);
   }
 
-  /** Returns the ones in force. The node's thread, after {@code FoldedTasks.recentNext}. */
+  /** Returns the ones in force. The node's thread, after {@code TaskIndex.recentNext}. */
   static Optional<StoredRecord<SharedAddresses>> of(SwarmNode node) {
     return TYPE.recent(node, TASKS_MAX).stream().findFirst();
   }

@@ -18,7 +18,7 @@ import io.echofield.swarmkit.app.SharingSetting;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.folder.StoreErrors;
 import io.echofield.swarmkit.app.jobs.AgentJobs;
-import io.echofield.swarmkit.app.ledger.FoldedTasksFile;
+import io.echofield.swarmkit.app.ledger.TaskIndexFile;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.BrokerSlot;
 import io.echofield.swarmkit.app.links.HubHost;
@@ -101,7 +101,7 @@ public final class AgentNode implements AutoCloseable {
   private volatile Optional<BrokerHost> broker = Optional.empty();
   private Optional<NearbyBrokers> nearby = Optional.empty();
   private Optional<HubHost> hub = Optional.empty();
-  private Optional<FoldedTasksFile> foldedTasks = Optional.empty();
+  private Optional<TaskIndexFile> foldedTasks = Optional.empty();
   private boolean running;
 
   // changed by shared settings
@@ -392,7 +392,7 @@ public final class AgentNode implements AutoCloseable {
     features.stop();
     nearby.ifPresent(NearbyBrokers::close);
 
-    foldedTasks.ifPresent(FoldedTasksFile::close);
+    foldedTasks.ifPresent(TaskIndexFile::close);
     hub.ifPresent(HubHost::close);
     if (running) {
       driver.stop(STOP_GRACE_MILLIS, planned || !settings.notices().shutdowns());
@@ -429,8 +429,8 @@ public final class AgentNode implements AutoCloseable {
   }
 
   private void openStore() throws AgentException {
-    FoldedTasksFile file =
-        new FoldedTasksFile(driver, new NodeFolders(settings.dataDir()).foldedTasks());
+    TaskIndexFile file =
+        new TaskIndexFile(driver, new NodeFolders(settings.dataDir()).foldedTasks());
     file.recall();
     try {
       if (live) {

@@ -43,7 +43,7 @@ public final class InternalTasks {
           GROUP.text(),
           RECORD.text());
 
-  /** Never listed among the {@code FoldedTasks.records}. */
+  /** Never listed among the {@code TaskIndex.records}. */
   private static final List<String> OTHERS = List.of("swarm-notify", GROUP_PART.text());
 
   private InternalTasks() {}

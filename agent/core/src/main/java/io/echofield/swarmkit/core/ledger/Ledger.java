@@ -55,7 +55,7 @@ public final class Ledger implements Trust {
   // caches
   private final RevokedLogs revoked;
   private final LiveIndex liveIndex;
-  private final FoldedTasks folded;
+  private final TaskIndex index;
   private final Map<EntryId, Boolean> verdicts = BoundedMap.lru(VERDICTS_MAX);
 
   /**
@@ -101,9 +101,9 @@ public final class Ledger implements Trust {
     this.arriving = new ArrivingFloors(hash, roster, reader, floor);
     this.revoked = new RevokedLogs(hash, roster, reader, this::log, this::floor, this);
     this.liveIndex = new LiveIndex(reader, () -> this.live.count());
-    this.folded =
-        new FoldedTasks(
-            new FoldedTasks.Source(
+    this.index =
+        new TaskIndex(
+            new TaskIndex.Source(
                 reader, this::view, fold, revoked::revoked, this::arrivals, this::taskSum));
     RosterEntries.after(0, reader::history).forEach(this::addToRoster);
     roster.update();
@@ -115,8 +115,8 @@ public final class Ledger implements Trust {
   }
 
   /** Returns the lists, the counts and the hash of all tasks. */
-  public FoldedTasks index() {
-    return folded;
+  public TaskIndex index() {
+    return index;
   }
 
   public IndexMemory memory() {
@@ -161,7 +161,7 @@ public final class Ledger implements Trust {
     }
     List<EntryId> liveEntries = select(key, stored);
     // Its entries are at hand now; later, thousands would have to be read from the disk again.
-    key.filter(any -> !isSmall()).ifPresent(folded::foldNow);
+    key.filter(any -> !isSmall()).ifPresent(index::foldNow);
     return Optional.of(new Merged(stored, grown, key, liveEntries, othersCount, othersCount));
   }
 
@@ -222,7 +222,7 @@ public final class Ledger implements Trust {
       standingChanged();
     }
     // It may be accepted although an earlier entry that is not has its place in LIVE.
-    entry.key().ifPresent(folded::forget);
+    entry.key().ifPresent(index::forget);
     return othersCount;
   }
 
@@ -285,14 +285,14 @@ public final class Ledger implements Trust {
       }
     }
     List<StoredEntry> after = isRoster ? LiveSelection.byId(rest) : LiveSelection.select(rest);
-    folded.unfile(key, before);
+    index.unfile(key, before);
     decide(key, before, after);
     if (isRoster) {
       // Only a member that writes items in its own name gets here.
       rosterEntries = RosterEntries.of(reader::history);
       return rosterEntries.liveList();
     }
-    folded.foldNow(key);
+    index.foldNow(key);
     return after.stream().map(stored -> stored.entry().id()).toList();
   }
 
@@ -389,7 +389,7 @@ public final class Ledger implements Trust {
    */
   private void standingChanged() {
     verdicts.clear();
-    folded.forgetAll();
+    index.forgetAll();
   }
 
   /** Returns whether new entries of an author are accepted. */
@@ -475,7 +475,7 @@ public final class Ledger implements Trust {
     live = live.changed(before, after);
     liveIndex.changed(task, before, after);
     reader.putLive(task, after);
-    folded.forget(task);
+    index.forget(task);
   }
 
   /** All that the roster contributes to the states of the tasks that one author wrote about. */

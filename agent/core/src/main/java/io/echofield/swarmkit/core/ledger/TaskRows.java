@@ -57,7 +57,7 @@ final class TaskRows {
       return (bits & INTERNAL) != 0;
     }
 
-    /** Whether the task is one of the {@code FoldedTasks.records}. */
+    /** Whether the task is one of the {@code TaskIndex.records}. */
     boolean record() {
       return (bits & RECORD) != 0;
     }

@@ -15,7 +15,7 @@ import java.util.OptionalLong;
 
 /**
  * How many finished tasks the swarm keeps. The task that says so also asks members whether they
- * know floors (O-8). The node's thread, after {@code FoldedTasks.recentNext}.
+ * know floors (O-8). The node's thread, after {@code TaskIndex.recentNext}.
  */
 public final class KeepPoll {
   /** The number that lets the swarm keep everything. */

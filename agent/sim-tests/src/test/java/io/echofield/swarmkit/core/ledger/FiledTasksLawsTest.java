@@ -99,7 +99,7 @@ class FiledTasksLawsTest {
 
   @Test
   void withoutSavedStatesTheNewestTasksComeFirstAndARestartLosesNoProgress() {
-    int tasks = FoldedTasks.RECENT_ENTRIES / 2 + 1_500;
+    int tasks = TaskIndex.RECENT_ENTRIES / 2 + 1_500;
     LedgerOnHeap under = restarted(withFinished(tasks), SMALL);
     assertThat(under.ledger.index().taskCount()).isBetween(tasks - 1_500L, tasks - 1_000L);
     long unread = under.ledger.index().unreadEntries();
@@ -118,7 +118,7 @@ class FiledTasksLawsTest {
   @Test
   void aFullDiskPausesTheComputationBeforeTheHeapIsFull() {
     files.full = true;
-    LedgerOnHeap under = restarted(withFinished(FoldedTasks.RECENT_ENTRIES / 2 + 500), SMALL);
+    LedgerOnHeap under = restarted(withFinished(TaskIndex.RECENT_ENTRIES / 2 + 500), SMALL);
     long recent = under.ledger.index().taskCount();
     for (int i = 0; i < 100; i++) {
       assertThat(under.ledger.index().listNext()).isFalse();
@@ -128,7 +128,7 @@ class FiledTasksLawsTest {
 
     files.full = false;
     list(under.ledger);
-    assertThat(under.ledger.index().taskCount()).isEqualTo(FoldedTasks.RECENT_ENTRIES / 2 + 500);
+    assertThat(under.ledger.index().taskCount()).isEqualTo(TaskIndex.RECENT_ENTRIES / 2 + 500);
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.bench;
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
 import io.echofield.swarmkit.app.folder.NodeFolders;
-import io.echofield.swarmkit.app.ledger.FoldedTasksFile;
+import io.echofield.swarmkit.app.ledger.TaskIndexFile;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.tools.field.FieldBroker;
@@ -166,7 +166,7 @@ final class LargeLedger implements Benchmark {
     Path data = agents.swarm().dataDir(agents.name());
     Path index = new NodeFolders(data).foldedTasks();
     Files.deleteIfExists(index);
-    FolderRemoval.remove(FoldedTasksFile.folderBeside(index));
+    FolderRemoval.remove(TaskIndexFile.folderBeside(index));
     try (FieldNode node = agents.start(WITHOUT_INDEX, results)) {
       awaitIndex(node);
       results.add(new Measurement(INDEXING, node.cpuNanos() / GIGA));

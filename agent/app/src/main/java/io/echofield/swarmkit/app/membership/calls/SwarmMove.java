@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.membership.calls;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.folder.NodeFolders;
-import io.echofield.swarmkit.app.ledger.FoldedTasksFile;
+import io.echofield.swarmkit.app.ledger.TaskIndexFile;
 import io.echofield.swarmkit.app.membership.RecoveryMarker;
 import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
@@ -155,7 +155,7 @@ public final class SwarmMove {
         // It describes the old store and would be wrong beside a new one.
         move(folders.continuity(), past.continuity());
         move(folders.foldedTasks(), past.foldedTasks());
-        FolderRemoval.remove(FoldedTasksFile.folderBeside(folders.foldedTasks()));
+        FolderRemoval.remove(TaskIndexFile.folderBeside(folders.foldedTasks()));
         move(folders.kept(), past.kept());
         move(SharedFile.in(folders.root()), SharedFile.in(past.root()));
         move(ArchiveFolder.in(folders.root()), ArchiveFolder.in(past.root()));

@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  * entries are read in the order of arrival, the newest first, so lists are of use long before they
  * are complete. One thread.
  */
-public final class FoldedTasks {
+public final class TaskIndex {
   /** Tasks computed in one step: some 10 ms. */
   static final int STEP_TASKS = 128;
 
@@ -96,7 +96,7 @@ public final class FoldedTasks {
   private long firstPagesArrival;
 
   /** Creates the collection without any computed task. */
-  FoldedTasks(Source source) {
+  TaskIndex(Source source) {
     this.source = source;
     for (int i = 0; i < TaskBucket.COUNT; i++) {
       buckets.add(new TaskBucket());

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  * Stores the computed task states of a large ledger in a file, so that the next process need not
  * compute all of them again. A missing, old, damaged or unwritable file only costs time.
  */
-public final class FoldedTasksFile implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(FoldedTasksFile.class);
+public final class TaskIndexFile implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TaskIndexFile.class);
   private static final long LOOK_SECONDS = 10;
 
   /** Longest wait for the node's thread. */
@@ -77,7 +77,7 @@ public final class FoldedTasksFile implements AutoCloseable {
   }
 
   /** Does nothing yet. */
-  public FoldedTasksFile(NodeDriver driver, Path file) {
+  public TaskIndexFile(NodeDriver driver, Path file) {
     this.driver = driver;
     this.files = new TaskFileFolder(file, folderBeside(file));
   }
