@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.alarm.AlarmSettings;
+import io.echofield.swarmkit.core.alert.IncidentSettings;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.Reason;
 import java.nio.file.Path;
@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * @param swarm the swarm's name
  * @param live true if an agent runs with links, checks and tasks; false for a store that a command
  *     opened
- * @param alarms when a missing machine needs a person
+ * @param incidents when a missing machine needs a person
  * @param broker describes the embedded broker: {@code "127.0.0.1:1883 running"}; empty if there is
  *     none
  * @param problems returns what else is wrong with this node, each with a {@code ProblemKind}. Not
@@ -25,7 +25,7 @@ public record AgentInfo(
     String swarm,
     Path dataDir,
     boolean live,
-    AlarmSettings alarms,
+    IncidentSettings incidents,
     Supplier<String> broker,
     Supplier<List<Reason>> problems,
     DataUseSource dataUse) {}

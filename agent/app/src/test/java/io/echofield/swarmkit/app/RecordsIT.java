@@ -11,7 +11,7 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.api.record.Records;
-import io.echofield.swarmkit.core.alarm.Announcement;
+import io.echofield.swarmkit.core.alert.Announcement;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;

@@ -12,9 +12,9 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.core.alarm.AlarmIndex;
-import io.echofield.swarmkit.core.alarm.AlarmTasks;
-import io.echofield.swarmkit.core.alarm.Announcement.State;
+import io.echofield.swarmkit.core.alert.AlertIndex;
+import io.echofield.swarmkit.core.alert.AlertTasks;
+import io.echofield.swarmkit.core.alert.Announcement.State;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.time.Instant;
@@ -28,12 +28,12 @@ import java.util.stream.Stream;
 final class AbsenceCalls {
   private final NodeClient client;
   private final AgentInfo info;
-  private final AlarmIndex alarmIndex;
+  private final AlertIndex alertIndex;
 
-  AbsenceCalls(NodeClient client, AgentInfo info, AlarmIndex alarmIndex) {
+  AbsenceCalls(NodeClient client, AgentInfo info, AlertIndex alertIndex) {
     this.client = client;
     this.info = info;
-    this.alarmIndex = alarmIndex;
+    this.alertIndex = alertIndex;
   }
 
   ApiAnswer away(Arguments arguments) {
@@ -54,7 +54,7 @@ final class AbsenceCalls {
   }
 
   private ApiAnswer declare(Arguments arguments, State state, long untilMillis) {
-    client.untilTrue(alarmIndex::follow);
+    client.untilTrue(alertIndex::follow);
     MachineChoice choice = MachineChoice.of(arguments);
     if (choice.isOne() || choice.isEmpty()) {
       String typed = arguments.optionalText("on").orElseGet(() -> arguments.text("node"));
@@ -83,11 +83,11 @@ final class AbsenceCalls {
     String call = state == State.AWAY ? "node.away" : "node.back";
     boolean changes =
         state == State.AWAY
-            || client.ask(node -> alarmIndex.away(machine).isPresent() || alarmIndex.isPartial());
+            || client.ask(node -> alertIndex.away(machine).isPresent() || alertIndex.isPartial());
     long session = client.ask(node -> machine.equals(node.self()) ? node.session() : 0);
     ApiAnswer answer =
         changes
-            ? client.command(AlarmTasks.presence(machine, state, untilMillis, session), call)
+            ? client.command(AlertTasks.presence(machine, state, untilMillis, session), call)
             : Documents.of(call).ok();
     if (!answer.isError()) {
       Map<String, Object> document = answer.document();

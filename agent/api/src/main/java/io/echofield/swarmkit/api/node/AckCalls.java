@@ -14,8 +14,8 @@ import io.echofield.swarmkit.api.problem.FleetHistory;
 import io.echofield.swarmkit.api.problem.NodeSnapshot;
 import io.echofield.swarmkit.api.problem.Problem;
 import io.echofield.swarmkit.api.problem.Problems;
-import io.echofield.swarmkit.core.alarm.Acknowledgement;
-import io.echofield.swarmkit.core.alarm.AlarmTasks;
+import io.echofield.swarmkit.core.alert.Acknowledgement;
+import io.echofield.swarmkit.core.alert.AlertTasks;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -83,18 +83,18 @@ final class AckCalls {
       return;
     }
     lookedNanos = System.nanoTime();
-    boolean any = client.ask(node -> memory.alarmIndex().follow(node) && !own(node).isEmpty());
+    boolean any = client.ask(node -> memory.alertIndex().follow(node) && !own(node).isEmpty());
     List<String> over = any ? problems.with(this::over) : List.of();
     for (String about : over.stream().filter(missed::contains).toList()) {
       Author self = client.ask(SwarmNode::self);
       ApiAnswer unused =
-          client.command(AlarmTasks.known(self, about, HealthState.OK, 0, ""), "ack");
+          client.command(AlertTasks.known(self, about, HealthState.OK, 0, ""), "ack");
     }
     missed = over;
   }
 
   private List<String> own(SwarmNode node) {
-    return memory.alarmIndex().known(node.self(), System.currentTimeMillis()).stream()
+    return memory.alertIndex().known(node.self(), System.currentTimeMillis()).stream()
         .map(Acknowledgement::about)
         .filter(about -> !about.equals(Acknowledgement.MISSING))
         .toList();
@@ -146,7 +146,7 @@ final class AckCalls {
         Author id = mark.machine().id();
         AbsenceCalls.requireRight(snapshot.node(), id, "that a problem of %s is known");
         HealthState level = mark.part().marks.get(mark.about());
-        records.add(AlarmTasks.known(id, mark.about(), level, untilMillis, note));
+        records.add(AlertTasks.known(id, mark.about(), level, untilMillis, note));
         chosen.add(problem);
       }
     }

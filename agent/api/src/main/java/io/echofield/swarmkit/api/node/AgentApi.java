@@ -91,14 +91,14 @@ public final class AgentApi implements DeclaredCalls {
     this.known = new AckCalls(client, memory, this::problems);
     this.info = info;
     this.stop = stop;
-    this.tasks = new TaskCalls(client, info, actions, sources, memory.alarmIndex());
+    this.tasks = new TaskCalls(client, info, actions, sources, memory.alertIndex());
     Stream.of(aboutNodes(), aboutLinks(), aboutHealth(), aboutLedger(), tasks.calls())
         .flatMap(List::stream)
         .forEach(call -> calls.put(call.name(), call.brief()));
   }
 
   private List<Call> aboutNodes() {
-    AbsenceCalls absences = new AbsenceCalls(client, info, memory.alarmIndex());
+    AbsenceCalls absences = new AbsenceCalls(client, info, memory.alertIndex());
     return List.of(
         answering(
             CallSignature.of(
@@ -251,7 +251,7 @@ public final class AgentApi implements DeclaredCalls {
   private void readAll() {
     Function<SwarmNode, Boolean> hash = towardsHash(false);
     client.untilTrue(
-        node -> hash.apply(node) && (!info.live() || memory.alarmIndex().follow(node)));
+        node -> hash.apply(node) && (!info.live() || memory.alertIndex().follow(node)));
   }
 
   private ApiAnswer folded(Supplier<ApiAnswer> answer) {
@@ -279,7 +279,7 @@ public final class AgentApi implements DeclaredCalls {
   /** Reads changed tasks in small steps. */
   private void readTasks() {
     client.untilTrue(
-        node -> node.ledger().index().recentNext() && memory.alarmIndex().follow(node));
+        node -> node.ledger().index().recentNext() && memory.alertIndex().follow(node));
   }
 
   /** Answers with the list of problems, which on a running node depends on all tasks. */
@@ -404,7 +404,7 @@ public final class AgentApi implements DeclaredCalls {
   }
 
   private ApiAnswer nodeList() {
-    client.untilTrue(memory.alarmIndex()::follow);
+    client.untilTrue(memory.alertIndex()::follow);
     return nodes(NodeDocuments::nodes);
   }
 

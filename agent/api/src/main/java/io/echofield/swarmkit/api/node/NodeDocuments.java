@@ -197,7 +197,7 @@ final class NodeDocuments {
   }
 
   private List<String> senders(boolean reachable) {
-    return snapshot.alarmIndex().senders().stream()
+    return snapshot.alertIndex().senders().stream()
         .filter(
             speaker ->
                 snapshot.peers().stream()
@@ -245,7 +245,7 @@ final class NodeDocuments {
         Optional.empty(),
         Optional.empty(),
         profile(node.card(node.self())),
-        new Presence(snapshot.alarmIndex(), nowMillis).ofSelf(node.self()),
+        new Presence(snapshot.alertIndex(), nowMillis).ofSelf(node.self()),
         true);
   }
 
@@ -263,7 +263,7 @@ final class NodeDocuments {
         view.via().map(node::nameOf),
         snapshot.memory().links().of(view).map(LinkName::text),
         profile(peer.map(Peer::author).flatMap(node::card)),
-        new Presence(snapshot.alarmIndex(), nowMillis).of(view),
+        new Presence(snapshot.alertIndex(), nowMillis).of(view),
         false);
   }
 

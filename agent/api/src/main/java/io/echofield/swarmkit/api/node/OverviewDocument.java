@@ -37,7 +37,7 @@ final class OverviewDocument {
     long nowMillis = snapshot.nowMillis();
     NodeDocuments documents = new NodeDocuments(snapshot);
     Map<String, Long> counts = counts(documents.state(), snapshot.peers());
-    Presence presence = new Presence(snapshot.alarmIndex(), nowMillis);
+    Presence presence = new Presence(snapshot.alertIndex(), nowMillis);
     List<PeerView> away = snapshot.peers().stream().filter(presence::isAway).toList();
     long needs = problems.stream().filter(Problem::needsPerson).count();
     Reason summary =

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.api.problem;
 
-import io.echofield.swarmkit.core.alarm.AlarmIndex;
-import io.echofield.swarmkit.core.alarm.AlertedMachine;
-import io.echofield.swarmkit.core.alarm.LastLinks;
+import io.echofield.swarmkit.core.alert.AlertIndex;
+import io.echofield.swarmkit.core.alert.AlertedMachine;
+import io.echofield.swarmkit.core.alert.LastLinks;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.PeerView;
@@ -50,7 +50,7 @@ public final class FleetHistory {
   public record Kept(SortedMap<String, Spell> spells, SortedMap<Author, LinkName> lastLinks) {}
 
   private final LastLinks links = new LastLinks();
-  private final AlarmIndex alarmIndex = new AlarmIndex();
+  private final AlertIndex alertIndex = new AlertIndex();
 
   /** Periods of an earlier process that nothing has contradicted yet. */
   private final SortedMap<String, Spell> earlier = new TreeMap<>();
@@ -230,8 +230,8 @@ public final class FleetHistory {
   }
 
   /** Returns which machines are expected to be away, and which problems are acknowledged. */
-  public AlarmIndex alarmIndex() {
-    return alarmIndex;
+  public AlertIndex alertIndex() {
+    return alertIndex;
   }
 
   public LastLinks links() {

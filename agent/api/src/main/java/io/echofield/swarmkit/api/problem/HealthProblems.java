@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.api.problem;
 
 import io.echofield.swarmkit.api.rule.RuleReasons;
-import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.alert.Acknowledgement;
 import io.echofield.swarmkit.core.heal.Turn;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
@@ -48,7 +48,7 @@ final class HealthProblems {
     this.repairs = listed ? RepairUnderWay.all(node) : Map.of();
     this.jobs = new BlockingJobs(node, snapshot.nowMillis());
     if (listed) {
-      stalledTasks.addAll(jobs.stalled(snapshot.info().alarms().silentAfterMillis()));
+      stalledTasks.addAll(jobs.stalled(snapshot.info().incidents().silentAfterMillis()));
       stalledTasks.addAll(
           StalledTask.all(node, snapshot.nowMillis() - StalledTask.FAILED_SHOWN_MILLIS));
     }
@@ -105,7 +105,7 @@ final class HealthProblems {
   private boolean isVisited(PeerView view) {
     return view.peer().filter(Peer::hasLeft).isEmpty()
         && (view.via().isPresent()
-            || view.author().filter(snapshot.alarmIndex()::comesAndGoes).isPresent());
+            || view.author().filter(snapshot.alertIndex()::comesAndGoes).isPresent());
   }
 
   private Problem notStopped(TaskView job) {
@@ -385,7 +385,7 @@ final class HealthProblems {
 
   /** Returns the pause that a reading of a peer stands for. One without an end may be forgotten. */
   private Optional<Problem> pause(Problem.Machine machine, PeerView view, Reading reading) {
-    return new PeerPauses(snapshot.alarmIndex())
+    return new PeerPauses(snapshot.alertIndex())
         .of(view, reading)
         .map(reason -> reason.with("node", machine.name()).with("type_on", machine.name()))
         .map(reason -> new Problem(reason, List.of(machine)));

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.api.problem;
 
-import io.echofield.swarmkit.core.alarm.Absences;
-import io.echofield.swarmkit.core.alarm.Acknowledgement;
-import io.echofield.swarmkit.core.alarm.AlertedMachine;
-import io.echofield.swarmkit.core.alarm.Maintenance;
+import io.echofield.swarmkit.core.alert.Absences;
+import io.echofield.swarmkit.core.alert.Acknowledgement;
+import io.echofield.swarmkit.core.alert.AlertedMachine;
+import io.echofield.swarmkit.core.alert.Maintenance;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerState;
@@ -39,7 +39,7 @@ final class MissingProblems {
 
   MissingProblems(NodeSnapshot snapshot) {
     this.snapshot = snapshot;
-    this.presence = new Presence(snapshot.alarmIndex(), snapshot.nowMillis());
+    this.presence = new Presence(snapshot.alertIndex(), snapshot.nowMillis());
     // Neighbours come and go, and a shared address may be meant for later.
     this.links =
         snapshot.links().stream()
@@ -109,12 +109,12 @@ final class MissingProblems {
   /** Whether a machine that shut down has an alert, or would have one with a sender here. */
   private boolean staysDown(PeerView view) {
     long downMillis = snapshot.nowMillis() - view.sinceWallMillis();
-    return snapshot.alarmIndex().isMissed(AlertedMachine.idOf(view))
-        || (isExpectedBack(view) && downMillis >= snapshot.info().alarms().silentAfterMillis());
+    return snapshot.alertIndex().isMissed(AlertedMachine.idOf(view))
+        || (isExpectedBack(view) && downMillis >= snapshot.info().incidents().silentAfterMillis());
   }
 
   private boolean isExpectedBack(PeerView view) {
-    return snapshot.info().alarms().expectsBack(view)
+    return snapshot.info().incidents().expectsBack(view)
         && Maintenance.endMillis(view) <= snapshot.nowMillis();
   }
 

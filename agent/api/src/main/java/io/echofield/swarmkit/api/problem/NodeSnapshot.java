@@ -2,9 +2,9 @@ package io.echofield.swarmkit.api.problem;
 
 import io.echofield.swarmkit.api.AgentInfo;
 import io.echofield.swarmkit.api.NodeNames;
-import io.echofield.swarmkit.core.alarm.Acknowledgement;
-import io.echofield.swarmkit.core.alarm.AlarmIndex;
-import io.echofield.swarmkit.core.alarm.AlertedMachine;
+import io.echofield.swarmkit.core.alert.Acknowledgement;
+import io.echofield.swarmkit.core.alert.AlertIndex;
+import io.echofield.swarmkit.core.alert.AlertedMachine;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
@@ -32,18 +32,18 @@ public record NodeSnapshot(
   /** Takes a snapshot and records state changes in the fleet history. */
   public static NodeSnapshot of(
       SwarmNode node, AgentInfo info, List<LinkStatus> links, FleetHistory memory, long nowMillis) {
-    boolean unused = memory.alarmIndex().follow(node);
+    boolean unused = memory.alertIndex().follow(node);
     List<PeerView> peers = memory.look(node, links, nowMillis);
     return new NodeSnapshot(node, info, links, memory, peers, new NodeNames(node), nowMillis);
   }
 
-  public AlarmIndex alarmIndex() {
-    return memory.alarmIndex();
+  public AlertIndex alertIndex() {
+    return memory.alertIndex();
   }
 
   /** Returns a problem's acknowledgement, if it applies and the problem is no worse. */
   public Optional<Acknowledgement> known(Problem.Machine machine, String about, HealthState level) {
-    return alarmIndex().known(node, machine.id(), about, level, nowMillis);
+    return alertIndex().known(node, machine.id(), about, level, nowMillis);
   }
 
   public Problem.Machine self() {

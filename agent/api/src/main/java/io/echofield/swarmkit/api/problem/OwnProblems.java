@@ -38,8 +38,8 @@ final class OwnProblems {
     if (node.roster().keyHolders(node.ledger().reader()).leftOut().contains(node.self())) {
       add(ProblemCode.KEY_MISSING.reason().with("type_on", NodeNames.authorities(node)));
     }
-    if (node.alarms() > 0) {
-      add(ProblemCode.FORGED_ENTRIES.reason().with("count", node.alarms()));
+    if (node.forgedEntries() > 0) {
+      add(ProblemCode.FORGED_ENTRIES.reason().with("count", node.forgedEntries()));
     }
     if (node.clockSuspects() > 0) {
       add(ProblemCode.ENTRIES_AHEAD.reason().with("count", node.clockSuspects()));
@@ -101,7 +101,7 @@ final class OwnProblems {
 
   private Reason pauseOfSwarm() {
     return snapshot
-        .alarmIndex()
+        .alertIndex()
         .pauseOfSwarm()
         .filter(pause -> pause.getValue().untilMillis() > 0)
         .map(

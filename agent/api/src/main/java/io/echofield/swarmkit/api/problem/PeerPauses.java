@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.api.problem;
 
-import io.echofield.swarmkit.core.alarm.AlarmIndex;
-import io.echofield.swarmkit.core.alarm.Announcement;
+import io.echofield.swarmkit.core.alert.AlertIndex;
+import io.echofield.swarmkit.core.alert.Announcement;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.text.Reason;
 import java.util.Optional;
 
 /** Reads the pauses of peers from their reports and announcements. Called on the node's thread. */
-public record PeerPauses(AlarmIndex alarmIndex) {
+public record PeerPauses(AlertIndex alertIndex) {
   /** A report gives the end of a pause in whole minutes, by another clock. */
   private static final long NEAR_MILLIS = 5 * 60_000;
 
@@ -30,7 +30,7 @@ public record PeerPauses(AlarmIndex alarmIndex) {
         reading.milli() == 0 ? 0 : view.reportedWallMillis() + reading.milli() / 1_000 * 60_000;
     Optional<Announcement> said =
         view.author()
-            .flatMap(alarmIndex::pause)
+            .flatMap(alertIndex::pause)
             .filter(each -> whole && Math.abs(each.untilMillis() - end) < NEAR_MILLIS);
     return Optional.of(
         ReadingReasons.pause(

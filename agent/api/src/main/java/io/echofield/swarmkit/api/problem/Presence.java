@@ -3,8 +3,8 @@ package io.echofield.swarmkit.api.problem;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.JsonRecords.Inlined;
 import io.echofield.swarmkit.api.MessageCatalog;
-import io.echofield.swarmkit.core.alarm.AlarmIndex;
-import io.echofield.swarmkit.core.alarm.Announcement;
+import io.echofield.swarmkit.core.alert.AlertIndex;
+import io.echofield.swarmkit.core.alert.Announcement;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
 /** Tells which machines are expected to be away. Called on the node's thread. */
-public record Presence(AlarmIndex alarmIndex, long nowMillis) {
+public record Presence(AlertIndex alertIndex, long nowMillis) {
   /** A machine that is silent for longer, such as a ship at sea, is away unless it has an alert. */
   private static final long AWAY_MILLIS = 24 * 3_600_000L;
 
@@ -36,7 +36,7 @@ public record Presence(AlarmIndex alarmIndex, long nowMillis) {
   public record Away(List<String> nodes, String text) {}
 
   private OptionalLong awayUntil(Author machine) {
-    return alarmIndex.away(machine).stream()
+    return alertIndex.away(machine).stream()
         .mapToLong(Announcement::untilMillis)
         .filter(until -> until > nowMillis)
         .findFirst();
@@ -48,7 +48,7 @@ public record Presence(AlarmIndex alarmIndex, long nowMillis) {
    */
   OptionalLong lateSince(PeerView view) {
     long heard = view.peer().map(Peer::heardWallMillis).orElse(0L);
-    return view.author().filter(any -> !view.state().isThere()).flatMap(alarmIndex::away).stream()
+    return view.author().filter(any -> !view.state().isThere()).flatMap(alertIndex::away).stream()
         .mapToLong(Announcement::untilMillis)
         .filter(until -> until <= nowMillis && until > heard)
         .findFirst();
@@ -57,11 +57,11 @@ public record Presence(AlarmIndex alarmIndex, long nowMillis) {
   /** Returns whether a machine is missing and nobody needs to look for it. */
   public boolean isAway(PeerView view) {
     boolean longGone =
-        view.peer().filter(peer -> !alarmIndex.isMissed(peer.author())).isPresent()
+        view.peer().filter(peer -> !alertIndex.isMissed(peer.author())).isPresent()
             && nowMillis - view.sinceWallMillis() > AWAY_MILLIS;
     boolean expected =
         view.author()
-            .filter(id -> awayUntil(id).isPresent() || alarmIndex.comesAndGoes(id))
+            .filter(id -> awayUntil(id).isPresent() || alertIndex.comesAndGoes(id))
             .isPresent();
     return !view.state().isThere() && lateSince(view).isEmpty() && (longGone || expected);
   }
@@ -78,7 +78,7 @@ public record Presence(AlarmIndex alarmIndex, long nowMillis) {
   private Absence of(Optional<Author> machine, OptionalLong lateSince) {
     return new Absence(
         machine.map(this::awayUntil).flatMap(Presence::time),
-        Documents.unlessFalse(machine.filter(alarmIndex::comesAndGoes).isPresent()),
+        Documents.unlessFalse(machine.filter(alertIndex::comesAndGoes).isPresent()),
         time(lateSince));
   }
 

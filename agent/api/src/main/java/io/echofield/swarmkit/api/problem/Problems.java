@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api.problem;
 
-import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.alert.Acknowledgement;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.text.Reason;

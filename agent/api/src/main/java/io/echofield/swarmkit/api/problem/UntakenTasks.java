@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api.problem;
 
-import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.alert.Acknowledgement;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
@@ -36,7 +36,7 @@ final class UntakenTasks {
         .flatMap(code -> node.waiting(code).stream().limit(TASKS_MAX))
         .flatMap(key -> node.ledger().task(key).stream())
         .filter(task -> task.target().isEmpty() && node.ledger().governs(node.self(), task))
-        .filter(task -> jobs.isOverdue(task, snapshot.info().alarms().silentAfterMillis()))
+        .filter(task -> jobs.isOverdue(task, snapshot.info().incidents().silentAfterMillis()))
         .filter(task -> !awaitsNewMember(task))
         .filter(task -> others().noneMatch(member -> mayTake(member, task)))
         .map(this::problem)

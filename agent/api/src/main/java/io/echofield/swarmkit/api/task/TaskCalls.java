@@ -13,7 +13,7 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.task.TaskGroups.Group;
-import io.echofield.swarmkit.core.alarm.AlarmIndex;
+import io.echofield.swarmkit.core.alert.AlertIndex;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
@@ -41,7 +41,7 @@ public final class TaskCalls {
   private final NodeClient client;
   private final AgentInfo info;
   private final KnownActions actions;
-  private final AlarmIndex alarmIndex;
+  private final AlertIndex alertIndex;
   private final TaskSources sources;
   private final TaskRequests requests;
   private final NamedTasks named;
@@ -52,8 +52,8 @@ public final class TaskCalls {
       AgentInfo info,
       KnownActions actions,
       TaskSources sources,
-      AlarmIndex alarmIndex) {
-    this.alarmIndex = alarmIndex;
+      AlertIndex alertIndex) {
+    this.alertIndex = alertIndex;
     this.client = client;
     this.info = info;
     this.actions = actions;
@@ -258,8 +258,8 @@ public final class TaskCalls {
 
   /** Returns the documents for one step of the node's thread. */
   public TaskDocuments documentsOf(SwarmNode node) {
-    boolean unused = alarmIndex.follow(node); // a pause is shown without its note until then
+    boolean unused = alertIndex.follow(node); // a pause is shown without its note until then
     return new TaskDocuments(
-        node, alarmIndex, sources.records(), sources.transfers(), System.currentTimeMillis());
+        node, alertIndex, sources.records(), sources.transfers(), System.currentTimeMillis());
   }
 }

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.ReasonParts;
 import io.echofield.swarmkit.api.record.RecordTypes;
-import io.echofield.swarmkit.core.alarm.AlarmIndex;
+import io.echofield.swarmkit.core.alert.AlertIndex;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.GroupTasks;
@@ -41,7 +41,7 @@ public final class TaskDocuments {
 
   public TaskDocuments(
       SwarmNode node,
-      AlarmIndex alarmIndex,
+      AlertIndex alertIndex,
       RecordTypes records,
       TransferProgress transfers,
       long nowMillis) {
@@ -49,7 +49,7 @@ public final class TaskDocuments {
     this.node = node;
     this.names = new NodeNames(node);
     this.order = new TaskOrder(node, nowMillis);
-    this.reasons = new TaskReasons(node, alarmIndex, names, nowMillis);
+    this.reasons = new TaskReasons(node, alertIndex, names, nowMillis);
     this.nowMillis = nowMillis;
     this.entries = new EntryDocuments(node, names);
     this.transfers = transfers;

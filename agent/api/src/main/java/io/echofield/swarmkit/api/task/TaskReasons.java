@@ -3,7 +3,7 @@ package io.echofield.swarmkit.api.task;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.problem.PeerPauses;
-import io.echofield.swarmkit.core.alarm.AlarmIndex;
+import io.echofield.swarmkit.core.alert.AlertIndex;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
@@ -44,8 +44,8 @@ final class TaskReasons {
   private final PeerPauses pauses;
   private final boolean isLinked;
 
-  TaskReasons(SwarmNode node, AlarmIndex alarmIndex, NodeNames names, long nowMillis) {
-    this.pauses = new PeerPauses(alarmIndex);
+  TaskReasons(SwarmNode node, AlertIndex alertIndex, NodeNames names, long nowMillis) {
+    this.pauses = new PeerPauses(alertIndex);
     this.node = node;
     this.names = names;
     this.jobs = new BlockingJobs(node, nowMillis);

@@ -11,7 +11,7 @@ import io.echofield.swarmkit.api.rule.RuleCode;
 import io.echofield.swarmkit.api.rule.RuleReasons;
 import io.echofield.swarmkit.api.task.TaskCode;
 import io.echofield.swarmkit.api.task.TaskDocuments;
-import io.echofield.swarmkit.core.alarm.AlarmIndex;
+import io.echofield.swarmkit.core.alert.AlertIndex;
 import io.echofield.swarmkit.core.heal.Hold;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
@@ -203,7 +203,7 @@ class HealthReasonsTest {
     return JsonRecords.write(
         new TaskDocuments(
                 first.core(),
-                new AlarmIndex(),
+                new AlertIndex(),
                 new RecordTypes(List.of()),
                 (any, core) -> Optional.empty(),
                 nowMillis())

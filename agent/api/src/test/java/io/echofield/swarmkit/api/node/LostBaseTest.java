@@ -8,7 +8,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.problem.FleetHistory;
 import io.echofield.swarmkit.api.problem.NodeSnapshot;
 import io.echofield.swarmkit.api.problem.Problems;
-import io.echofield.swarmkit.core.alarm.AlarmSettings;
+import io.echofield.swarmkit.core.alert.IncidentSettings;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskId;
@@ -82,12 +82,12 @@ class LostBaseTest {
             "swarm",
             Path.of("/"),
             true,
-            AlarmSettings.USUAL,
+            IncidentSettings.USUAL,
             () -> "",
             List::of,
             any -> Optional.empty());
     FleetHistory memory = new FleetHistory();
-    while (!van.core().ledger().index().listNext() || !memory.alarmIndex().follow(van.core())) {
+    while (!van.core().ledger().index().listNext() || !memory.alertIndex().follow(van.core())) {
       swarm.run(1);
     }
     NodeSnapshot snapshot = NodeSnapshot.of(van.core(), info, List.of(), memory, van.wallMillis());

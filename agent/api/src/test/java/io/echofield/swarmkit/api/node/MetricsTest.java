@@ -6,7 +6,7 @@ import io.echofield.swarmkit.api.AgentInfo;
 import io.echofield.swarmkit.api.problem.FleetHistory;
 import io.echofield.swarmkit.api.problem.NodeSnapshot;
 import io.echofield.swarmkit.api.problem.Problems;
-import io.echofield.swarmkit.core.alarm.AlarmSettings;
+import io.echofield.swarmkit.core.alert.IncidentSettings;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
@@ -37,7 +37,7 @@ class MetricsTest {
           "swarm",
           Path.of("/data"),
           true,
-          AlarmSettings.USUAL,
+          IncidentSettings.USUAL,
           () -> "",
           List::of,
           link -> Optional.empty());

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.AgentInfo;
 import io.echofield.swarmkit.api.problem.FleetHistory;
 import io.echofield.swarmkit.api.problem.NodeSnapshot;
-import io.echofield.swarmkit.core.alarm.AlarmSettings;
+import io.echofield.swarmkit.core.alert.IncidentSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
@@ -35,7 +35,7 @@ class OverviewDocumentTest {
             "swarm",
             Path.of("/"),
             true,
-            AlarmSettings.USUAL,
+            IncidentSettings.USUAL,
             () -> "",
             List::of,
             any -> Optional.empty());

@@ -7,9 +7,9 @@ import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 import io.echofield.swarmkit.api.AgentInfo;
 import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.NodeNames;
-import io.echofield.swarmkit.core.alarm.Acknowledgement;
-import io.echofield.swarmkit.core.alarm.AlarmSettings;
-import io.echofield.swarmkit.core.alarm.AlarmTasks;
+import io.echofield.swarmkit.core.alert.Acknowledgement;
+import io.echofield.swarmkit.core.alert.AlertTasks;
+import io.echofield.swarmkit.core.alert.IncidentSettings;
 import io.echofield.swarmkit.core.heal.Hold;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
@@ -129,11 +129,11 @@ class ProblemsTest {
             "swarm",
             Path.of("/"),
             true,
-            AlarmSettings.USUAL,
+            IncidentSettings.USUAL,
             () -> "",
             List::of,
             any -> Optional.empty());
-    while (!base.core().ledger().index().listNext() || !memory.alarmIndex().follow(base.core())) {
+    while (!base.core().ledger().index().listNext() || !memory.alertIndex().follow(base.core())) {
       swarm.run(1);
     }
     NodeSnapshot snapshot = NodeSnapshot.of(base.core(), info, links(), memory, base.wallMillis());
@@ -184,7 +184,7 @@ class ProblemsTest {
 
   private void know(VirtualNode node, String about, HealthState level, long minutes) {
     long until = minutes == 0 ? 0 : base.wallMillis() + minutes * MINUTE;
-    node.command(AlarmTasks.known(node.author(), about, level, until, "parts are ordered"));
+    node.command(AlertTasks.known(node.author(), about, level, until, "parts are ordered"));
     run(1);
   }
 
@@ -611,7 +611,7 @@ class ProblemsTest {
     for (VirtualNode hut : huts) {
       assertThat(brief()).containsExactly("cut-off [hut-1, hut-2, hut-3] you");
       base.command(
-          AlarmTasks.known(hut.author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
+          AlertTasks.known(hut.author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
     }
     assertThat(brief()).containsExactly("cut-off [hut-1, hut-2, hut-3] nobody");
     ridge.appear();

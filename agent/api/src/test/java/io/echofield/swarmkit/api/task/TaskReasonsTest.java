@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.record.RecordTypes;
-import io.echofield.swarmkit.core.alarm.AlarmIndex;
-import io.echofield.swarmkit.core.alarm.AlarmTasks;
-import io.echofield.swarmkit.core.alarm.Announcement;
+import io.echofield.swarmkit.core.alert.AlertIndex;
+import io.echofield.swarmkit.core.alert.AlertTasks;
+import io.echofield.swarmkit.core.alert.Announcement;
 import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
@@ -72,13 +72,13 @@ class TaskReasonsTest {
   }
 
   private TaskDocuments documents(VirtualNode node) {
-    AlarmIndex alarmIndex = new AlarmIndex();
-    while (!node.core().ledger().index().listNext() || !alarmIndex.follow(node.core())) {
+    AlertIndex alertIndex = new AlertIndex();
+    while (!node.core().ledger().index().listNext() || !alertIndex.follow(node.core())) {
       // continues
     }
     return new TaskDocuments(
         node.core(),
-        alarmIndex,
+        alertIndex,
         new RecordTypes(List.of()),
         (any, core) -> Optional.empty(),
         nowMillis());
@@ -214,7 +214,7 @@ class TaskReasonsTest {
     occupySecond();
     second.machine = () -> Findings.of(List.of(new Reading("pause", 120_000, HealthState.OK)));
     long until = nowMillis() + 120 * MINUTE;
-    second.command(AlarmTasks.pause(second.author(), Announcement.State.PAUSED, until, "pump"));
+    second.command(AlertTasks.pause(second.author(), Announcement.State.PAUSED, until, "pump"));
     TaskId task = addFor(second, 0);
     TaskId north = add("noop", List.of("site=north"), Optional.empty(), false);
     swarm.run(2 * MINUTE);

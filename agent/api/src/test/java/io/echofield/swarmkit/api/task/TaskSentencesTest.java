@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.record.RecordTypes;
-import io.echofield.swarmkit.core.alarm.AlarmIndex;
+import io.echofield.swarmkit.core.alert.AlertIndex;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
@@ -155,7 +155,7 @@ class TaskSentencesTest {
   private TaskDocuments documents(VirtualNode node) {
     return new TaskDocuments(
         node.core(),
-        new AlarmIndex(),
+        new AlertIndex(),
         new RecordTypes(List.of()),
         (any, core) -> Optional.empty(),
         VirtualSwarm.WALL_START_MILLIS + swarm.nowMillis());

@@ -39,7 +39,7 @@ import io.echofield.swarmkit.app.settings.explain.DryRunSettings;
 import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.broker.LocalClient;
-import io.echofield.swarmkit.core.alarm.AlarmSettings;
+import io.echofield.swarmkit.core.alert.IncidentSettings;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -141,7 +141,7 @@ public final class AgentNode implements AutoCloseable {
             settings.topicRoot(),
             settings.dataDir(),
             live,
-            injector.getInstance(AlarmSettings.class),
+            injector.getInstance(IncidentSettings.class),
             this::brokerText,
             this::problems,
             injector.getInstance(DataUseSource.class));

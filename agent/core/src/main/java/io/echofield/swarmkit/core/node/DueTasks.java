@@ -59,9 +59,9 @@ final class DueTasks {
     }
   }
 
-  private record Alarm(long mono, TaskKey key) implements Comparable<Alarm> {
+  private record Timer(long mono, TaskKey key) implements Comparable<Timer> {
     @Override
-    public int compareTo(Alarm other) {
+    public int compareTo(Timer other) {
       int byTime = Long.compare(mono, other.mono);
       return byTime != 0 ? byTime : key.compareTo(other.key);
     }
@@ -86,8 +86,8 @@ final class DueTasks {
   private final NavigableSet<Place> forHands = new TreeSet<>();
   private final NavigableSet<Place> forRoom = new TreeSet<>();
   private final NavigableSet<Place> forOrder = new TreeSet<>();
-  private final NavigableSet<Alarm> alarms = new TreeSet<>();
-  private final SortedMap<TaskKey, Alarm> alarmOf = new TreeMap<>();
+  private final NavigableSet<Timer> timers = new TreeSet<>();
+  private final SortedMap<TaskKey, Timer> incidentTaskOf = new TreeMap<>();
   private final SortedMap<TaskKey, SortedSet<TaskKey>> after = new TreeMap<>();
   private final SortedMap<TaskKey, TaskKey> awaits = new TreeMap<>();
   private final SortedMap<String, Alike> alike = new TreeMap<>();
@@ -241,16 +241,16 @@ final class DueTasks {
 
   /** Marks the tasks whose time has come. */
   void ring(long nowMono) {
-    while (!alarms.isEmpty() && alarms.first().mono() <= nowMono) {
-      Alarm alarm = alarms.first();
-      clear(alarm.key());
-      look(alarm.key());
+    while (!timers.isEmpty() && timers.first().mono() <= nowMono) {
+      Timer timer = timers.first();
+      clear(timer.key());
+      look(timer.key());
     }
   }
 
   /** Returns when {@link #ring} has something to do. */
   long ringsMono() {
-    return alarms.isEmpty() ? Long.MAX_VALUE : alarms.first().mono();
+    return timers.isEmpty() ? Long.MAX_VALUE : timers.first().mono();
   }
 
   boolean anyToLook() {
@@ -320,9 +320,9 @@ final class DueTasks {
   }
 
   private void clear(TaskKey key) {
-    Alarm alarm = alarmOf.remove(key);
-    if (alarm != null) {
-      alarms.remove(alarm);
+    Timer timer = incidentTaskOf.remove(key);
+    if (timer != null) {
+      timers.remove(timer);
     }
   }
 
@@ -340,9 +340,9 @@ final class DueTasks {
   void wake(TaskKey key, long mono) {
     if (mono != Long.MAX_VALUE && places.containsKey(key)) {
       clear(key);
-      Alarm alarm = new Alarm(mono, key);
-      alarmOf.put(key, alarm);
-      alarms.add(alarm);
+      Timer timer = new Timer(mono, key);
+      incidentTaskOf.put(key, timer);
+      timers.add(timer);
     }
   }
 

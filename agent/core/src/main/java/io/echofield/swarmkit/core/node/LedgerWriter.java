@@ -49,7 +49,7 @@ final class LedgerWriter {
 
   private long signDueMono;
   private final Map<Author, String> makers = new TreeMap<>();
-  private long alarms;
+  private long forgedEntries;
   private boolean leftBranches;
   private long clockSuspects;
 
@@ -81,8 +81,8 @@ final class LedgerWriter {
     return signDueMono;
   }
 
-  long alarms() {
-    return alarms;
+  long forgedEntries() {
+    return forgedEntries;
   }
 
   long clockSuspects() {
@@ -237,7 +237,7 @@ final class LedgerWriter {
       node.incarnations.contradicted(entry.seq(), node.now);
       openEpoch(Body.EpochStart.Cause.SEEN, Optional.empty());
     } else if (atHand) {
-      alarms++;
+      forgedEntries++;
     }
     if (genuine) {
       node.incarnations.entry(entry, node.now);

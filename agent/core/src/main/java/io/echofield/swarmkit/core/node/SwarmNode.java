@@ -439,8 +439,8 @@ public final class SwarmNode {
   }
 
   /** Returns the number of entries that name this node as author, but that it did not write. */
-  public long alarms() {
-    return core.writer.alarms();
+  public long forgedEntries() {
+    return core.writer.forgedEntries();
   }
 
   /** Returns the number of entries whose stamp was too far ahead of this node's clock. */

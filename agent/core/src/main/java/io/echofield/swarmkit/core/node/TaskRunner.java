@@ -482,7 +482,7 @@ final class TaskRunner {
 
   /**
    * Returns what a task has in common with all that would go on at the same time; empty if an event
-   * or an alarm tells when to look at it again. The task of a rule is of a kind of its own.
+   * or a timer tells when to look at it again. The task of a rule is of a kind of its own.
    */
   private Optional<String> kind(TaskKey key, TaskView task, NextStep look) {
     String code = waiting.waitingFor(key).map(reason -> reason.code().name()).orElse("");

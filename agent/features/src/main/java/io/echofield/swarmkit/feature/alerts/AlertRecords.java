@@ -4,10 +4,10 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
 import io.echofield.swarmkit.api.record.RecordFacts;
 import io.echofield.swarmkit.api.record.RecordType;
-import io.echofield.swarmkit.core.alarm.AlarmIndex;
-import io.echofield.swarmkit.core.alarm.AlarmTasks;
-import io.echofield.swarmkit.core.alarm.RuleAlert;
-import io.echofield.swarmkit.core.alarm.RuleWatch;
+import io.echofield.swarmkit.core.alert.AlertIndex;
+import io.echofield.swarmkit.core.alert.AlertTasks;
+import io.echofield.swarmkit.core.alert.RuleAlert;
+import io.echofield.swarmkit.core.alert.RuleWatch;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -30,19 +30,19 @@ final class AlertRecords {
   static final List<RecordType<?>> TYPES =
       List.of(
           type(
-                  AlarmTasks.ALARM,
-                  AlarmTasks::alarm,
+                  AlertTasks.INCIDENT,
+                  AlertTasks::incident,
                   facts -> facts.all().getOrDefault("alarm", "an alert was sent"))
               .keeping(AlertRecords::needed),
           type(
-              AlarmTasks.NOTICES,
-              AlarmTasks::notices,
+              AlertTasks.NOTICES,
+              AlertTasks::notices,
               facts ->
                   facts.by()
                       + (facts.get("sends").equals("yes") ? " sends alerts" : " sends no alerts")),
           type(
-              AlarmTasks.PRESENCE,
-              AlarmTasks::presence,
+              AlertTasks.PRESENCE,
+              AlertTasks::presence,
               facts -> presence(facts) + facts.after(": ", "reason")),
           type(
               RuleNotification.ACTION,
@@ -63,10 +63,10 @@ final class AlertRecords {
   /** Open and recent incidents, unsent alerts, and the newest announcement on each subject. */
   private static Set<TaskKey> needed(NodeClient client) {
     // A new index reads all records, and marks those that no longer apply.
-    AlarmIndex index = new AlarmIndex();
+    AlertIndex index = new AlertIndex();
     client.untilTrue(index::follow);
     Set<TaskKey> needed =
-        new HashSet<>(client.<Collection<TaskKey>>ask(core -> AlarmIndex.records(core.ledger())));
+        new HashSet<>(client.<Collection<TaskKey>>ask(core -> AlertIndex.records(core.ledger())));
     if (!index.senders().isEmpty()) {
       RuleWatch rules = new RuleWatch(Set.of(RuleAlert.Cause.NOTIFY), index, 0);
       client.untilTrue(rules::catchUp);

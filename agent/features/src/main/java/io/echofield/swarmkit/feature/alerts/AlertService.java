@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.feature.alerts;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.echofield.swarmkit.core.alarm.AlarmWatch;
-import io.echofield.swarmkit.core.alarm.Alert;
-import io.echofield.swarmkit.core.alarm.AlertPlan;
-import io.echofield.swarmkit.core.alarm.AlertedMachine;
-import io.echofield.swarmkit.core.alarm.Declarations;
+import io.echofield.swarmkit.core.alert.AlertPlan;
+import io.echofield.swarmkit.core.alert.AlertWatch;
+import io.echofield.swarmkit.core.alert.AlertedMachine;
+import io.echofield.swarmkit.core.alert.Declarations;
+import io.echofield.swarmkit.core.alert.DueAlert;
 import io.echofield.swarmkit.core.heal.Episode;
 import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -66,9 +66,9 @@ public final class AlertService implements AutoCloseable {
   private final BooleanSupplier waitsForBroker;
   private final NoticeDispatcher dispatcher;
   private final NoticeTimes times = new NoticeTimes();
-  private final AlarmTexts texts = new AlarmTexts(times);
+  private final IncidentTexts texts = new IncidentTexts(times);
   private final PendingIncidentsFile file;
-  private final AlarmWatch watch;
+  private final AlertWatch watch;
   private final RuleAlertService rules;
   private final ScheduledExecutorService thread = Daemons.timer("notices");
 
@@ -84,7 +84,7 @@ public final class AlertService implements AutoCloseable {
   private volatile long workedNanos = System.nanoTime();
 
   /** A message, its alerts, and whether a destination accepted it. */
-  private record Sending(List<Alert> alerts, Notice notice, Future<Boolean> accepted) {}
+  private record Sending(List<DueAlert> alerts, Notice notice, Future<Boolean> accepted) {}
 
   private AlertService(FeatureContext context, AlertOptions options, NoticeDispatcher dispatcher) {
     this.waitsForBroker = options.waitsForBroker();
@@ -95,9 +95,9 @@ public final class AlertService implements AutoCloseable {
     this.timed = new TimedNode(driver);
     this.dispatcher = dispatcher;
     this.file = new PendingIncidentsFile(AlertsModule.folder(context));
-    this.watch = new AlarmWatch(AlertsModule.alarmSettings(context), file.read());
+    this.watch = new AlertWatch(AlertsModule.incidentSettings(context), file.read());
     watch.sendsStops(context.setting(AlertsModule.RULES));
-    this.rules = new RuleAlertService(context, dispatcher, watch.alarmIndex());
+    this.rules = new RuleAlertService(context, dispatcher, watch.alertIndex());
   }
 
   static AlertService start(
@@ -114,7 +114,7 @@ public final class AlertService implements AutoCloseable {
     try {
       declare();
       if (dispatcher.hasReceivers()) {
-        alarm();
+        sendDue();
         rules.work();
       }
       dispatcher.deliver(this::isOver);
@@ -141,7 +141,7 @@ public final class AlertService implements AutoCloseable {
     }
   }
 
-  private void alarm() throws InterruptedException, ExecutionException, TimeoutException {
+  private void sendDue() throws InterruptedException, ExecutionException, TimeoutException {
     settle();
     OptionalLong open = dispatcher.openSinceNanos();
     AlertPlan plan =
@@ -186,18 +186,18 @@ public final class AlertService implements AutoCloseable {
         .anyMatch(status -> status.isBroken(nowMillis));
   }
 
-  private void say(List<Alert> alerts, Instant now)
+  private void say(List<DueAlert> alerts, Instant now)
       throws InterruptedException, ExecutionException, TimeoutException {
-    tried.keySet().retainAll(alerts.stream().map(Alert::key).toList());
+    tried.keySet().retainAll(alerts.stream().map(DueAlert::key).toList());
     boolean old =
         alerts.stream()
-            .filter(each -> each.stage() == Alert.Stage.BEGUN)
+            .filter(each -> each.stage() == DueAlert.Stage.BEGUN)
             .anyMatch(each -> Instant.ofEpochMilli(each.sinceMillis()).isBefore(now.minus(LONG)));
     if (alerts.size() > SINGLY_MAX || (old && alerts.size() > 1)) {
       tell(alerts, notice(alerts, texts.summary(alerts, now), now));
       return;
     }
-    for (Alert each : alerts) {
+    for (DueAlert each : alerts) {
       if (!tell(List.of(each), notice(List.of(each), texts.of(each, now), now))) {
         return;
       }
@@ -206,7 +206,7 @@ public final class AlertService implements AutoCloseable {
 
   /** Sends a message; returns whether a destination has accepted it by now. */
   @CanIgnoreReturnValue
-  private boolean tell(List<Alert> alerts, Notice notice)
+  private boolean tell(List<DueAlert> alerts, Notice notice)
       throws InterruptedException, ExecutionException, TimeoutException {
     sending = Optional.of(new Sending(alerts, notice, dispatcher.tell(notice)));
     return settle();
@@ -227,15 +227,15 @@ public final class AlertService implements AutoCloseable {
     }
     sending = Optional.empty();
     if (accepted) {
-      for (Alert each : message.alerts()) {
+      for (DueAlert each : message.alerts()) {
         told(each, message.notice());
       }
     }
     return accepted;
   }
 
-  private Notice notice(List<Alert> alerts, String text, Instant now) {
-    Alert alert = alerts.get(0);
+  private Notice notice(List<DueAlert> alerts, String text, Instant now) {
+    DueAlert alert = alerts.get(0);
     List<String> machines =
         alerts.stream()
             .flatMap(each -> each.machines().stream())
@@ -251,11 +251,11 @@ public final class AlertService implements AutoCloseable {
         alert.number(),
         // The same at each retry, so that services recognise duplicates.
         tried.computeIfAbsent(alert.key(), key -> now),
-        alert.stage() == Alert.Stage.BEGUN,
+        alert.stage() == DueAlert.Stage.BEGUN,
         DashboardAddress.link(context, machines));
   }
 
-  private void told(Alert alert, Notice notice)
+  private void told(DueAlert alert, Notice notice)
       throws InterruptedException, ExecutionException, TimeoutException {
     LOG.warn("alarm incident={} text=\"{}\"", alert.number(), notice.text());
     Command record = watch.sent(alert, notice.text());

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.alerts;
 
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
-import io.echofield.swarmkit.core.alarm.AlarmSettings;
+import io.echofield.swarmkit.core.alert.IncidentSettings;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -35,13 +35,14 @@ public final class AlertsModule extends FeatureModule {
 
   /** Provides the settings that decide what an incident is. */
   @Provides
-  static AlarmSettings alarmSettings(FeatureContext node) {
-    return new AlarmSettings(node.setting(SILENT_AFTER), !node.setting(SHUTDOWNS), settleMillis());
+  static IncidentSettings incidentSettings(FeatureContext node) {
+    return new IncidentSettings(
+        node.setting(SILENT_AFTER), !node.setting(SHUTDOWNS), settleMillis());
   }
 
   /** Only tests shorten it: on real links, two nodes would then send the same alert. */
   static long settleMillis() {
-    return Long.getLong("echofield.alert-settle-millis", AlarmSettings.SETTLE_MILLIS);
+    return Long.getLong("echofield.alert-settle-millis", IncidentSettings.SETTLE_MILLIS);
   }
 
   @Provides

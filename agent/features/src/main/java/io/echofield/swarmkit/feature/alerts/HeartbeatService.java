@@ -54,9 +54,9 @@ public final class HeartbeatService implements AutoCloseable {
 
   /** Starts, if the settings have a dead man's switch. */
   static Optional<HeartbeatService> start(
-      AlertOptions options, NoticeDispatcher dispatcher, AlertService alarms) {
+      AlertOptions options, NoticeDispatcher dispatcher, AlertService alerts) {
     BooleanSupplier works =
-        () -> alarms.isWorking() && (!dispatcher.hasReceivers() || dispatcher.isHeard());
+        () -> alerts.isWorking() && (!dispatcher.hasReceivers() || dispatcher.isHeard());
     Optional<HeartbeatService> started =
         options
             .alive()

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.feature.alerts;
 
-import io.echofield.swarmkit.core.alarm.Kind;
-import io.echofield.swarmkit.core.alarm.PendingIncident;
+import io.echofield.swarmkit.core.alert.Kind;
+import io.echofield.swarmkit.core.alert.PendingIncident;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import java.nio.file.Path;

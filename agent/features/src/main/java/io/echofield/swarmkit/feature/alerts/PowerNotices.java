@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.feature.alerts;
 
-import io.echofield.swarmkit.core.alarm.AlarmTasks;
-import io.echofield.swarmkit.core.alarm.Announcement;
+import io.echofield.swarmkit.core.alert.AlertTasks;
+import io.echofield.swarmkit.core.alert.Announcement;
 import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -67,7 +67,7 @@ final class PowerNotices implements ExecutionHook {
       if (session.isPresent()) {
         driver
             .command(
-                AlarmTasks.presence(driver.query(SwarmNode::self).join(), state, 0, session.get()))
+                AlertTasks.presence(driver.query(SwarmNode::self).join(), state, 0, session.get()))
             .get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
       }
     } catch (ExecutionException | TimeoutException | RuntimeException e) {

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.feature.alerts;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.echofield.swarmkit.core.alarm.AlarmIndex;
-import io.echofield.swarmkit.core.alarm.RuleAlert;
-import io.echofield.swarmkit.core.alarm.RuleWatch;
+import io.echofield.swarmkit.core.alert.AlertIndex;
+import io.echofield.swarmkit.core.alert.RuleAlert;
+import io.echofield.swarmkit.core.alert.RuleWatch;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Now;
@@ -52,7 +52,7 @@ final class RuleAlertService {
   /** The message in flight; no other one starts before its result is known. */
   private Optional<Sending> sending = Optional.empty();
 
-  RuleAlertService(FeatureContext node, NoticeDispatcher dispatcher, AlarmIndex alarmIndex) {
+  RuleAlertService(FeatureContext node, NoticeDispatcher dispatcher, AlertIndex alertIndex) {
     Set<RuleAlert.Cause> causes = EnumSet.noneOf(RuleAlert.Cause.class);
     if (node.setting(AlertsModule.RULES)) {
       causes.add(RuleAlert.Cause.NOTIFY);
@@ -64,7 +64,7 @@ final class RuleAlertService {
     this.timed = new TimedNode(node.driver());
     this.dispatcher = dispatcher;
     this.texts = new RuleTexts(node.name().text(), new NoticeTimes());
-    this.watch = new RuleWatch(causes, alarmIndex, AlertsModule.settleMillis());
+    this.watch = new RuleWatch(causes, alertIndex, AlertsModule.settleMillis());
     this.sends = !causes.isEmpty();
   }
 

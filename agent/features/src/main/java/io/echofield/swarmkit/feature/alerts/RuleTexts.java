@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.feature.alerts;
 
-import io.echofield.swarmkit.core.alarm.RuleAlert;
+import io.echofield.swarmkit.core.alert.RuleAlert;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.NoticeText;

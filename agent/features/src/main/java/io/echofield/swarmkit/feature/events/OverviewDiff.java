@@ -4,7 +4,7 @@ import io.echofield.swarmkit.api.node.LinkRow;
 import io.echofield.swarmkit.api.node.NodeRow;
 import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.api.problem.ProblemRow;
-import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.alert.Acknowledgement;
 import io.echofield.swarmkit.core.time.Spans;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

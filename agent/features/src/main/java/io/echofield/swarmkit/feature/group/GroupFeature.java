@@ -13,7 +13,7 @@ import io.echofield.swarmkit.api.task.TaskGroups;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskWhy;
-import io.echofield.swarmkit.core.alarm.AlarmSettings;
+import io.echofield.swarmkit.core.alert.IncidentSettings;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -34,11 +34,11 @@ final class GroupFeature implements Feature, TaskGroups {
   private final RebootReport reboot;
   private final OnDemandTimer rebootTimer;
 
-  GroupFeature(FeatureContext node, AlarmSettings alarms, RollTexts texts) {
+  GroupFeature(FeatureContext node, IncidentSettings incidents, RollTexts texts) {
     this.node = node;
     this.client = new NodeClient(node.driver());
     this.texts = texts;
-    this.runner = new GroupRunner(node, client, texts, alarms.silentAfterMillis());
+    this.runner = new GroupRunner(node, client, texts, incidents.silentAfterMillis());
     this.creation = new GroupCreation(node, client, runner);
     this.reboot = new RebootReport(node);
     this.rebootTimer = new OnDemandTimer("reboot-report", reboot::report);

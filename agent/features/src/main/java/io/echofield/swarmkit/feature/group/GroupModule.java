@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.group;
 
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
-import io.echofield.swarmkit.core.alarm.AlarmSettings;
+import io.echofield.swarmkit.core.alert.IncidentSettings;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -13,8 +13,8 @@ import io.echofield.swarmkit.feature.ScriptTexts;
 /** Tasks for several machines, rolls, and the report after a reboot. */
 public final class GroupModule extends FeatureModule {
   @ProvidesIntoSet
-  Feature feature(FeatureContext node, AlarmSettings alarms, ScriptTexts scripts) {
-    return new GroupFeature(node, alarms, new RollTexts(node, scripts));
+  Feature feature(FeatureContext node, IncidentSettings incidents, ScriptTexts scripts) {
+    return new GroupFeature(node, incidents, new RollTexts(node, scripts));
   }
 
   @Provides

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.pause;
 
 import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.check.HealthCheck;
-import io.echofield.swarmkit.core.alarm.Maintenance;
+import io.echofield.swarmkit.core.alert.Maintenance;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.Reading;
 import java.util.List;

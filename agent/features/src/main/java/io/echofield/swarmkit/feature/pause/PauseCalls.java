@@ -8,8 +8,8 @@ import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.check.host.NamedCheck;
-import io.echofield.swarmkit.core.alarm.AlarmTasks;
-import io.echofield.swarmkit.core.alarm.Announcement;
+import io.echofield.swarmkit.core.alert.AlertTasks;
+import io.echofield.swarmkit.core.alert.Announcement;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
@@ -87,7 +87,7 @@ final class PauseCalls {
     Author self = node.driver().query(SwarmNode::self).join();
     long until = pause.until().map(Instant::toEpochMilli).orElse(0L);
     Reply.Result unused =
-        node.driver().command(AlarmTasks.pause(self, state, until, pause.reason())).join();
+        node.driver().command(AlertTasks.pause(self, state, until, pause.reason())).join();
   }
 
   /**

@@ -5,7 +5,7 @@ import com.google.inject.multibindings.ProvidesIntoMap;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import com.google.inject.multibindings.StringMapKey;
 import io.echofield.swarmkit.check.HealthCheck;
-import io.echofield.swarmkit.core.alarm.Maintenance;
+import io.echofield.swarmkit.core.alert.Maintenance;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;

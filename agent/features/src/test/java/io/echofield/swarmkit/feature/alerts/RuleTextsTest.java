@@ -2,8 +2,8 @@ package io.echofield.swarmkit.feature.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.alarm.RuleAlert;
-import io.echofield.swarmkit.core.alarm.RuleAlert.Cause;
+import io.echofield.swarmkit.core.alert.RuleAlert;
+import io.echofield.swarmkit.core.alert.RuleAlert.Cause;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;

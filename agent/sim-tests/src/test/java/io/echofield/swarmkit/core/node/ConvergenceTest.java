@@ -96,7 +96,7 @@ class ConvergenceTest {
         swarm.nodes().forEach(any -> assertThat(any.task(task)).isPresent());
       }
       assertThat(node.core().rejections().counts()).isEmpty();
-      assertThat(node.core().alarms()).isZero();
+      assertThat(node.core().forgedEntries()).isZero();
     }
   }
 

@@ -66,13 +66,13 @@ class ForgeryTest {
             last + beyond,
             new Body.Life(0, 9, Phase.CLAIMED, "forged"));
     tellAll(new Message.Entries(List.of(forged)));
-    assertThat(victim.core().alarms()).isOne();
+    assertThat(victim.core().forgedEntries()).isOne();
     victim.add(peer, "noop");
     swarm.run(MINUTE);
     victim.restart();
     victim.add(peer, "noop");
     swarm.run(2 * MINUTE);
-    assertThat(victim.core().alarms()).isZero();
+    assertThat(victim.core().forgedEntries()).isZero();
     assertThat(swarm.converged()).isTrue();
     LogState state = peer.core().ledger().log(ownLog(victim));
     assertThat(state.provenSeq()).isEqualTo(last + 2);

@@ -7,7 +7,7 @@ import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.demo.ReportFile;
-import io.echofield.swarmkit.tools.sim.AlarmSchedule;
+import io.echofield.swarmkit.tools.sim.AlertSchedule;
 import io.echofield.swarmkit.tools.sim.CellsRun;
 import io.echofield.swarmkit.tools.sim.ClaimSchedule;
 import io.echofield.swarmkit.tools.sim.HealingSchedule;
@@ -155,7 +155,7 @@ final class SimRunCommand implements Callable<Integer> {
     if (HEALING.equals(name)) {
       return story("disruptive actions", HealingSchedule::run);
     } else if (ALARMS.equals(name)) {
-      return story("messages", AlarmSchedule::run);
+      return story("messages", AlertSchedule::run);
     } else if (CLAIMS.equals(name)) {
       return story("tasks", ClaimSchedule::run);
     } else if (ENCRYPTION.equals(name)) {

@@ -39,7 +39,7 @@ class ScenarioCampaignTest {
     int schedules = Sizes.of("alarm.schedules", 1, 12);
     ScenarioCampaign.Summary summary =
         ScenarioCampaign.run(
-            AlarmSchedule::run,
+            AlertSchedule::run,
             FIRST,
             FIRST + schedules - 1,
             Runtime.getRuntime().availableProcessors(),
@@ -149,7 +149,7 @@ class ScenarioCampaignTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("meteredSeeds")
   void aMeteredNodeReportsNoFalseSilenceOrReturn(long seed) {
-    assertThat(AlarmSchedule.run(seed).violations()).isEmpty();
+    assertThat(AlertSchedule.run(seed).violations()).isEmpty();
   }
 
   static LongStream meteredSeeds() {

@@ -266,7 +266,7 @@ class ReadOnlyTest {
       assertThat(node.acknowledged)
           .allSatisfy(task -> chaos.nodes().forEach(any -> assertThat(any.task(task)).isPresent()));
       assertThat(node.core().rejections().counts()).isEmpty();
-      assertThat(node.core().alarms()).isZero();
+      assertThat(node.core().forgedEntries()).isZero();
       assertThat(node.executed).doesNotHaveDuplicates();
     }
   }

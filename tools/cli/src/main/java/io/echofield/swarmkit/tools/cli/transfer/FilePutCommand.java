@@ -7,7 +7,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.task.TaskShow;
-import io.echofield.swarmkit.core.alarm.Acknowledgement;
+import io.echofield.swarmkit.core.alert.Acknowledgement;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TransferKind;

@@ -1,0 +1,89 @@
+package io.echofield.swarmkit.core.alert;
+
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.LinkName;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Groups missing machines by cause: a broken link, or what made them fall silent together. */
+public final class Absences {
+  /** Machines that fell silent within this time did so together. */
+  public static final long TOGETHER_MILLIS = 60_000;
+
+  /** The same by radio, where machines report every 15 minutes, and a report may be lost. */
+  static final long TOGETHER_RADIO_MILLIS = 30 * 60_000;
+
+  private final LastLinks links;
+  private final Predicate<LinkName> broken;
+
+  /** {@code broken}: whether a link is down for longer than a moment. */
+  public Absences(LastLinks links, Predicate<LinkName> broken) {
+    this.links = links;
+    this.broken = broken;
+  }
+
+  /**
+   * Machines that are missing for one reason.
+   *
+   * @param link the broken link that cuts them off; empty if no link explains it
+   * @param machines the first to fall silent first
+   */
+  public record Group(Optional<LinkName> link, List<PeerView> machines) {
+    public Group {
+      machines = List.copyOf(machines);
+    }
+  }
+
+  /** Returns the groups: first those that a link cuts off, by its name, then by time. */
+  public List<Group> byCause(List<PeerView> missing) {
+    SortedMap<LinkName, List<PeerView>> cutOff = new TreeMap<>();
+    List<PeerView> gone = new ArrayList<>();
+    for (PeerView view : byTime(missing)) {
+      links
+          .of(view)
+          .filter(broken)
+          .map(link -> cutOff.computeIfAbsent(link, name -> new ArrayList<>()))
+          .orElse(gone)
+          .add(view);
+    }
+    List<Group> groups = new ArrayList<>();
+    cutOff.forEach((link, views) -> groups.add(new Group(Optional.of(link), views)));
+    together(gone).forEach(views -> groups.add(new Group(Optional.empty(), views)));
+    return groups;
+  }
+
+  /** Whether two machines fell silent at about the same time. */
+  boolean together(PeerView one, PeerView other) {
+    long apart = Math.abs(one.sinceWallMillis() - other.sinceWallMillis());
+    boolean radio = links.byRadio(one) && links.byRadio(other);
+    return apart <= (radio ? TOGETHER_RADIO_MILLIS : TOGETHER_MILLIS);
+  }
+
+  private List<List<PeerView>> together(List<PeerView> byTime) {
+    List<List<PeerView>> groups = new ArrayList<>();
+    for (PeerView view : byTime) {
+      // Radio and other machines may alternate, so the last group is not always the right one.
+      groups.stream()
+          .filter(group -> isAlike(group.get(group.size() - 1), view))
+          .findFirst()
+          .ifPresentOrElse(
+              group -> group.add(view), () -> groups.add(new ArrayList<>(List.of(view))));
+    }
+    return groups;
+  }
+
+  /** Members that never reported are a group of their own, whenever they joined. */
+  private boolean isAlike(PeerView one, PeerView other) {
+    boolean never = one.peer().isEmpty();
+    return never == other.peer().isEmpty() && (never || together(one, other));
+  }
+
+  private static List<PeerView> byTime(List<PeerView> views) {
+    return views.stream().sorted(Comparator.comparingLong(PeerView::sinceWallMillis)).toList();
+  }
+}

@@ -1,0 +1,244 @@
+package io.echofield.swarmkit.core.alert;
+
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.DueRepairs;
+import io.echofield.swarmkit.core.node.StalledTask;
+import io.echofield.swarmkit.core.node.event.Now;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Finds the machines that need an alert. On the node's thread. */
+final class AlertConditionFinder {
+  /** A machine that restarts is expected back within this time. */
+  static final long RESTART_MILLIS = 15 * 60_000;
+
+  /** A task that waits for people may still be settled by somebody who is there. */
+  private static final long STALLED_MILLIS = 5 * 60_000;
+
+  /** Machines behind others may report this rarely, by radio. */
+  private static final long FAR_MILLIS = 60 * 60_000;
+
+  /** How many times the usual interval between its reports a machine may be silent. */
+  private static final long PAUSES = 4;
+
+  /** The alert that a machine is back may be sent just after it has left again. */
+  private static final long CROSSING_MILLIS = 2 * 60_000;
+
+  private final AlertIndex alertIndex;
+  private final LastLinks links;
+  private final IncidentSettings settings;
+  private final long usualMillis;
+  private final WatchedTime watched;
+  private final CriticalReadings readings;
+
+  /** How often each machine behind others reports. */
+  private final SortedMap<Author, Rhythm> rhythms = new TreeMap<>();
+
+  /** When a machine last reported, and its last two intervals; 0 if unknown. */
+  private record Rhythm(long heardMillis, long pauseMillis, long pauseBeforeMillis) {
+    Rhythm next(Rhythm news) {
+      long pause = news.heardMillis - heardMillis;
+      return pause <= 0 || pause > FAR_MILLIS
+          ? new Rhythm(news.heardMillis, pauseMillis, pauseBeforeMillis)
+          : new Rhythm(news.heardMillis, pause, pauseMillis);
+    }
+
+    long patienceMillis() {
+      long usual = Math.max(pauseMillis, pauseBeforeMillis);
+      return usual == 0 ? FAR_MILLIS : Math.min(PAUSES * usual, FAR_MILLIS);
+    }
+  }
+
+  AlertConditionFinder(
+      AlertIndex alertIndex,
+      LastLinks links,
+      IncidentSettings settings,
+      WatchedTime watched,
+      CriticalReadings readings) {
+    this.alertIndex = alertIndex;
+    this.links = links;
+    this.settings = settings;
+    this.usualMillis = settings.silentAfterMillis();
+    this.watched = watched;
+    this.readings = readings;
+  }
+
+  /**
+   * Returns the missing machines, and the critical readings and stalled tasks of the others.
+   *
+   * @param paused machines to leave out
+   * @param repairs whether a machine is still trying to repair itself
+   * @param stalledTasks what machines wait for from people
+   */
+  List<AlertCondition> find(
+      List<PeerView> views,
+      List<Author> paused,
+      Repairing repairs,
+      List<StalledTask> stalledTasks,
+      Now now) {
+    List<AlertCondition> found = new ArrayList<>();
+    for (PeerView view : views) {
+      follow(view);
+      Author machine = AlertedMachine.idOf(view);
+      if (paused.contains(machine)) {
+        continue;
+      } else if (!view.state().isThere()) {
+        missing(view, now).ifPresent(found::add);
+        continue;
+      }
+      List<StalledTask> stalled =
+          stalledTasks.stream().filter(task -> task.machine().equals(machine)).toList();
+      for (CriticalReadings.Fault fault : readings.of(machine)) {
+        found.add(critical(view, fault, repairs, stalled, now));
+      }
+      stalled.forEach(task -> found.add(stuck(view, task, now)));
+    }
+    return found;
+  }
+
+  private AlertCondition critical(
+      PeerView view,
+      CriticalReadings.Fault fault,
+      Repairing repairs,
+      List<StalledTask> stalled,
+      Now now) {
+    boolean due =
+        fault.fineMono().isEmpty()
+            && view.report()
+                .filter(
+                    report ->
+                        DueRepairs.covers(
+                            report, fault.reading(), now.wallMillis() - view.reportedWallMillis()))
+                .isPresent();
+    boolean alone = !due && !repairs.tries(AlertedMachine.idOf(view), fault.reading().name());
+    return new AlertCondition(
+        view,
+        Kind.CRITICAL,
+        now.wallMillis() - (now.monoMillis() - fault.sinceMono()),
+        alone && fault.filledMillis() >= usualMillis,
+        alone && fault.filledMillis() >= usualMillis / 4 * 3,
+        Optional.of(fault),
+        stalled.stream().filter(task -> repairs(task, fault)).findFirst());
+  }
+
+  private static boolean repairs(StalledTask task, CriticalReadings.Fault fault) {
+    return task.repair().filter(note -> note.reading().equals(fault.reading().name())).isPresent();
+  }
+
+  /**
+   * The repair of a critical reading is part of the alert about that reading. It needs one of its
+   * own only if it then waits for an approval which that alert did not offer.
+   */
+  private AlertCondition stuck(PeerView view, StalledTask task, Now now) {
+    boolean apart =
+        readings.of(task.machine()).stream()
+            .filter(fault -> repairs(task, fault))
+            .allMatch(
+                fault ->
+                    task.kind() == StalledTask.For.APPROVAL
+                        && alertIndex.isReported(task.machine(), fault.reading().name()));
+    long lasted = watched.within(now.wallMillis() - task.sinceMillis());
+    boolean lasts = apart && lasted >= Math.min(STALLED_MILLIS, usualMillis);
+    return new AlertCondition(
+        view, Kind.STUCK, task.sinceMillis(), lasts, lasts, Optional.empty(), Optional.of(task));
+  }
+
+  /**
+   * Returns the machines in maintenance, if that has an end time.
+   *
+   * @param all whether the whole swarm is paused
+   */
+  List<Author> paused(List<PeerView> views, boolean all, Now now) {
+    boolean ends =
+        all
+            && alertIndex
+                .pauseOfSwarm()
+                .filter(pause -> pause.getValue().untilMillis() > now.wallMillis())
+                .isPresent();
+    return views.stream()
+        .filter(view -> ends || Maintenance.endMillis(view) > now.wallMillis())
+        .map(AlertedMachine::idOf)
+        .toList();
+  }
+
+  /** Reports whether a machine is still trying to change a reading. */
+  @FunctionalInterface
+  interface Repairing {
+    boolean tries(Author machine, String reading);
+  }
+
+  private Optional<AlertCondition> missing(PeerView view, Now now) {
+    Author id = AlertedMachine.idOf(view);
+    long here = view.peer().map(Peer::heardWallMillis).orElse(view.sinceWallMillis());
+    // Another node may have received something later, if its clock can be trusted.
+    long back = alertIndex.backMillis(id);
+    long heard = back > now.wallMillis() ? here : Math.max(here, back);
+    // An absence is over when the machine was reachable at its end or later.
+    Optional<Announcement> away =
+        alertIndex
+            .away(id)
+            .filter(each -> now.wallMillis() < each.untilMillis() || here < each.untilMillis());
+    if (away.isPresent()) {
+      long until = away.get().untilMillis();
+      return now.wallMillis() < until
+          ? Optional.empty()
+          : Optional.of(trouble(view, Kind.LATE, Math.max(until, heard), usualMillis, now));
+    }
+    boolean expectedBack = settings.expectsBack(view);
+    if (alertIndex.comesAndGoes(id) || alertIndex.isShutDown(id, here, expectedBack)) {
+      return Optional.empty();
+    }
+    Optional<Peer> left = view.peer().filter(Peer::hasLeft);
+    Optional<Announcement> power = left.flatMap(alertIndex::power);
+    if (power.isPresent()) {
+      return Optional.of(
+          power.get().state() == Announcement.State.OFF
+              ? trouble(view, Kind.OFF, heard, 0, now)
+              : trouble(view, Kind.LATE, heard + RESTART_MILLIS, 0, now));
+    } else if (left.isPresent() && !expectedBack) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        left.isPresent() && heard - here <= CROSSING_MILLIS
+            ? trouble(view, Kind.SHUTDOWN, here, patienceMillis(view), now)
+            : trouble(view, Kind.SILENT, heard, patienceMillis(view), now));
+  }
+
+  private AlertCondition trouble(
+      PeerView view, Kind kind, long since, long patienceMillis, Now now) {
+    long lasted = kind == Kind.OFF ? 0 : watched.within(now.wallMillis() - since);
+    boolean sure = kind == Kind.OFF || !watched.isRecovering();
+    return new AlertCondition(
+        view,
+        kind,
+        since,
+        sure && lasted >= patienceMillis,
+        sure && lasted >= patienceMillis / 4 * 3,
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /** Records how rarely a machine reports that is reachable only through others. */
+  private void follow(PeerView view) {
+    view.peer()
+        .filter(peer -> view.via().isPresent())
+        .ifPresent(
+            peer ->
+                rhythms.merge(
+                    peer.author(), new Rhythm(peer.heardWallMillis(), 0, 0), Rhythm::next));
+  }
+
+  private long patienceMillis(PeerView view) {
+    boolean maybeRadio = links.byRadio(view) || (links.anyRadio() && links.of(view).isEmpty());
+    long least =
+        view.via().isPresent() && !view.fed()
+            ? view.peer().map(peer -> rhythms.get(peer.author()).patienceMillis()).orElse(0L)
+            : maybeRadio ? FAR_MILLIS : 0;
+    return Math.max(usualMillis, least);
+  }
+}

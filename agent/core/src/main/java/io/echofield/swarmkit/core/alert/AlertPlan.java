@@ -1,0 +1,23 @@
+package io.echofield.swarmkit.core.alert;
+
+import io.echofield.swarmkit.core.node.event.Command;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What this node has to do about alerts.
+ *
+ * @param alerts the alerts to send now; report each success with {@link AlertWatch#sent}
+ * @param records to write into the ledger; report each success with {@link AlertWatch#recorded}
+ * @param waits whether an alert may be due soon, so that the caller should probe the destinations
+ */
+public record AlertPlan(List<DueAlert> alerts, SortedMap<String, Command> records, boolean waits) {
+  static final AlertPlan NOTHING = new AlertPlan(List.of(), new TreeMap<>(), false);
+
+  public AlertPlan {
+    alerts = List.copyOf(alerts);
+    records = Collections.unmodifiableSortedMap(new TreeMap<>(records));
+  }
+}

@@ -1,0 +1,86 @@
+package io.echofield.swarmkit.core.alert;
+
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.node.StalledTask;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A machine in an alert.
+ *
+ * @param id its key ID; if only its name is known, a number that all nodes compute from that
+ * @param session the run of its agent; 0 if unknown
+ * @param report its last health report
+ * @param faults the readings that the alert is about, with their last critical values
+ * @param flaps whether one of these is fine now and then
+ * @param stalled the task that the alert is about, or the stalled repair of one of these readings
+ */
+public record AlertedMachine(
+    Author id,
+    long session,
+    String name,
+    Optional<HealthReport> report,
+    List<Reading> faults,
+    boolean flaps,
+    Optional<StalledTask> stalled) {
+  public AlertedMachine {
+    faults = List.copyOf(faults);
+  }
+
+  /** A machine that waits for nobody. */
+  public AlertedMachine(Author id, long session, String name, Optional<HealthReport> report) {
+    this(id, session, name, report, List.of(), false, Optional.empty());
+  }
+
+  /** Whether it was never reachable. */
+  public boolean isUnknown() {
+    return session == 0;
+  }
+
+  /** Whether it was shut down properly. */
+  public boolean hasLeft() {
+    return report.filter(last -> last.state() == HealthState.OFFLINE).isPresent();
+  }
+
+  static AlertedMachine of(PeerView view) {
+    return view.peer()
+        .map(peer -> new AlertedMachine(peer.author(), peer.session(), view.label(), peer.report()))
+        .orElseGet(() -> new AlertedMachine(idOf(view), 0, view.label(), Optional.empty()));
+  }
+
+  AlertedMachine with(List<AlertCondition> troubles) {
+    // The reading whose repair is offered comes first.
+    List<CriticalReadings.Fault> all =
+        troubles.stream()
+            .sorted(Comparator.comparing(each -> each.stalled().isEmpty()))
+            .flatMap(each -> each.fault().stream())
+            .toList();
+    return new AlertedMachine(
+        id,
+        session,
+        name,
+        report,
+        all.stream().map(CriticalReadings.Fault::reading).toList(),
+        all.stream().anyMatch(CriticalReadings.Fault::flaps),
+        troubles.stream().flatMap(each -> each.stalled().stream()).findFirst());
+  }
+
+  /** Returns the {@link #id} of a machine. */
+  public static Author idOf(PeerView view) {
+    return view.author()
+        .orElseGet(
+            () -> {
+              byte[] name = view.label().getBytes(StandardCharsets.UTF_8);
+              byte[] digest = SwarmHash.sha256().digest(name);
+              return new Author(Bytes.copyOf(digest, 0, Author.BYTES));
+            });
+  }
+}

@@ -1,0 +1,34 @@
+package io.echofield.swarmkit.core.alert;
+
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What a node declares about itself, once, and again when its configuration changes. */
+public final class Declarations {
+  private final AlertIndex alertIndex = new AlertIndex();
+
+  /**
+   * Returns what the ledger lacks; empty while the ledger is not read yet.
+   *
+   * @param sends whether this node can send alerts
+   * @param comesAndGoes whether its silence should raise no alert
+   */
+  public Optional<List<Command>> missing(SwarmNode node, boolean sends, boolean comesAndGoes) {
+    if (!alertIndex.follow(node) || alertIndex.isPartial()) {
+      return Optional.empty();
+    }
+    List<Command> missing = new ArrayList<>();
+    if (sends != alertIndex.speaks(node.self()).orElse(false)) {
+      missing.add(AlertTasks.notices(sends));
+    }
+    if (comesAndGoes != alertIndex.comesAndGoes(node.self())) {
+      Announcement.State state =
+          comesAndGoes ? Announcement.State.SOMETIMES : Announcement.State.ALWAYS;
+      missing.add(AlertTasks.presence(node.self(), state, 0, 0));
+    }
+    return Optional.of(missing);
+  }
+}

@@ -1,0 +1,143 @@
+package io.echofield.swarmkit.core.alert;
+
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Now;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * All machines at one moment.
+ *
+ * @param views all machines, by ID
+ * @param troubles what needs an alert, now or soon, by machine
+ * @param paused machines in maintenance; they raise no alerts meanwhile
+ */
+record FleetSnapshot(
+    SwarmNode node,
+    Now now,
+    SortedMap<Author, PeerView> views,
+    SortedMap<Author, List<AlertCondition>> troubles,
+    List<Author> paused,
+    ReturnTracker returns,
+    CriticalReadings readings) {
+  static FleetSnapshot of(
+      SwarmNode node,
+      Now now,
+      List<PeerView> views,
+      List<AlertCondition> troubles,
+      List<Author> paused,
+      ReturnTracker returns,
+      CriticalReadings readings) {
+    SortedMap<Author, PeerView> byId = new TreeMap<>();
+    views.forEach(view -> byId.put(AlertedMachine.idOf(view), view));
+    SortedMap<Author, List<AlertCondition>> ill = new TreeMap<>();
+    troubles.forEach(
+        each -> ill.computeIfAbsent(each.machine(), any -> new ArrayList<>()).add(each));
+    return new FleetSnapshot(node, now, byId, ill, paused, returns, readings);
+  }
+
+  /** Returns the problems of a machine that keep an incident open. */
+  private List<AlertCondition> troubles(Author machine, Kind kind, String subject) {
+    return troubles.getOrDefault(machine, List.of()).stream()
+        // It is unknown whether a missing machine still needs help.
+        .filter(trouble -> trouble.kind().isAbsence() || trouble.belongsTo(kind, subject))
+        .toList();
+  }
+
+  /** Whether an incident of a machine continues. */
+  boolean lasts(Author machine, Kind kind, String subject) {
+    return !troubles(machine, kind, subject).isEmpty();
+  }
+
+  /**
+   * Returns when a machine came back or recovered, by this node's wall clock; empty if it did not.
+   * One that has been stopped as planned since was back.
+   */
+  Optional<Long> backMillis(Author machine, Kind kind, String subject, long sinceMillis) {
+    PeerView view = views.get(machine);
+    if (view == null
+        || lasts(machine, kind, subject)
+        || (kind == Kind.CRITICAL && Maintenance.hidesFault(view))) {
+      return Optional.empty();
+    } else if (!view.state().isThere()) {
+      return staysDown(machine, kind) ? Optional.empty() : left(view, sinceMillis);
+    }
+    return returns
+        .since(view)
+        .map(
+            there ->
+                kind == Kind.CRITICAL
+                    ? readings.recoveredMillis(
+                        machine, Incident.readings(subject), sinceMillis, now)
+                    : there)
+        .map(back -> back > sinceMillis ? back : now.wallMillis());
+  }
+
+  /** Whether a machine seems reachable again, but this is not certain yet. */
+  boolean seemsBack(Author machine, Kind kind, String subject) {
+    return !lasts(machine, kind, subject)
+        && Optional.ofNullable(views.get(machine))
+            .filter(view -> view.state().isThere())
+            .isPresent();
+  }
+
+  /** Whether a reported shutdown continues, also if this node would not have reported it. */
+  boolean staysDown(Author machine, Kind kind) {
+    return kind == Kind.SHUTDOWN
+        && machine(machine).report().filter(HealthReport::isUnplannedStop).isPresent();
+  }
+
+  /**
+   * Whether a missing machine only seems to be there, because this node has heard nothing of it
+   * since the alert. A metered node keeps an old report for 25 minutes.
+   */
+  boolean isOutdated(Author machine, Incident incident) {
+    return incident.kind().isAbsence()
+        && incident.reportedMillis() <= now.wallMillis()
+        && Optional.ofNullable(views.get(machine))
+            .filter(view -> view.state().isThere())
+            .flatMap(PeerView::peer)
+            .filter(peer -> peer.heardWallMillis() < incident.reportedMillis())
+            .isPresent();
+  }
+
+  private static Optional<Long> left(PeerView view, long sinceMillis) {
+    return view.peer()
+        .filter(Peer::hasLeft)
+        .map(Peer::heardWallMillis)
+        .filter(heard -> heard > sinceMillis);
+  }
+
+  /** Whether an incident continues on these machines, and somebody acknowledged all of it. */
+  boolean areAcknowledged(
+      Collection<Author> machines, Kind kind, String subject, AlertIndex alertIndex) {
+    return !machines.isEmpty()
+        && machines.stream()
+            .map(machine -> troubles(machine, kind, subject))
+            .allMatch(
+                all ->
+                    !all.isEmpty()
+                        && all.stream()
+                            .allMatch(
+                                each -> each.isAcknowledged(node, alertIndex, now.wallMillis())));
+  }
+
+  AlertedMachine machine(Author id) {
+    return Optional.ofNullable(views.get(id))
+        .map(AlertedMachine::of)
+        .orElseGet(() -> new AlertedMachine(id, 0, node.nameOf(id), Optional.empty()));
+  }
+
+  /** Returns machines, each with its part in an incident. */
+  List<AlertedMachine> machines(Collection<Author> ids, Kind kind, String subject) {
+    return ids.stream().map(id -> machine(id).with(troubles(id, kind, subject))).toList();
+  }
+}

@@ -1,0 +1,59 @@
+package io.echofield.swarmkit.core.alert;
+
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.sync.LinkView;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Remembers on which link each machine was last reachable. On the node's thread. */
+public final class LastLinks {
+  private final SortedMap<Author, LinkName> links = new TreeMap<>();
+  private final NavigableSet<LinkName> radios = new TreeSet<>();
+
+  /** Restores what an earlier process knew. Call before anything else. */
+  public void recall(Map<Author, LinkName> earlier) {
+    links.putAll(earlier);
+  }
+
+  /** Returns the last link of each machine. */
+  public SortedMap<Author, LinkName> all() {
+    return new TreeMap<>(links);
+  }
+
+  /** Records the machines that are reachable now. */
+  public void follow(SwarmNode node) {
+    for (LinkView link : node.links()) {
+      if (node.isRadio(link.name())) {
+        radios.add(link.name());
+      }
+      link.peers().forEach(author -> links.put(author, link.name()));
+    }
+  }
+
+  /** Returns the last link on which a machine was reachable; empty if none is known. */
+  public Optional<LinkName> of(Author author) {
+    return Optional.ofNullable(links.get(author));
+  }
+
+  /** As {@link #of(Author)}. */
+  public Optional<LinkName> of(PeerView view) {
+    return view.author().flatMap(this::of);
+  }
+
+  /** Whether any link was a radio. */
+  boolean anyRadio() {
+    return !radios.isEmpty();
+  }
+
+  /** Whether a machine was last reachable by radio. */
+  public boolean byRadio(PeerView view) {
+    return of(view).filter(radios::contains).isPresent();
+  }
+}

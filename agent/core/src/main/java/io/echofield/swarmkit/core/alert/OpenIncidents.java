@@ -1,0 +1,145 @@
+package io.echofield.swarmkit.core.alert;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.event.Command;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+
+/** Finds the reminders and all-clears that are due for reported incidents. */
+final class OpenIncidents {
+  /** An open incident gets a reminder after this time. */
+  static final long AGAIN_MILLIS = 24 * 3_600_000L;
+
+  /** A machine that often falls silent is back only after this time. */
+  private static final long STEADY_MILLIS = 3_600_000;
+
+  /** From this number of incidents a day on, a machine is flapping. */
+  static final int OFTEN = 4;
+
+  private final AlertIndex alertIndex;
+  private final SendDelay patience;
+  private final long usualMillis;
+
+  OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis) {
+    this.alertIndex = alertIndex;
+    this.patience = patience;
+    this.usualMillis = usualMillis;
+  }
+
+  void look(FleetSnapshot fleet, List<DueAlert> alerts, SortedMap<String, Command> records) {
+    for (Incident each : List.copyOf(alertIndex.incidents())) {
+      if (!each.isOver()) {
+        look(each, fleet, alerts, records);
+      }
+    }
+  }
+
+  private void look(
+      Incident each,
+      FleetSnapshot fleet,
+      List<DueAlert> alerts,
+      SortedMap<String, Command> records) {
+    if (each.left().stream().anyMatch(fleet.paused()::contains)) {
+      return;
+    }
+    long now = fleet.now().wallMillis();
+    List<Author> missing = new ArrayList<>();
+    List<Author> back = new ArrayList<>();
+    long until = 0;
+    for (Author machine : each.left()) {
+      Optional<Long> time =
+          fleet
+              .backMillis(machine, each.kind(), each.subject(), each.sinceMillis())
+              .filter(any -> !fleet.isOutdated(machine, each));
+      if (time.isPresent()) {
+        back.add(machine);
+        until = Math.max(until, time.get());
+      } else if (fleet.lasts(machine, each.kind(), each.subject())
+          || fleet.seemsBack(machine, each.kind(), each.subject())
+          || (fleet.staysDown(machine, each.kind()) && !alertIndex.isAnnounced(machine))) {
+        missing.add(machine);
+      }
+    }
+    Optional<DueAlert.Stage> due = Optional.empty();
+    if (missing.isEmpty() && !back.isEmpty()) {
+      boolean often =
+          back.stream()
+              .anyMatch(
+                  machine ->
+                      alertIndex.timesLately(machine, each.kind(), each.subject(), now) >= OFTEN);
+      due = after(until, often ? STEADY_MILLIS : 0, now, DueAlert.Stage.BACK);
+    } else if (!back.isEmpty()) {
+      // That a machine is back shows only after a while, and others may return with it.
+      due = after(until, usualMillis + ReturnTracker.STEADY_MILLIS, now, DueAlert.Stage.BACK);
+    } else if (!missing.isEmpty()) {
+      due =
+          after(each.toldMillis(), AGAIN_MILLIS, now, DueAlert.Stage.LASTS)
+              .filter(
+                  again ->
+                      !fleet.areAcknowledged(missing, each.kind(), each.subject(), alertIndex));
+    } else {
+      // Somebody announced that they are away. Or this node forgot them: then they are as good as
+      // shut down, since other nodes still miss them.
+      List<Author> forgotten =
+          each.left().stream().filter(machine -> !alertIndex.isAnnounced(machine)).toList();
+      records.put("away " + each.task(), AlertTasks.back(each.task(), each.left(), forgotten, ""));
+    }
+    for (DueAlert.Stage stage : DueAlert.Stage.values()) {
+      if (due.filter(stage::equals).isEmpty()) {
+        patience.drop(each.number() + " " + stage);
+      }
+    }
+    if (due.isEmpty()) {
+      return;
+    }
+    boolean isBack = due.get() == DueAlert.Stage.BACK;
+    if (isBack && each.kind() == Kind.STUCK) {
+      // Somebody took care of it, and knows that.
+      records.put("done " + each.task(), AlertTasks.back(each.task(), back, List.of(), ""));
+      return;
+    }
+    DueAlert alert =
+        new DueAlert(
+            due.get(),
+            Optional.of(each.task()),
+            each.number(),
+            each.kind(),
+            each.subject(),
+            fleet.machines(isBack ? back : missing, each.kind(), each.subject()),
+            isBack ? fleet.machines(missing, each.kind(), each.subject()) : List.of(),
+            "",
+            each.sinceMillis(),
+            isBack ? until : 0,
+            alertIndex.timesLately(each.left().get(0), each.kind(), each.subject(), now));
+    Optional<Incident> own = own(each, fleet.node().self());
+    AlertedMachine first = fleet.machine(alertIndex.first(each.left()));
+    if ((own.isPresent() && (!isBack || !own.get().isOver()))
+        || !patience.may(fleet.node(), alert.key(), first, Optional.of(each.reporter()))) {
+      return;
+    } else if (own.isPresent()) {
+      // This node has reported it already.
+      records.put("told " + each.task(), AlertTasks.back(each.task(), back, List.of(), ""));
+    } else {
+      alerts.add(alert);
+    }
+  }
+
+  private static Optional<DueAlert.Stage> after(
+      long sinceMillis, long millis, long nowMillis, DueAlert.Stage stage) {
+    return nowMillis - sinceMillis >= millis ? Optional.of(stage) : Optional.empty();
+  }
+
+  /**
+   * Returns this node's own report of an incident that another one reported too, because they could
+   * not reach each other. The all-clear here refers to that one.
+   */
+  private Optional<Incident> own(Incident each, Author self) {
+    return each.reporter().equals(self)
+        ? Optional.empty()
+        : alertIndex.incidents().stream()
+            .filter(own -> own.reporter().equals(self) && own.number().equals(each.number()))
+            .findFirst();
+  }
+}

@@ -1,0 +1,57 @@
+package io.echofield.swarmkit.core.alert;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.node.RuleNotification;
+import io.echofield.swarmkit.core.time.HybridTime;
+import java.util.Optional;
+
+/**
+ * An alert raised by a rule of a machine.
+ *
+ * @param task on which a note records that the alert was sent
+ * @param text of a {@code notify}; of a repair the problem, as the rule names it
+ * @param action that wrote the text, or that helped; may be empty
+ * @param at when it happened, by the machine's clock
+ */
+public record RuleAlert(
+    Cause cause, TaskKey task, Author machine, String text, String action, HybridTime at) {
+  /** Why there is an alert. */
+  public enum Cause {
+    /** The rule ran a {@code notify} without an address. */
+    NOTIFY,
+    /** An action of the rule helped. */
+    REPAIR
+  }
+
+  /** Returns the alert that a task stands for, whether it was sent or not. */
+  static Optional<RuleAlert> of(TaskView task) {
+    TaskKey key = task.id().key();
+    return RuleNotification.of(task)
+        .map(
+            said ->
+                new RuleAlert(
+                    Cause.NOTIFY,
+                    key,
+                    task.creator(),
+                    said.text(),
+                    said.via(),
+                    task.create().hlc()))
+        .or(() -> RepairNote.curedAt(task).flatMap(at -> ofRepair(task, at)));
+  }
+
+  private static Optional<RuleAlert> ofRepair(TaskView task, HybridTime at) {
+    return RepairNote.of(task)
+        .map(
+            rule ->
+                new RuleAlert(
+                    Cause.REPAIR,
+                    task.id().key(),
+                    task.creator(),
+                    rule.fault(),
+                    rule.lastAction(task).orElse(""),
+                    at));
+  }
+}

@@ -1,0 +1,193 @@
+package io.echofield.swarmkit.core.alert;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Now;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Decides which alerts of rules this node sends.
+ *
+ * <p>Each is sent once, whichever node sends it: the senders take turns, the rule's own machine
+ * first, and a note in the ledger records it. The ledger is also the queue, so nothing else is
+ * stored. Call all methods on one thread at a time, those with a node on the node's; {@link #due}
+ * every few seconds.
+ */
+public final class RuleWatch {
+  /** A backlog has arrived when no part of it came for this long. */
+  private static final long QUIET_MILLIS = 60_000;
+
+  /** A backlog delays a late alert no longer than this. */
+  private static final long BACKLOG_MILLIS_MAX = 30 * 60_000;
+
+  /** More late alerts than this, or two of which one is a week old, become one message. */
+  private static final int SINGLY_MAX = 5;
+
+  private static final long WEEK_MILLIS = 7 * 86_400_000L;
+
+  // fixed
+  private final LastLinks links = new LastLinks();
+  private final UnsentAlerts unsent;
+  private final SendDelay patience;
+
+  // while the process runs
+  private final SortedMap<TaskKey, Found> found = new TreeMap<>();
+
+  /** Alerts that this node has sent, until the ledger shows that. */
+  private final NavigableSet<TaskKey> sent = new TreeSet<>();
+
+  private final List<Command> records = new ArrayList<>();
+  private Optional<Now> looked = Optional.empty();
+  private long resumedMono = Long.MIN_VALUE / 2;
+  private long backlogMono = Long.MIN_VALUE / 2;
+
+  /** When an alert was first seen here, and whether it was late then. */
+  private record Found(long mono, boolean late) {}
+
+  /**
+   * Creates a watch.
+   *
+   * @param causes of the alerts that this node sends
+   * @param alertIndex names the other senders; the caller keeps it up to date
+   * @param settleMillis see {@link IncidentSettings}
+   */
+  public RuleWatch(Set<RuleAlert.Cause> causes, AlertIndex alertIndex, long settleMillis) {
+    this.unsent = new UnsentAlerts(causes);
+    this.patience = new SendDelay(new SenderOrder(alertIndex, links), settleMillis);
+  }
+
+  /** Reads some of what is new in the ledger; returns whether {@link #due} can decide now. */
+  public boolean catchUp(SwarmNode node) {
+    return unsent.follow(node);
+  }
+
+  /**
+   * Returns the alerts to send now, the oldest first.
+   *
+   * @param openSinceMono as for {@link AlertWatch#look}
+   */
+  public List<RuleAlert> due(SwarmNode node, OptionalLong openSinceMono, Now now) {
+    links.follow(node);
+    patience.at(node, now, openSinceMono);
+    resumedMono = stoodStill(now) && !node.roster().open() ? now.monoMillis() : resumedMono;
+    looked = Optional.of(now);
+    // Another sender may have taken over meanwhile, and its record is in transit.
+    if (!catchUp(node) || now.monoMillis() - resumedMono < QUIET_MILLIS) {
+      return List.of();
+    }
+    backlogMono = unsent.takeBacklog() ? now.monoMillis() : backlogMono;
+    List<RuleAlert> all = unsent.all(now.wallMillis());
+    forgetAllBut(all);
+    List<RuleAlert> due = new ArrayList<>();
+    // None overtakes an earlier one of its machine, because a summary's record covers those too.
+    Set<Author> held = new TreeSet<>();
+    for (RuleAlert alert : all) {
+      if (sent.contains(alert.task())) {
+        continue;
+      }
+      if (awaitsBacklog(alert, now) || !isTurn(node, alert)) {
+        held.add(alert.machine());
+      } else if (!held.contains(alert.machine())) {
+        due.add(alert);
+      }
+    }
+    return due;
+  }
+
+  /** During a suspend only the wall clock runs. */
+  private boolean stoodStill(Now now) {
+    return looked
+        .filter(
+            before ->
+                now.wallMillis() - before.wallMillis() > QUIET_MILLIS
+                    || now.monoMillis() - before.monoMillis() > QUIET_MILLIS)
+        .isPresent();
+  }
+
+  /** Returns the alerts of each message, for those that are {@link #due}. */
+  public static List<List<RuleAlert>> messages(List<RuleAlert> due, long nowWallMillis) {
+    List<RuleAlert> late = due.stream().takeWhile(alert -> isLate(alert, nowWallMillis)).toList();
+    boolean old = late.size() > 1 && nowWallMillis - late.get(0).at().wallMillis() > WEEK_MILLIS;
+    List<List<RuleAlert>> messages = new ArrayList<>();
+    if (old || late.size() > SINGLY_MAX) {
+      messages.add(late);
+    }
+    due.subList(messages.isEmpty() ? 0 : late.size(), due.size())
+        .forEach(alert -> messages.add(List.of(alert)));
+    return messages;
+  }
+
+  private static boolean isLate(RuleAlert alert, long nowWallMillis) {
+    return nowWallMillis - alert.at().wallMillis() > UnsentAlerts.LATE_MILLIS;
+  }
+
+  private void forgetAllBut(List<RuleAlert> all) {
+    NavigableSet<TaskKey> keys = new TreeSet<>();
+    all.forEach(alert -> keys.add(alert.task()));
+    found.keySet().stream()
+        .filter(key -> !keys.contains(key))
+        .forEach(key -> patience.drop(key.toString()));
+    found.keySet().retainAll(keys);
+    sent.retainAll(keys);
+  }
+
+  /** The rest of a backlog may show that a late alert was sent, or bring more for one summary. */
+  private boolean awaitsBacklog(RuleAlert alert, Now now) {
+    boolean late = isLate(alert, now.wallMillis());
+    Found first = found.computeIfAbsent(alert.task(), key -> new Found(now.monoMillis(), late));
+    return first.late()
+        && now.monoMillis() - backlogMono < QUIET_MILLIS
+        && now.monoMillis() - first.mono() < BACKLOG_MILLIS_MAX;
+  }
+
+  private boolean isTurn(SwarmNode node, RuleAlert alert) {
+    // In an open swarm, no other node sends it.
+    return node.roster().open()
+        || patience.may(
+            node,
+            alert.task().toString(),
+            new AlertedMachine(alert.machine(), 0, "", Optional.empty()),
+            Optional.of(alert.machine()));
+  }
+
+  /** Whether an alert waits for its turn, so that the caller should probe the destinations. */
+  public boolean waits() {
+    return patience.asked();
+  }
+
+  /** Returns the tasks of the unsent alerts, after {@link #catchUp}. */
+  public List<TaskKey> queued(long nowWallMillis) {
+    return unsent.all(nowWallMillis).stream().map(RuleAlert::task).toList();
+  }
+
+  /** Returns how many alerts no node had sent at the last poll, without those sent since. */
+  public int unsent() {
+    return (int) found.keySet().stream().filter(key -> !sent.contains(key)).count();
+  }
+
+  /** Call when a message with these alerts was accepted, then write the {@link #records}. */
+  public void sent(List<RuleAlert> alerts) {
+    alerts.forEach(alert -> sent.add(alert.task()));
+    records.addAll(UnsentAlerts.records(alerts));
+  }
+
+  /** Returns what to write into the ledger: others resend an alert if they do not see it. */
+  public List<Command> records() {
+    return List.copyOf(records);
+  }
+
+  /** Call when a command of {@link #records} was carried out. */
+  public void recorded(Command record) {
+    records.remove(record);
+  }
+}

@@ -1,0 +1,93 @@
+package io.echofield.swarmkit.core.alert;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.sync.LinkView;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Decides when this node may send an alert that another node may send too. */
+final class SendDelay {
+  /** Flapping links delay an alert by no more settling times than this. */
+  private static final int SETTLINGS_MAX = 5;
+
+  /** {@link IncidentSettings#settleMillis}. */
+  private final long settleMillis;
+
+  private final SenderOrder order;
+
+  /** When each alert was due first. */
+  private final SortedMap<String, Long> dueMono = new TreeMap<>();
+
+  private final NavigableSet<LinkName> up = new TreeSet<>();
+
+  /** When a link came up last. */
+  private long linkedMono = Long.MIN_VALUE / 2;
+
+  private long startedMono = Long.MIN_VALUE;
+  private Now now = new Now(0, 0);
+  private OptionalLong openSinceMono = OptionalLong.empty();
+  private boolean asked;
+
+  SendDelay(SenderOrder order, long settleMillis) {
+    this.settleMillis = settleMillis;
+    this.order = order;
+  }
+
+  /** Call before each poll. */
+  void at(SwarmNode node, Now time, OptionalLong openSince) {
+    for (LinkView link : node.links()) {
+      if (!link.up()) {
+        up.remove(link.name());
+      } else if (up.add(link.name())) {
+        linkedMono = time.monoMillis();
+      }
+    }
+    now = time;
+    openSinceMono = openSince;
+    startedMono = startedMono == Long.MIN_VALUE ? time.monoMillis() : startedMono;
+    asked = false;
+  }
+
+  /** Whether {@link #may} has returned false since {@link #at}. */
+  boolean asked() {
+    return asked;
+  }
+
+  /**
+   * Whether this node may send an alert now.
+   *
+   * @param key of the alert
+   * @param machine the first one of the incident, by ID
+   * @param reporter the node that reported the incident; empty if none did
+   */
+  boolean may(SwarmNode node, String key, AlertedMachine machine, Optional<Author> reporter) {
+    long due = dueMono.computeIfAbsent(key, each -> now.monoMillis());
+    long wait = order.waitMillis(node, machine, reporter, now.wallMillis());
+    boolean alone = !order.hasOthers(node, now.wallMillis());
+    boolean first = wait == 0 && now.monoMillis() - due < settleMillis;
+    long settle = alone ? 0 : settleMillis;
+    boolean may =
+        now.monoMillis() - Math.max(due, startedMono) >= wait
+            && now.monoMillis() - startedMono >= settle
+            && (now.monoMillis() - linkedMono >= settleMillis
+                || now.monoMillis() - due >= SETTLINGS_MAX * settleMillis)
+            && (alone
+                || first
+                || (openSinceMono.isPresent()
+                    && now.monoMillis() - openSinceMono.getAsLong() >= Math.max(wait, settle)));
+    asked |= !may;
+    return may;
+  }
+
+  /** Forgets an alert that is no longer due. */
+  void drop(String key) {
+    dueMono.remove(key);
+  }
+}

@@ -1,0 +1,67 @@
+package io.echofield.swarmkit.core.alert;
+
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import java.nio.ByteBuffer;
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * Decides which node sends an alert. All rank an incident alike; each next node sends only if no
+ * record of the ones before it came in time.
+ */
+final class SenderOrder {
+  /** How long the next node waits for a record. */
+  static final long TURN_MILLIS = 2 * 60_000;
+
+  /** The same if the one before is reachable only by radio. */
+  static final long TURN_RADIO_MILLIS = 10 * 60_000;
+
+  private final AlertIndex alertIndex;
+  private final LastLinks links;
+
+  SenderOrder(AlertIndex alertIndex, LastLinks links) {
+    this.alertIndex = alertIndex;
+    this.links = links;
+  }
+
+  /**
+   * Returns how long this node waits for others; 0 if it is the first.
+   *
+   * @param machine the first machine of the incident, by key ID
+   * @param reporter the node that reported the incident: it goes first
+   */
+  long waitMillis(
+      SwarmNode node, AlertedMachine machine, Optional<Author> reporter, long nowWallMillis) {
+    Bytes incident = incident(machine);
+    Comparator<Author> byRank =
+        Comparator.comparing((Author each) -> reporter.filter(each::equals).isEmpty())
+            .thenComparing(
+                each -> node.rank(incident, each),
+                (one, other) -> Long.compareUnsigned(other, one));
+    long wait = 0;
+    for (Author sender : alertIndex.senders()) {
+      if (!sender.equals(node.self()) && byRank.compare(sender, node.self()) < 0) {
+        Optional<PeerView> view = node.board().viewIfThere(sender, nowWallMillis);
+        wait += view.map(each -> links.byRadio(each) ? TURN_RADIO_MILLIS : TURN_MILLIS).orElse(0L);
+      }
+    }
+    return wait;
+  }
+
+  /** Whether another node that can send alerts is reachable. */
+  boolean hasOthers(SwarmNode node, long nowWallMillis) {
+    return alertIndex.senders().stream()
+        .filter(sender -> !sender.equals(node.self()))
+        .anyMatch(sender -> node.board().viewIfThere(sender, nowWallMillis).isPresent());
+  }
+
+  private static Bytes incident(AlertedMachine machine) {
+    ByteBuffer bytes = ByteBuffer.allocate(Author.BYTES + Long.BYTES);
+    machine.id().bytes().copyTo(bytes.array(), 0);
+    bytes.putLong(Author.BYTES, machine.session());
+    return Bytes.copyOf(bytes.array());
+  }
+}

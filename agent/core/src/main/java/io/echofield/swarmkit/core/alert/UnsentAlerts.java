@@ -1,0 +1,223 @@
+package io.echofield.swarmkit.core.alert;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Ledger;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.TaskFilter;
+import io.echofield.swarmkit.core.ledger.TaskSortKey;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.node.RuleNotification;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.time.HybridTime;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Tracks the rule alerts in the ledger that no node has sent. On the node's thread; each call takes
+ * some milliseconds at most.
+ */
+final class UnsentAlerts {
+  private static final String SENT = "alert sent";
+
+  /** One note stands for a summary, however many alerts of a machine that has. */
+  private static final String SENT_ALL = "alert sent, with all earlier ones";
+
+  /** Tasks that are read from a list, and unsent alerts that are kept; of both the newest. */
+  private static final int TASKS_MAX = 1_000;
+
+  /** With more new entries than this, the lists of tasks show sooner what has changed. */
+  private static final int ENTRIES_MAX = 500;
+
+  /** Tasks that one call reads. */
+  private static final int STEP_TASKS = 200;
+
+  /** A repair is stale after this time, nor a text from so long before this node could send. */
+  private static final long NEWS_MILLIS = 86_400_000;
+
+  /** An entry that arrives this late is part of a backlog. */
+  static final long LATE_MILLIS = 15 * 60_000;
+
+  private static final Comparator<RuleAlert> BY_TIME =
+      Comparator.comparing(RuleAlert::at).thenComparing(RuleAlert::task);
+
+  // fixed
+  private final Set<RuleAlert.Cause> causes;
+
+  // from the ledger
+  private final SortedMap<TaskKey, RuleAlert> unsent = new TreeMap<>();
+
+  /** By {@link #source}: the time up to which summaries have covered its alerts. */
+  private final SortedMap<String, HybridTime> covered = new TreeMap<>();
+
+  private final NavigableSet<TaskKey> unread = new TreeSet<>();
+  private long sendsSinceMillis;
+
+  /** The arrival number of the last entry that was read; -1: the tasks were not read yet. */
+  private long arrival = -1;
+
+  private long rosterVersion;
+  private boolean backlog;
+
+  /** Whether the lists lacked older tasks when they were read. */
+  private boolean partial;
+
+  UnsentAlerts(Set<RuleAlert.Cause> causes) {
+    this.causes = causes;
+  }
+
+  /** Reads what is new. Returns false if more is left than one call may read. */
+  boolean follow(SwarmNode node) {
+    if (unread.isEmpty() && !findChanged(node)) {
+      return false;
+    }
+    for (int i = 0; i < STEP_TASKS && !unread.isEmpty(); i++) {
+      TaskKey key = unread.pollFirst();
+      unsent.remove(key);
+      node.ledger().task(key).filter(TaskView::counts).ifPresent(task -> take(node, task));
+    }
+    return unread.isEmpty() && arrival == node.ledger().arrivals();
+  }
+
+  /** Notes the tasks to read; returns false if the lists of tasks are not ready for that. */
+  private boolean findChanged(SwarmNode node) {
+    Ledger ledger = node.ledger();
+    long newest = ledger.arrivals();
+    // After a failure of the store, there may also be fewer entries than before.
+    if (arrival > newest
+        || rosterVersion != node.roster().version()
+        || (partial && ledger.index().unreadEntries() == 0)) {
+      arrival = -1;
+    }
+    if (arrival < 0 || newest - arrival > ENTRIES_MAX) {
+      if (!ledger.index().recentNext()) {
+        return false;
+      }
+      findInLists(node);
+    } else if (newest > arrival) {
+      for (StoredEntry stored : ledger.reader().arrivals(arrival, ENTRIES_MAX)) {
+        Entry entry = stored.entry();
+        backlog |= node.now().wallMillis() - entry.hlc().wallMillis() > LATE_MILLIS;
+        entry.key().filter(key -> matters(entry) || unsent.containsKey(key)).ifPresent(unread::add);
+      }
+    }
+    arrival = newest;
+    return true;
+  }
+
+  private boolean matters(Entry entry) {
+    if (entry.body() instanceof Body.Note note) {
+      return note.text().equals(SENT_ALL)
+          || (causes.contains(RuleAlert.Cause.REPAIR) && RepairNote.isCure(note));
+    }
+    return entry.body() instanceof Body.Create create
+        && create.action().equals(RuleNotification.ACTION);
+  }
+
+  private void findInLists(SwarmNode node) {
+    backlog = true;
+    partial = (partial && arrival >= 0) || node.ledger().index().unreadEntries() > 0;
+    rosterVersion = node.roster().version();
+    sendsSinceMillis = sendsSinceMillis(node);
+    unread.addAll(unsent.keySet());
+    List<TaskFilter> lists = new ArrayList<>();
+    lists.add(TaskFilter.of(RuleNotification.ACTION));
+    if (causes.contains(RuleAlert.Cause.REPAIR)) {
+      lists.add(TaskFilter.ALL.with(TaskStatus.DONE));
+    }
+    for (TaskFilter list : lists) {
+      node.ledger().index().page(list, Optional.empty(), TASKS_MAX).stream()
+          .map(TaskSortKey::task)
+          .filter(key -> node.ledger().index().changedAt(key) > arrival)
+          .forEach(unread::add);
+    }
+  }
+
+  /** Returns when this node declared that it sends alerts; now, if it is about to. */
+  private static long sendsSinceMillis(SwarmNode node) {
+    TaskFilter own = TaskFilter.of(AlertTasks.NOTICES).on(node.self());
+    return node.ledger().index().records(own, Optional.empty(), 1).stream()
+        .flatMap(place -> node.ledger().task(place.task()).stream())
+        .filter(task -> AlertTasks.notices(task).orElse(false))
+        .mapToLong(task -> task.create().hlc().wallMillis())
+        .findFirst()
+        .orElse(node.now().wallMillis());
+  }
+
+  private void take(SwarmNode node, TaskView task) {
+    Optional<RuleAlert> found =
+        RuleAlert.of(task)
+            .filter(alert -> causes.contains(alert.cause()) && trusts(node, alert.machine()));
+    if (found.isEmpty()) {
+      return;
+    }
+    RuleAlert alert = found.get();
+    List<String> notes =
+        task.remarks().stream()
+            .filter(remark -> trusts(node, remark.author()))
+            .map(remark -> remark.body() instanceof Body.Note note ? note.text() : "")
+            .toList();
+    if (notes.contains(SENT_ALL)) {
+      covered.merge(source(alert), alert.at(), (one, two) -> one.compareTo(two) > 0 ? one : two);
+    } else if (!notes.contains(SENT)) {
+      unsent.put(alert.task(), alert);
+    }
+  }
+
+  /** In an open swarm, anybody could write an alert, or claim to have sent one. */
+  private static boolean trusts(SwarmNode node, Author author) {
+    return !node.roster().open() || author.equals(node.self());
+  }
+
+  private static String source(RuleAlert alert) {
+    return alert.machine() + " " + alert.cause();
+  }
+
+  /** Returns the unsent alerts, the oldest first. */
+  List<RuleAlert> all(long nowWallMillis) {
+    unsent.values().removeIf(alert -> isCovered(alert) || !isNews(alert, nowWallMillis));
+    List<RuleAlert> all = unsent.values().stream().sorted(BY_TIME).toList();
+    int surplus = Math.max(0, all.size() - TASKS_MAX);
+    all.subList(0, surplus).forEach(alert -> unsent.remove(alert.task()));
+    return all.subList(surplus, all.size());
+  }
+
+  private boolean isCovered(RuleAlert alert) {
+    HybridTime until = covered.get(source(alert));
+    return until != null && alert.at().compareTo(until) <= 0;
+  }
+
+  private boolean isNews(RuleAlert alert, long nowWallMillis) {
+    long since = alert.cause() == RuleAlert.Cause.REPAIR ? nowWallMillis : sendsSinceMillis;
+    return since - alert.at().wallMillis() < NEWS_MILLIS;
+  }
+
+  /** Returns whether entries of a backlog have arrived since the last call. */
+  boolean takeBacklog() {
+    boolean any = backlog;
+    backlog = false;
+    return any;
+  }
+
+  /** Returns the notes which record that one message had these alerts. */
+  static List<Command.AddNote> records(List<RuleAlert> sent) {
+    SortedMap<String, Command.AddNote> notes = new TreeMap<>();
+    for (RuleAlert alert : sent.stream().sorted(BY_TIME).toList()) {
+      String text = notes.containsKey(source(alert)) ? SENT_ALL : SENT;
+      notes.put(source(alert), new Command.AddNote(alert.task(), text));
+    }
+    return List.copyOf(notes.values());
+  }
+}

@@ -1,0 +1,95 @@
+package io.echofield.swarmkit.core.alert;
+
+import io.echofield.swarmkit.core.node.event.Now;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Measures for how long this node could observe the others. While it was frozen, suspended or
+ * waiting for its own broker, their silence means nothing. All times are monotonic.
+ */
+final class WatchedTime {
+  /** The usual time between two polls. */
+  private static final long LOOK_MILLIS = 5_000;
+
+  /** A longer time between two polls, or a step of the wall clock, is a stall. */
+  private static final long STALL_MILLIS = 12_000;
+
+  /** Stalls that follow each other delay an alert no longer than this. */
+  private static final long HOLD_MILLIS_MAX = 300_000;
+
+  /** A broker that needs longer is broken, and the machines that it cuts off are reported. */
+  private static final long BROKER_MILLIS_MAX = 600_000;
+
+  private static final int STALLS_MAX = 100;
+
+  /** After a stall, links need this long: the settling time, and a quarter of it to reconnect. */
+  private final long recoveryMillisMax;
+
+  /** The end of each stall, by its beginning. */
+  private final NavigableMap<Long, Long> stalls = new TreeMap<>();
+
+  private Optional<Now> last = Optional.empty();
+  private long startedMono;
+  private long nowMono;
+  private long stepMillis;
+  private long brokerMillis;
+  private long recoveryMillis;
+  private long heldMillis;
+
+  WatchedTime(long settleMillis) {
+    this.recoveryMillisMax = settleMillis + settleMillis / 4;
+  }
+
+  /** Call before each poll. */
+  void look(Now now, boolean waitsForBroker) {
+    Now before = last.orElse(now);
+    startedMono = last.isEmpty() ? now.monoMillis() : startedMono;
+    last = Optional.of(now);
+    nowMono = now.monoMillis();
+    long gap = nowMono - before.monoMillis();
+    boolean froze = gap > STALL_MILLIS;
+    // The node notices within a minute that the clock was set; until then its times are wrong.
+    boolean stepped = Math.abs(now.wallMillis() - before.wallMillis() - gap) > STALL_MILLIS;
+    brokerMillis = waitsForBroker ? brokerMillis + gap : 0;
+    boolean deaf = waitsForBroker && brokerMillis <= BROKER_MILLIS_MAX;
+    stepMillis = froze ? LOOK_MILLIS : gap;
+    if (deaf || froze) {
+      stall(before.monoMillis() + (deaf ? 0 : LOOK_MILLIS));
+    }
+    recoveryMillis =
+        deaf || froze || stepped ? recoveryMillisMax : Math.max(0, recoveryMillis - gap);
+    heldMillis = recoveryMillis == 0 || deaf ? 0 : heldMillis + stepMillis;
+  }
+
+  private void stall(long fromMono) {
+    Map.Entry<Long, Long> newest = stalls.lastEntry();
+    stalls.put(
+        newest != null && newest.getValue() == fromMono ? newest.getKey() : fromMono, nowMono);
+    if (stalls.size() > STALLS_MAX) {
+      stalls.pollFirstEntry();
+    }
+  }
+
+  /** Returns how much of the time since the last poll was observed. */
+  long stepMillis() {
+    return stepMillis;
+  }
+
+  /** Returns how much of the last {@code millis} was observed. */
+  long within(long millis) {
+    long from = Math.max(startedMono, nowMono - millis);
+    long stalled = 0;
+    for (Map.Entry<Long, Long> stall : stalls.entrySet()) {
+      stalled += Math.max(0, stall.getValue() - Math.max(from, stall.getKey()));
+    }
+    return nowMono - from - stalled;
+  }
+
+  /** Whether what this node knows of the others may be outdated by a stall. */
+  boolean isRecovering() {
+    return recoveryMillis > 0 && heldMillis <= HOLD_MILLIS_MAX;
+  }
+}

@@ -1,0 +1,343 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.problem.ReadingReasons;
+import io.echofield.swarmkit.core.alert.AlertedMachine;
+import io.echofield.swarmkit.core.alert.DueAlert;
+import io.echofield.swarmkit.core.alert.Incident;
+import io.echofield.swarmkit.core.alert.Kind;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.health.ReadingText;
+import io.echofield.swarmkit.core.health.Resource;
+import io.echofield.swarmkit.core.id.OwnLinks;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.node.StalledTask;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.NoticeText;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** Formats alerts about machines: the main fact first, and the incident's number last. */
+final class IncidentTexts {
+  private static final int NAMED_MAX = 4;
+
+  /** Leaves room for the text around the names. */
+  private static final int SUMMARY_CHARACTERS_MAX = 120;
+
+  /** From this number of incidents a day on, the alert says that the machine is flapping. */
+  private static final int OFTEN = 4;
+
+  /** Leaves room for the incident's number, so that a command at the end is never cut. */
+  private static final int TEXT_CHARACTERS_MAX = Notice.TEXT_CHARACTERS_MAX - 6;
+
+  private final NoticeTimes times;
+
+  IncidentTexts(NoticeTimes times) {
+    this.times = times;
+  }
+
+  /** Returns the text, without the incident's number. */
+  String of(DueAlert alert, Instant now) {
+    return switch (alert.stage()) {
+      case BEGUN -> alert.untilMillis() > 0 ? over(alert, now) : begun(alert, now);
+      case LASTS -> lasts(alert, now);
+      case BACK -> back(alert);
+    };
+  }
+
+  private String begun(DueAlert alert, Instant now) {
+    String names = names(alert.machines());
+    boolean one = alert.machines().size() == 1;
+    String since = since(alert, now);
+    String text =
+        switch (alert.kind()) {
+          case SILENT -> {
+            boolean never = alert.machines().stream().allMatch(AlertedMachine::isUnknown);
+            String silent =
+                names
+                    + (one ? " has" : " have")
+                    + (never ? " never been reachable, expected since " : " been silent since ")
+                    + since;
+            String where =
+                !alert.subject().isEmpty()
+                    ? "The link " + alert.subject() + " is down: " + silent
+                    : silent
+                        + (alert.over().isEmpty() || OwnLinks.has(alert.over())
+                            ? ""
+                            : ", last heard over " + alert.over());
+            yield where + (one ? battery(alert.machines().get(0), "; its battery was at ") : "");
+          }
+          case OFF ->
+              names
+                  + " switched itself off at "
+                  + since
+                  + battery(alert.machines().get(0), ", battery ");
+          case SHUTDOWN ->
+              names
+                  + " shut down at "
+                  + since
+                  + (one ? " and has not come back" : " and have not come back")
+                  + (one ? battery(alert.machines().get(0), "; its battery was at ") : "");
+          case LATE ->
+              names + " should be back since " + since + ", and nothing has been heard of it";
+          case CRITICAL ->
+              critical(alert)
+                  + (alert.machines().get(0).flaps() ? ", on and off since " : ", since ")
+                  + since;
+          case STUCK ->
+              names
+                  + ": "
+                  + alert
+                      .machines()
+                      .get(0)
+                      .stalled()
+                      .map(IncidentTexts::wish)
+                      .orElse("a task needs you");
+        };
+    String often =
+        alert.times() >= OFTEN && alert.kind() != Kind.STUCK
+            ? "; this happened " + alert.times() + " times within a day"
+            : "";
+    String others = alert.others().isEmpty() ? "" : "; back: " + names(alert.others());
+    String wish =
+        alert.kind() == Kind.CRITICAL
+            ? alert
+                .machines()
+                .get(0)
+                .stalled()
+                .map(IncidentTexts::wish)
+                .or(() -> advice(alert))
+                .map("; "::concat)
+                .orElse("")
+            : "";
+    return NoticeText.fit(text + often + others + wish, TEXT_CHARACTERS_MAX);
+  }
+
+  /** Returns what to do about lost files or a ledger that outgrows heap or disk. */
+  private static Optional<String> advice(DueAlert alert) {
+    AlertedMachine first = alert.machines().get(0);
+    return faults(first, Incident.readings(alert.subject())).stream()
+        .limit(1)
+        .filter(
+            reading -> Resource.of(reading.name()).isPresent() || ReadingReasons.isLoss(reading))
+        .map(reading -> MessageCatalog.of(ReadingReasons.of(first.name(), reading), "next"))
+        .map(next -> Character.toLowerCase(next.charAt(0)) + next.substring(1))
+        .map(next -> next.replaceFirst("\\.$", ""))
+        .findFirst();
+  }
+
+  /** Returns what a machine waits for, and what to type. */
+  private static String wish(StalledTask stalled) {
+    String task = stalled.task().toString().substring(0, 8);
+    return switch (stalled.kind()) {
+      case APPROVAL ->
+          stalled.action() + " waits for your approval: echofield task approve " + task;
+      case BLOCKING ->
+          stalled.action()
+              + " is still running and holds up "
+              + stalled.reason()
+              + ": echofield task cancel "
+              + stalled.group().map(TaskKey::brief).orElse(task);
+      case REPAIR ->
+          "the repair of "
+              + stalled
+                  .repair()
+                  .map(RepairNote::reading)
+                  .map(ReadingText::subject)
+                  .orElse(stalled.action())
+              + " does not help: echofield why task "
+              + task;
+      case FAILED ->
+          "the task "
+              + stalled.action()
+              + " has failed"
+              + (stalled.reason().isEmpty() ? "" : ", " + RepairNote.plain(stalled.reason()))
+              + stalled
+                  .group()
+                  .map(head -> ": echofield task show " + head.brief())
+                  .orElse(": echofield why task " + task);
+    };
+  }
+
+  private static String critical(DueAlert alert) {
+    List<AlertedMachine> machines = alert.machines();
+    AlertedMachine first = machines.get(0);
+    List<Reading> faults = faults(first, Incident.readings(alert.subject()));
+    String what =
+        faults.isEmpty()
+            ? first.name() + " is unwell" + checks(alert)
+            : MessageCatalog.of(ReadingReasons.of(first.name(), faults.get(0)))
+                .replaceFirst("\\.$", "");
+    return what
+        + (faults.size() <= 1
+            ? ""
+            : "; also critical: " + checks(faults.stream().skip(1).map(Reading::name).toList()))
+        + (machines.size() == 1
+            ? ""
+            : "; the same on " + names(machines.subList(1, machines.size())));
+  }
+
+  /** Returns the critical readings of an incident; of a missing machine, from its last report. */
+  private static List<Reading> faults(AlertedMachine machine, List<String> names) {
+    return !machine.faults().isEmpty()
+        ? machine.faults()
+        : machine.report().stream()
+            .flatMap(report -> report.readings().stream())
+            .filter(reading -> reading.state() == HealthState.CRITICAL)
+            .filter(reading -> names.isEmpty() || names.contains(reading.name()))
+            .toList();
+  }
+
+  /** Returns the checks of an incident in brackets; empty if it names none. */
+  private static String checks(DueAlert alert) {
+    return alert.kind() != Kind.CRITICAL || alert.subject().isEmpty()
+        ? ""
+        : " (" + checks(Incident.readings(alert.subject())) + ")";
+  }
+
+  private static String checks(List<String> readings) {
+    return Texts.joined(readings.stream().map(ReadingText::subject).distinct().toList());
+  }
+
+  private String over(DueAlert alert, Instant now) {
+    String names = names(alert.machines());
+    boolean one = alert.machines().size() == 1;
+    String span = Spans.about(alert.untilMillis() - alert.sinceMillis());
+    String until = times.of(Instant.ofEpochMilli(alert.untilMillis()), now);
+    return names
+        + (one ? " was " : " were ")
+        + switch (alert.kind()) {
+          case CRITICAL, STUCK -> "in trouble" + checks(alert);
+          case OFF, SHUTDOWN -> "down";
+          case LATE -> "overdue";
+          case SILENT -> "silent";
+        }
+        + " from "
+        + since(alert, now)
+        + " to "
+        + until
+        + " ("
+        + span
+        + ")";
+  }
+
+  private String lasts(DueAlert alert, Instant now) {
+    String names = names(alert.machines());
+    boolean one = alert.machines().size() == 1;
+    String what =
+        switch (alert.kind()) {
+          case SILENT -> "silent";
+          case OFF -> "off";
+          case SHUTDOWN -> "down";
+          case LATE -> "missing";
+          case CRITICAL -> "in trouble" + checks(alert);
+          case STUCK -> "waiting for you";
+        };
+    return names + (one ? " is" : " are") + " still " + what + ", since " + since(alert, now);
+  }
+
+  private static String back(DueAlert alert) {
+    String names = names(alert.machines());
+    boolean one = alert.machines().size() == 1;
+    String span = Spans.about(alert.untilMillis() - alert.sinceMillis());
+    String are = one ? " is" : " are";
+    String still = alert.kind() == Kind.CRITICAL ? "; still in trouble: " : "; still missing: ";
+    String others = alert.others().isEmpty() ? "" : still + names(alert.others());
+    if (alert.machines().stream().allMatch(AlertedMachine::hasLeft)) {
+      return names + (one ? " was" : " were") + " shut down properly after " + span + others;
+    } else if (alert.kind() == Kind.LATE) {
+      return names + are + " back, " + span + " later than expected" + others;
+    } else if (alert.kind() != Kind.CRITICAL) {
+      return names + are + " back after " + span + others;
+    }
+    List<String> critical =
+        alert.machines().stream()
+            .flatMap(machine -> machine.report().stream())
+            .flatMap(report -> report.critical().stream())
+            .toList();
+    return critical.isEmpty() || alert.subject().isEmpty()
+        ? names + are + " well again after " + span + checks(alert) + others
+        : names + ": " + partly(Incident.readings(alert.subject()), span, critical) + others;
+  }
+
+  /** Says that some readings are well again and others not; two may be about the same thing. */
+  private static String partly(List<String> ended, String span, List<String> critical) {
+    List<String> subjects = ended.stream().map(ReadingText::subject).distinct().toList();
+    List<String> rest =
+        critical.stream().filter(name -> !subjects.contains(ReadingText.subject(name))).toList();
+    if (rest.size() == critical.size()) {
+      return checks(ended) + " recovered after " + span + "; still critical: " + checks(critical);
+    }
+    return checks(ended)
+        + " improved after "
+        + span
+        + (subjects.size() > 1
+            ? "; still critical: " + checks(critical)
+            : ", but is still critical"
+                + (rest.isEmpty() ? "" : "; also critical: " + checks(rest)));
+  }
+
+  /** Returns one summary of many alerts, with missing machines first. */
+  String summary(List<DueAlert> alerts, Instant now) {
+    long since = alerts.stream().mapToLong(DueAlert::sinceMillis).min().orElseThrow();
+    List<String> missing = names(alerts, false);
+    List<String> back = names(alerts, true);
+    back.removeAll(missing);
+    String begin = alerts.size() + " incidents since " + times.of(Instant.ofEpochMilli(since), now);
+    int room = SUMMARY_CHARACTERS_MAX - begin.length();
+    String first = missing.isEmpty() ? "" : ". Missing or in trouble: " + fitting(missing, room);
+    String second =
+        back.isEmpty() ? "" : ". Back: " + fitting(back, Math.max(0, room - first.length()));
+    return begin + first + second;
+  }
+
+  private static List<String> names(List<DueAlert> alerts, boolean over) {
+    return alerts.stream()
+        .filter(each -> over == (each.untilMillis() > 0))
+        .flatMap(each -> each.machines().stream())
+        .map(AlertedMachine::name)
+        .distinct()
+        .sorted()
+        .collect(Collectors.toCollection(ArrayList::new));
+  }
+
+  /** Returns as many names as fit, and the number of others. */
+  private static String fitting(List<String> names, int characters) {
+    StringBuilder text = new StringBuilder(names.get(0));
+    for (int i = 1; i < names.size(); i++) {
+      if (text.length() + names.get(i).length() > characters) {
+        return text + " and " + (names.size() - i) + " others";
+      }
+      text.append(", ").append(names.get(i));
+    }
+    return text.toString();
+  }
+
+  private String since(DueAlert alert, Instant now) {
+    return times.of(Instant.ofEpochMilli(alert.sinceMillis()), now);
+  }
+
+  private static String battery(AlertedMachine machine, String words) {
+    return machine
+        .report()
+        .flatMap(report -> report.reading("battery_pct"))
+        .map(reading -> words + Math.round(reading.milli() / 1_000.0) + " %")
+        .orElse("");
+  }
+
+  private static String names(List<AlertedMachine> machines) {
+    List<String> names = machines.stream().map(AlertedMachine::name).sorted().toList();
+    if (names.size() <= NAMED_MAX) {
+      return Texts.joined(names);
+    }
+    List<String> first = names.subList(0, NAMED_MAX - 1);
+    return String.join(", ", first) + " and " + (names.size() - first.size()) + " others";
+  }
+}

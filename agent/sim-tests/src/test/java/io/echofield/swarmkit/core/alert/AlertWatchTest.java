@@ -1,0 +1,889 @@
+package io.echofield.swarmkit.core.alert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.core.heal.Hold;
+import io.echofield.swarmkit.core.heal.Rule;
+import io.echofield.swarmkit.core.heal.Term;
+import io.echofield.swarmkit.core.health.Comparison;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.GroupTasks;
+import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.node.StalledTask;
+import io.echofield.swarmkit.core.node.SwarmTasks;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.core.sync.LinkView;
+import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.lab.swarm.SizedSwarms;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualMachine;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Shortened;
+import io.echofield.swarmkit.testing.Shows;
+import io.echofield.swarmkit.testing.Sizes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** One node of a virtual swarm can send messages, and tells what people should know. */
+@Campaign
+class AlertWatchTest {
+  private static final long SLICE_MILLIS = 10_000;
+  private static final long MINUTE = 60_000;
+
+  private VirtualSwarm swarm;
+  private VirtualCell near;
+  private VirtualCell far;
+  private VirtualNode base;
+  private VirtualNode mast;
+  private final List<VirtualNode> distant = new ArrayList<>();
+  private AlertWatch watch;
+  private final List<String> told = new ArrayList<>();
+
+  private final List<DueAlert> alerts = new ArrayList<>();
+
+  /** When the incident of the last message began. */
+  private long sinceMillis;
+
+  private boolean waitsForBroker;
+
+  /** Whether messages can leave. */
+  private boolean open = true;
+
+  @BeforeEach
+  void start() {
+    start(3);
+  }
+
+  private void start(int huts) {
+    distant.clear();
+    swarm = SizedSwarms.closed(33, Sizes.of("beacons-per-minute", 1, SizedSwarms.BEACONS_MAX));
+    near = swarm.cell("near");
+    far = swarm.cell("far");
+    base = swarm.node("base", near, far);
+    mast = swarm.node("mast", near);
+    for (int hut = 1; hut <= huts; hut++) {
+      distant.add(swarm.node("hut-" + hut, far));
+    }
+    swarm.nodes().forEach(node -> node.maxAgeMillis = 15 * MINUTE);
+    swarm.startAll();
+    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
+    run(12);
+    assertThat(told).isEmpty();
+  }
+
+  /** Lets minutes pass and notes what people are told: stage, kind, link, machines, others. */
+  private void run(long minutes) {
+    for (long passed = 0; passed < minutes * MINUTE; passed += SLICE_MILLIS) {
+      swarm.run(SLICE_MILLIS);
+      AlertPlan plan =
+          watch.look(
+              base.core(),
+              link ->
+                  base.core().links().stream()
+                      .filter(view -> view.name().equals(link))
+                      .noneMatch(LinkView::up),
+              waitsForBroker,
+              OptionalLong.of(0),
+              base.clock.now());
+      plan.records().forEach(this::record);
+      for (DueAlert each : open ? plan.alerts() : List.<DueAlert>of()) {
+        sinceMillis = each.sinceMillis();
+        alerts.add(each);
+        told.add(
+            String.join(
+                " ",
+                each.stage().name(),
+                each.kind().name(),
+                each.kind().isAbsence() ? each.subject() : "",
+                names(each.machines()),
+                names(each.others())));
+        record(each.key(), watch.sent(each, "text"));
+      }
+    }
+  }
+
+  private String names(List<AlertedMachine> machines) {
+    List<Author> ids = machines.stream().map(AlertedMachine::id).toList();
+    return swarm.nodes().stream()
+        .filter(node -> ids.contains(node.author()))
+        .map(node -> node.id().text())
+        .sorted()
+        .toList()
+        .toString();
+  }
+
+  private void record(String key, Command command) {
+    Optional<Reply.Result> reply = base.command(command);
+    assertThat(reply).containsInstanceOf(Reply.Accepted.class);
+    watch.recorded(key);
+  }
+
+  @Test
+  @Shows("A-1")
+  void aSilentMachineAndItsReturnAreEachReportedOnce() {
+    mast.crash();
+    run(9);
+    assertThat(told).isEmpty();
+    run(30);
+    assertThat(told).containsExactly("BEGUN SILENT  [mast] []");
+    mast.start();
+    run(5);
+    assertThat(told).hasSize(2).last().isEqualTo("BACK SILENT  [mast] []");
+  }
+
+  @Test
+  void aMemberThatNeverReportedRaisesOneAlarm() {
+    joins("hut-4", 2);
+    run(30);
+    assertThat(told).containsExactly("BEGUN SILENT  [hut-4] []");
+    VirtualNode second = joins("hut-5", 3);
+    run(30);
+    assertThat(told).hasSize(2).last().isEqualTo("BEGUN SILENT  [hut-5] []");
+    second.start();
+    run(5);
+    assertThat(told).hasSize(3).last().isEqualTo("BACK SILENT  [hut-5] []");
+  }
+
+  @Test
+  void aStartingNodeSendsOneMessageForAllMembersThatNeverReported() {
+    joins("hut-4", 2);
+    run(5);
+    joins("hut-5", 3);
+    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
+    run(30);
+    assertThat(told).containsExactly("BEGUN SILENT  [hut-4, hut-5] []");
+  }
+
+  /** Makes a new node a member, without starting it. */
+  private VirtualNode joins(String name, int rosterVersion) {
+    VirtualNode node = swarm.node(name, far);
+    Body.RosterItem.Member member =
+        new Body.RosterItem.Member(
+            node.id(), node.keys().publicKey(), List.of(Capability.R0), List.of(), 0);
+    HybridTime now = HybridTime.ofWall(base.wallMillis());
+    base.importEntries(List.of(swarm.parts().rosterItem(rosterVersion, 1, member, now)));
+    return node;
+  }
+
+  @Test
+  void anIncidentThatEndedBeforeItWasReportedIsOneMessage() {
+    open = false;
+    mast.crash();
+    run(15);
+    mast.start();
+    run(5);
+    open = true;
+    run(10);
+    assertThat(told).containsExactly("BEGUN SILENT  [mast] []");
+  }
+
+  @Test
+  void aNoteThatArrivesBeforeItsPredecessorHasNoEffect() {
+    mast.crash();
+    run(15);
+    VirtualNode hut = distant.get(0);
+    List<Author> left = List.of(hut.author());
+    TaskKey incident = watch.alertIndex().incidents().iterator().next().task();
+    record("", AlertTasks.back(incident, left, left, ""));
+    hut.crash();
+    run(15);
+    assertThat(told).containsExactly("BEGUN SILENT  [mast] []", "BEGUN SILENT  [hut-1] []");
+  }
+
+  @Test
+  void aMachineThatWasStoppedAsPlannedRaisesNoAlarm() {
+    mast.goodbye();
+    swarm.run(1_000);
+    mast.leave();
+    run(60);
+    assertThat(told).isEmpty();
+  }
+
+  private void terminate(List<VirtualNode> nodes) {
+    nodes.forEach(VirtualNode::terminated);
+    swarm.run(1_000);
+    nodes.forEach(VirtualNode::leave);
+  }
+
+  @Test
+  @Shows("A-5")
+  void machinesThatShutDownUnaskedAndStayAwayAreOneAlert() {
+    long down = base.wallMillis();
+    terminate(distant);
+    run(9);
+    assertThat(told).isEmpty();
+    run(3);
+    assertThat(told).containsExactly("BEGUN SHUTDOWN  [hut-1, hut-2, hut-3] []");
+    assertThat(sinceMillis).isBetween(down, down + 1_000);
+
+    distant.forEach(VirtualNode::start);
+    run(5);
+    assertThat(told).hasSize(2).last().isEqualTo("BACK SHUTDOWN  [hut-1, hut-2, hut-3] []");
+  }
+
+  @Test
+  void aRestartRaisesNoAlertAndEndsNoIncident() {
+    reads("pump_up");
+    run(15);
+    terminate(List.of(mast));
+    run(3);
+    mast.start();
+    run(30);
+
+    assertThat(told).containsExactly("BEGUN CRITICAL  [mast] []");
+  }
+
+  @Test
+  void aStartThatFailsAfterAPlannedStopIsReported() {
+    mast.leave();
+    run(5);
+    mast.start();
+    swarm.run(500);
+    terminate(List.of(mast));
+    run(15);
+
+    assertThat(told).containsExactly("BEGUN SHUTDOWN  [mast] []");
+  }
+
+  @Test
+  void aDeclaredShutdownRaisesNoAlert() {
+    long until = base.wallMillis() + 600 * MINUTE;
+    record("", AlertTasks.presence(mast.author(), Announcement.State.AWAY, until, 0));
+    distant
+        .get(0)
+        .command(AlertTasks.presence(distant.get(0).author(), Announcement.State.SOMETIMES, 0, 0));
+    distant.get(1).machine = () -> Findings.of(List.of(new Reading("pause", 0, HealthState.OK)));
+    run(2);
+    terminate(List.of(mast));
+    terminate(distant);
+    run(1);
+    record(
+        "",
+        AlertTasks.known(
+            distant.get(2).author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
+    run(60);
+
+    assertThat(told).isEmpty();
+  }
+
+  @Test
+  void aSenderThatExpectsShutdownsReportsNone() {
+    watch =
+        new AlertWatch(
+            new IncidentSettings(10 * MINUTE, true, IncidentSettings.SETTLE_MILLIS), List.of());
+    terminate(List.of(mast));
+    run(60);
+
+    assertThat(told).isEmpty();
+  }
+
+  /** Makes these readings of the mast critical, and no others. */
+  private void reads(String... critical) {
+    List<Reading> readings =
+        Stream.of(critical).map(name -> new Reading(name, 0, HealthState.CRITICAL)).toList();
+    mast.machine = () -> Findings.of(readings);
+  }
+
+  private List<String> subjects() {
+    return alerts.stream().map(each -> each.stage() + " " + each.subject()).toList();
+  }
+
+  @Test
+  void eachFaultOfAMachineHasItsOwnAlertAndItsOwnDuration() {
+    reads("camera_up");
+    run(20);
+    reads("camera_up", "pump_up");
+    run(20);
+    reads("pump_up");
+    run(20);
+    reads();
+    run(20);
+
+    assertThat(subjects())
+        .containsExactly("BEGUN camera_up", "BEGUN pump_up", "BACK camera_up", "BACK pump_up");
+    assertThat(alerts.subList(2, 4))
+        .allSatisfy(
+            each ->
+                assertThat(each.untilMillis() - each.sinceMillis())
+                    .isBetween(39 * MINUTE, 41 * MINUTE));
+  }
+
+  @Test
+  void faultsThatBeginTogetherAreOneAlert() {
+    reads("camera_up");
+    run(1);
+    reads("camera_up", "pump_up");
+    run(60);
+
+    assertThat(subjects()).containsExactly("BEGUN camera_up pump_up");
+  }
+
+  @Test
+  void aReadingThatSharedAnAlertIsNewsWhenItFailsAgain() {
+    reads("camera_up", "pump_up");
+    run(15);
+    reads("camera_up");
+    run(15);
+    reads("camera_up", "pump_up");
+    run(60);
+
+    assertThat(subjects()).containsExactly("BEGUN camera_up pump_up", "BEGUN pump_up");
+  }
+
+  @Test
+  void aMachineThatWentDownWithTheSenderIsReportedAfterTheSendersStart() {
+    base.crash();
+    terminate(List.of(mast));
+    distant.get(0).crash();
+    swarm.run(15_000);
+    base.start();
+    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
+    run(11);
+
+    assertThat(told)
+        .containsExactlyInAnyOrder("BEGUN SHUTDOWN  [mast] []", "BEGUN SILENT  [hut-1] []");
+  }
+
+  @Test
+  void aFaultThatPausesNowAndThenIsOneAlert() {
+    for (int i = 0; i < 30; i++) {
+      reads("pump_up");
+      run(2);
+      reads();
+      run(2);
+    }
+    assertThat(subjects()).containsExactly("BEGUN pump_up");
+    assertThat(alerts.get(0).machines().get(0).flaps()).isTrue();
+
+    run(10);
+    assertThat(subjects()).containsExactly("BEGUN pump_up", "BACK pump_up");
+  }
+
+  @Test
+  void rarePeaksRaiseNoAlert() {
+    for (int i = 0; i < 30; i++) {
+      reads("load_pct");
+      run(1);
+      reads();
+      run(8);
+    }
+
+    assertThat(told).isEmpty();
+  }
+
+  @Test
+  void aFaultThatKeepsReturningGetsItsLastAllClear() {
+    for (int i = 0; i < OpenIncidents.OFTEN; i++) {
+      reads("pump_up");
+      run(15);
+      reads();
+      run(15);
+    }
+    run(60);
+
+    assertThat(subjects()).hasSize(2 * OpenIncidents.OFTEN).last().isEqualTo("BACK pump_up");
+  }
+
+  @Test
+  void anIncidentOfAReleasedSenderCoversOnlyTheFaultsOfItsTime() {
+    reads("camera_up");
+    run(5);
+    List<Author> machines = List.of(mast.author());
+    record(
+        "",
+        AlertTasks.incident("abcd", Kind.CRITICAL, "", "", base.wallMillis(), machines, false, ""));
+    run(5);
+    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
+    run(30);
+    assertThat(told).isEmpty();
+
+    reads("camera_up", "pump_up");
+    run(30);
+    assertThat(subjects()).containsExactly("BEGUN pump_up");
+  }
+
+  private void asksBefore(String action, String reading) {
+    mast.rules =
+        List.of(
+            new Rule(
+                "rule", List.of(Term.down(reading, Hold.USUAL)), List.of(new ActionName(action))));
+    mast.asks = true;
+    mast.restart();
+  }
+
+  @Test
+  void anAlertOffersOnlyTheRepairOfItsOwnFault() {
+    asksBefore("noop", "camera");
+    reads("camera_up");
+    run(20);
+    reads("camera_up", "pump_up");
+    run(20);
+
+    assertThat(subjects()).containsExactly("BEGUN camera_up", "BEGUN pump_up");
+    assertThat(alerts)
+        .extracting(each -> each.machines().get(0).stalled().map(StalledTask::action))
+        .containsExactly(Optional.of("noop"), Optional.empty());
+  }
+
+  private TaskKey group() {
+    return SwarmTasks.accepted(base, new Command.RecordTask(InternalTasks.GROUP, new TreeMap<>()))
+        .key();
+  }
+
+  private TaskKey fails(TaskKey group, VirtualNode machine) {
+    return SwarmTasks.accepted(
+            base,
+            new Command.AddTask(
+                new ActionName("broken"),
+                Optional.of(machine.author()),
+                List.of(),
+                Optional.empty(),
+                Spec.of(Map.of()),
+                false,
+                false,
+                Optional.of(GroupTasks.salt(group, 0))))
+        .key();
+  }
+
+  @Test
+  void aFailedGroupIsOneAlertAlsoIfItsMachinesFailAtDifferentTimes() {
+    TaskKey group = group();
+    List<TaskKey> tasks = new ArrayList<>(List.of(fails(group, mast)));
+    run(3);
+    tasks.add(fails(group, distant.get(0)));
+    run(10);
+    tasks.add(fails(group, distant.get(1)));
+    run(10);
+    assertThat(told).containsExactly("BEGUN STUCK  [hut-1, mast] []");
+
+    tasks.forEach(task -> record("", new Command.CancelTask(task, "")));
+    run(5);
+    TaskKey later = fails(group, distant.get(2));
+    run(10);
+    assertThat(alerts).hasSize(2);
+    assertThat(alerts.get(1).machines().get(0).stalled().map(StalledTask::task)).contains(later);
+  }
+
+  @Test
+  void theAlertOfAStoppedRollStandsForItsFailedTasksIfItIsSent() {
+    watch.sendsStops(true);
+    TaskKey group = group();
+    TaskKey unused = fails(group, mast);
+    record("", new Command.AddNote(group, "stopped 1: it failed on mast"));
+    run(10);
+    assertThat(told).isEmpty();
+
+    watch.sendsStops(false);
+    run(5);
+    assertThat(told).containsExactly("BEGUN STUCK  [mast] []");
+  }
+
+  @Test
+  void aLargeFailedGroupHidesNoEarlierFailure() {
+    base.add(mast, "broken");
+    run(1);
+    TaskKey group = group();
+    List<TaskKey> tasks = Stream.generate(() -> fails(group, mast)).limit(60).toList();
+    run(10);
+    assertThat(StalledTask.all(base.core(), 0)).hasSize(tasks.size() + 1);
+    assertThat(told).hasSize(2);
+  }
+
+  @Test
+  void eachFailedTaskOfAMachineInTroubleHasItsOwnAlert() {
+    reads("pump_up");
+    base.add(mast, "broken");
+    base.add(mast, "broken");
+    run(60);
+
+    assertThat(told)
+        .containsExactly(
+            "BEGUN STUCK  [mast] []", "BEGUN STUCK  [mast] []", "BEGUN CRITICAL  [mast] []");
+    assertThat(alerts.get(2).machines().get(0).stalled()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSenderThatStoodStillReportsOnlyWhatIsStillMissing(boolean monoRuns) {
+    mast.crash();
+    distant.get(0).crash();
+    run(9);
+    base.suspend();
+    mast.start();
+    swarm.run(120 * MINUTE);
+    if (monoRuns) {
+      base.thaw();
+    } else {
+      base.resume();
+    }
+    run(15);
+
+    assertThat(told).containsExactly("BEGUN SILENT  [hut-1] []");
+  }
+
+  @Test
+  void waitingForItsOwnBrokerIsNoSilenceOfTheOthersUnlessThatLasts() {
+    waitsForBroker = true;
+    far.vanish();
+    run(12);
+    far.appear();
+    waitsForBroker = false;
+    run(15);
+    assertThat(told).isEmpty();
+
+    waitsForBroker = true;
+    far.vanish();
+    run(25);
+    assertThat(told).containsExactly("BEGUN SILENT far [hut-1, hut-2, hut-3] []");
+  }
+
+  @Test
+  void anAnnouncementIsNotLostBehindManyNewerOnes() {
+    record("", AlertTasks.presence(mast.author(), Announcement.State.SOMETIMES, 0, 0));
+    swarm.run(1_000);
+    swarm.nodes().stream().filter(node -> !node.equals(base)).forEach(VirtualNode::crash);
+    for (int i = 0; i < 2_100; i++) {
+      record("", AlertTasks.presence(base.author(), Announcement.State.STAYS, 0, 1));
+    }
+
+    AlertIndex alertIndex = new AlertIndex();
+    while (!alertIndex.follow(base.core())) {
+      assertThat(alertIndex.senders()).as("a part of the book").isEmpty();
+    }
+
+    assertThat(alertIndex.comesAndGoes(mast.author())).isTrue();
+  }
+
+  @Test
+  void aBrokenLinkIsOneMessageThatNamesIt() {
+    far.vanish();
+    run(20);
+    assertThat(told).containsExactly("BEGUN SILENT far [hut-1, hut-2, hut-3] []");
+    far.appear();
+    run(5);
+    assertThat(told).hasSize(2).last().isEqualTo("BACK SILENT far [hut-1, hut-2, hut-3] []");
+  }
+
+  @Test
+  void machinesThatFallSilentTogetherAreOneMessage() {
+    distant.forEach(VirtualNode::crash);
+    run(20);
+    assertThat(told).containsExactly("BEGUN SILENT  [hut-1, hut-2, hut-3] []");
+    distant.get(0).start();
+    run(20);
+    assertThat(told).hasSize(2).last().isEqualTo("BACK SILENT  [hut-1] [hut-2, hut-3]");
+  }
+
+  @Test
+  @Shortened
+  void aLastingAlarmIsRepeatedOnceADay() {
+    start(Sizes.shortened(1, 3));
+    mast.crash();
+    run(26 * 60);
+    assertThat(told).containsExactly("BEGUN SILENT  [mast] []", "LASTS SILENT  [mast] []");
+  }
+
+  @Test
+  @Shortened
+  void aKnownProblemIsNotRepeatedUntilItsAckExpiresButItsEndIsReported() {
+    start(Sizes.shortened(1, 3));
+    mast.crash();
+    run(15);
+    long until = base.clock.now().wallMillis() + 30 * 60 * MINUTE;
+    record(
+        "",
+        AlertTasks.known(mast.author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
+    run(29 * 60);
+    assertThat(told).containsExactly("BEGUN SILENT  [mast] []");
+    run(2 * 60);
+    assertThat(told).hasSize(2).last().isEqualTo("LASTS SILENT  [mast] []");
+    record(
+        "",
+        AlertTasks.known(
+            mast.author(), Acknowledgement.MISSING, HealthState.CRITICAL, 2 * until, ""));
+    mast.start();
+    run(5);
+    assertThat(told).hasSize(3).last().isEqualTo("BACK SILENT  [mast] []");
+    mast.crash();
+    run(15);
+    assertThat(told).hasSize(4).last().isEqualTo("BEGUN SILENT  [mast] []");
+  }
+
+  @Test
+  void aKnownReadingIsReportedOnlyIfAnotherOneBecomesCritical() {
+    Reading hot = new Reading("temp_c", 99_000, HealthState.CRITICAL);
+    long until = base.clock.now().wallMillis() + 600 * MINUTE;
+    record("", AlertTasks.known(mast.author(), "temp_c", HealthState.CRITICAL, until, ""));
+    mast.machine = () -> Findings.of(List.of(hot));
+    run(30);
+    assertThat(told).isEmpty();
+    mast.machine = () -> Findings.of(List.of(hot, new Reading("web_up", 0, HealthState.CRITICAL)));
+    run(15);
+    assertThat(told).containsExactly("BEGUN CRITICAL  [mast] []");
+  }
+
+  @Test
+  void aPlainMemberCannotDeclareTheProblemOfAnotherKnown() {
+    long until = base.clock.now().wallMillis() + 600 * MINUTE;
+    mast.crash();
+    run(2);
+    distant
+        .get(0)
+        .command(
+            AlertTasks.known(
+                mast.author(), Acknowledgement.MISSING, HealthState.CRITICAL, until, ""));
+    run(15);
+    assertThat(told).containsExactly("BEGUN SILENT  [mast] []");
+  }
+
+  @Test
+  void aFlappingMachineIsNotReportedEachTime() {
+    for (int i = 0; i < 8; i++) {
+      mast.crash();
+      run(15);
+      mast.start();
+      run(5);
+    }
+    assertThat(told).filteredOn(text -> text.startsWith("BEGUN")).hasSize(OpenIncidents.OFTEN);
+    run(70);
+    assertThat(told).hasSize(2 * OpenIncidents.OFTEN).last().isEqualTo("BACK SILENT  [mast] []");
+  }
+
+  @Test
+  void anAnnouncedAbsenceRaisesAnAlarmOnlyWhenOverdue() {
+    long until = base.clock.now().wallMillis() + 60 * MINUTE;
+    record("", AlertTasks.presence(mast.author(), Announcement.State.AWAY, until, 0));
+    mast.crash();
+    run(59);
+    assertThat(told).isEmpty();
+    run(15);
+    assertThat(told).containsExactly("BEGUN LATE  [mast] []");
+  }
+
+  @Test
+  void anAbsenceIsOverWhenTheMachineIsBack() {
+    long until = base.clock.now().wallMillis() + 30 * MINUTE;
+    record("", AlertTasks.presence(mast.author(), Announcement.State.AWAY, until, 0));
+    run(60);
+    mast.goodbye();
+    swarm.run(1_000);
+    mast.leave();
+    run(60);
+    assertThat(told).isEmpty();
+  }
+
+  @Test
+  void aWithdrawnAbsenceRaisesTheAlarmAgain() {
+    mast.crash();
+    run(12);
+    long until = base.clock.now().wallMillis() + 24 * 60 * MINUTE;
+    record("", AlertTasks.presence(mast.author(), Announcement.State.AWAY, until, 0));
+    run(5);
+    record("", AlertTasks.presence(mast.author(), Announcement.State.HERE, 0, 0));
+    run(12);
+    assertThat(told).containsExactly("BEGUN SILENT  [mast] []", "BEGUN SILENT  [mast] []");
+  }
+
+  @Test
+  @Shows("A-3")
+  void onlyOperatorsAndTheMachineItselfAnnounceThatItIsAway() {
+    long until = base.clock.now().wallMillis() + 24 * 60 * MINUTE;
+    VirtualNode stranger = distant.get(0);
+    assertThat(base.core().ledger().operator(stranger.author())).isFalse();
+    stranger.command(AlertTasks.presence(mast.author(), Announcement.State.AWAY, until, 0));
+    run(1);
+    mast.crash();
+    run(15);
+    assertThat(told).containsExactly("BEGUN SILENT  [mast] []");
+  }
+
+  @Test
+  void aMachineThatIsForgottenIsNotReportedAgain() {
+    mast.crash();
+    run(15);
+    base.command(new Command.ForgetPeer(mast.author()));
+    run(60);
+    assertThat(told).containsExactly("BEGUN SILENT  [mast] []");
+    assertThat(watch.alertIndex().isShutDown(mast.author(), 0, false)).isTrue();
+  }
+
+  @Test
+  void aMachineThatRegularlyComesAndGoesRaisesNoAlarm() {
+    mast.command(AlertTasks.presence(mast.author(), Announcement.State.SOMETIMES, 0, 0));
+    run(1);
+    mast.crash();
+    run(60);
+    assertThat(told).isEmpty();
+  }
+
+  @Test
+  void aMachineThatSwitchesItselfOffOrStaysDownAfterARestartIsReported() {
+    long session = mast.core().session();
+    mast.command(AlertTasks.presence(mast.author(), Announcement.State.OFF, 0, session));
+    VirtualNode hut = distant.get(0);
+    hut.command(
+        AlertTasks.presence(hut.author(), Announcement.State.RESTART, 0, hut.core().session()));
+    run(1);
+    List.of(mast, hut).forEach(VirtualNode::goodbye);
+    swarm.run(1_000);
+    List.of(mast, hut).forEach(VirtualNode::leave);
+    run(10);
+    assertThat(told).containsExactly("BEGUN OFF  [mast] []");
+    run(10);
+    assertThat(told).hasSize(2).last().isEqualTo("BEGUN LATE  [hut-1] []");
+  }
+
+  @Test
+  void aLastingCriticalStateIsReported() {
+    Reading hot = new Reading("temp_c", 99_000, HealthState.CRITICAL);
+    mast.machine = () -> Findings.of(List.of(hot));
+    run(9);
+    assertThat(told).isEmpty();
+    run(5);
+    assertThat(told).containsExactly("BEGUN CRITICAL  [mast] []");
+    mast.machine = VirtualMachine.WELL;
+    run(5);
+    assertThat(told).hasSize(2).last().isEqualTo("BACK CRITICAL  [mast] []");
+  }
+
+  @Test
+  void aMachineThatTriesAnotherRepairIsNotHealthyYet() {
+    mast.rules =
+        List.of(
+            new Rule(
+                "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("broken"))));
+    mast.restart();
+    mast.machine = () -> Findings.of(List.of(new Reading("web_up", 0, HealthState.CRITICAL)));
+    run(6 * 60);
+    assertThat(mast.executed).hasSizeGreaterThan(2);
+    assertThat(told).containsExactly("BEGUN CRITICAL  [mast] []");
+  }
+
+  @Test
+  void aNodeThatStartsInACriticalStateSaysSinceWhenItKnows() {
+    base.machine = () -> Findings.of(List.of(new Reading("temp_c", 99_000, HealthState.CRITICAL)));
+    swarm.run(2 * MINUTE);
+    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
+    long started = base.clock.now().wallMillis();
+    run(12);
+    assertThat(told).containsExactly("BEGUN CRITICAL  [base] []");
+    assertThat(sinceMillis).isBetween(started, started + MINUTE);
+  }
+
+  @Test
+  void aRepairThatWaitsForApprovalIsReportedOnce() {
+    Findings low = Findings.of(List.of(new Reading("spool_free_pct", 5_000, HealthState.DEGRADED)));
+    mast.rules =
+        List.of(
+            new Rule(
+                "spool",
+                List.of(new Term("spool_free_pct", Comparison.LESS, 10_000, Hold.USUAL)),
+                List.of(new ActionName("noop"))));
+    mast.asks = true;
+    mast.restart();
+    mast.machine = () -> low;
+    run(30);
+    assertThat(told).containsExactly("BEGUN STUCK  [mast] []");
+    mast.machine = VirtualMachine.WELL;
+    run(30);
+    assertThat(told).hasSize(1);
+  }
+
+  @Test
+  void eachActionThatNeedsApprovalIsReportedSeparately() {
+    mast.rules =
+        List.of(
+            new Rule(
+                "spool",
+                List.of(new Term("spool_free_pct", Comparison.LESS, 10_000, Hold.USUAL)),
+                List.of(new ActionName("noop"), new ActionName("restart"))));
+    mast.asks = true;
+    mast.restart();
+    mast.machine =
+        () -> Findings.of(List.of(new Reading("spool_free_pct", 5_000, HealthState.DEGRADED)));
+    run(20);
+    assertThat(told).hasSize(1);
+    TaskKey task = mast.core().healer().episodes().get(0).task().orElseThrow();
+    mast.command(new Command.ApproveTask(task));
+    run(20);
+    assertThat(told).containsExactly("BEGUN STUCK  [mast] []", "BEGUN STUCK  [mast] []");
+  }
+
+  @Test
+  void aMachineThatDiesDuringMaintenanceIsReportedAfterwards() {
+    mast.machine = () -> Findings.of(List.of(new Reading("temp_c", 99_000, HealthState.CRITICAL)));
+    run(15);
+    assertThat(told).containsExactly("BEGUN CRITICAL  [mast] []");
+    mast.machine =
+        () ->
+            Findings.of(
+                List.of(
+                    new Reading("temp_c", 99_000, HealthState.CRITICAL),
+                    new Reading("pause", 20_000, HealthState.OK)));
+    run(2);
+    mast.crash();
+    run(15);
+    assertThat(told).hasSize(1);
+    run(20);
+    assertThat(told).hasSize(2).last().isEqualTo("BEGUN SILENT  [mast] []");
+  }
+
+  @Test
+  void noAlarmIsRaisedDuringMaintenance() {
+    mast.machine = () -> Findings.of(List.of(new Reading("pause", 40_000, HealthState.OK)));
+    run(2);
+    mast.crash();
+    run(35);
+    assertThat(told).isEmpty();
+    run(10);
+    assertThat(told).containsExactly("BEGUN SILENT  [mast] []");
+  }
+
+  @Test
+  @Shows("A-2")
+  void twoNodesThatCanSendTakeTurns() {
+    VirtualNode hut = distant.get(0);
+    hut.command(AlertTasks.notices(true));
+    run(1);
+    LastLinks links = new LastLinks();
+    AlertIndex alertIndex = new AlertIndex();
+    assertThat(alertIndex.follow(base.core())).isTrue();
+    assertThat(alertIndex.senders()).containsExactlyInAnyOrder(base.author(), hut.author());
+    SenderOrder order = new SenderOrder(alertIndex, links);
+    AlertedMachine silent = new AlertedMachine(mast.author(), 1, "mast", Optional.empty());
+    long now = base.clock.now().wallMillis();
+    List<Long> waits =
+        List.of(
+            order.waitMillis(base.core(), silent, Optional.empty(), now),
+            order.waitMillis(hut.core(), silent, Optional.empty(), now));
+    assertThat(waits).containsExactlyInAnyOrder(0L, SenderOrder.TURN_MILLIS);
+    // Whoever reported an incident also ends it.
+    assertThat(order.waitMillis(base.core(), silent, Optional.of(base.author()), now)).isZero();
+    assertThat(order.waitMillis(base.core(), silent, Optional.of(hut.author()), now))
+        .isEqualTo(SenderOrder.TURN_MILLIS);
+    hut.crash();
+    run(3);
+    now = base.clock.now().wallMillis();
+    assertThat(order.waitMillis(base.core(), silent, Optional.of(hut.author()), now)).isZero();
+  }
+}

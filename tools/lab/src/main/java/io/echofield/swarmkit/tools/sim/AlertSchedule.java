@@ -1,0 +1,621 @@
+package io.echofield.swarmkit.tools.sim;
+
+import io.echofield.swarmkit.core.alert.AlertPlan;
+import io.echofield.swarmkit.core.alert.AlertWatch;
+import io.echofield.swarmkit.core.alert.AlertedMachine;
+import io.echofield.swarmkit.core.alert.DueAlert;
+import io.echofield.swarmkit.core.alert.Incident;
+import io.echofield.swarmkit.core.alert.IncidentSettings;
+import io.echofield.swarmkit.core.alert.Kind;
+import io.echofield.swarmkit.core.alert.PendingIncident;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.core.sync.LinkView;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.lab.swarm.VirtualBridge;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSettings;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SplittableRandom;
+
+/**
+ * Simulates six hours of a fleet on two joined brokers, of which some nodes send alerts. Machines
+ * crash, shut down as planned or not, fail to restart, lose their links and have faulty checks;
+ * senders freeze or are suspended. Checks that every undeclared absence and every lasting critical
+ * reading is reported in time, that nothing else is, and that only a crash, a partition between two
+ * senders or the coincidence of {@link #crossed} makes two alerts of one.
+ */
+public final class AlertSchedule {
+  static final long SILENT_AFTER_MILLIS = 600_000;
+
+  /** A machine that sends nothing for six beacon intervals counts as gone. */
+  private static final long NOTICED_MILLIS = 6 * 15_000 + 10_000;
+
+  /**
+   * How much later others may notice it if one of them has a metered link: such a node sends
+   * something every five minutes, and where no other node sends it a feed, it listens to the others
+   * every ten minutes.
+   */
+  private static final long METERED_MILLIS = 25 * 60_000;
+
+  /** How long a sender waits for each one before it. */
+  private static final long TURN_MILLIS = 120_000;
+
+  /** One turn for each other sender, the time to settle after a change, and some looks. */
+  static final long LATE_MILLIS = 2 * TURN_MILLIS + 60_000 + 90_000 + NOTICED_MILLIS;
+
+  private static final long SLICE_MILLIS = 5_000;
+  private static final int SLICES = 6 * 3_600_000 / (int) SLICE_MILLIS;
+  private static final long BEACON_MILLIS = 15_000;
+  private static final long HEALTH_MILLIS = 30_000;
+
+  private final long seed;
+  private final SplittableRandom random;
+  private final VirtualSwarm swarm;
+  private final List<VirtualCell> cells;
+  private final VirtualBridge bridge;
+  private final List<Station> stations = new ArrayList<>();
+  private final Map<Author, Station> byKey = new HashMap<>();
+  private final List<String> violations = new ArrayList<>();
+
+  /** Sender, incident and machine, if its first message also said that this is over. */
+  private final Set<String> over = new HashSet<>();
+
+  private int messages;
+
+  /** When two messages crossed; -1: none did. */
+  private long crossedMillis = -1;
+
+  /**
+   * When the brokers were joined again: each then publishes the last message of every machine, as
+   * if it had just come.
+   */
+  private long joinedMillis;
+
+  private AlertSchedule(long seed) {
+    this.seed = seed;
+    this.random = new SplittableRandom(seed);
+    this.swarm =
+        new VirtualSwarm(
+            new VirtualSettings(
+                seed,
+                seed % 2 == 0,
+                VirtualSettings.toy(seed, false).keys(),
+                BEACON_MILLIS,
+                HEALTH_MILLIS,
+                true));
+    this.cells = List.of(swarm.cell("west"), swarm.cell("east"));
+    this.bridge = swarm.bridge(cells.get(0), cells.get(1));
+  }
+
+  /** Runs one seed; its deeds are the messages to people. */
+  public static ScenarioCampaign.Result run(long seed) {
+    return new AlertSchedule(seed).run();
+  }
+
+  /** A reading of a machine. */
+  private record Check(Station station, String reading) {}
+
+  /** A machine on one of the brokers. */
+  private final class Station {
+    final VirtualNode node;
+    final VirtualCell cell;
+
+    /** Whether it is configured to send messages. */
+    final boolean speaks;
+
+    /** Since when messages can leave it; -1: they cannot. */
+    long openMillis;
+
+    /** Since when it can reach each other machine, by number; -1: it cannot. */
+    final Map<Station, Long> reaches = new HashMap<>();
+
+    /** Since when it cannot reach each other machine; -1: it can. */
+    final Map<Station, Long> misses = new HashMap<>();
+
+    /** When it last sent a message about the silence of each machine. */
+    final Map<Station, Long> reported = new HashMap<>();
+
+    /** The machines for which it had waited a turn or longer before that message. */
+    final Set<Station> waitedFor = new HashSet<>();
+
+    final FaultyChecks checks = new FaultyChecks(swarm::nowMillis);
+
+    /** When it last sent an alert about each critical reading that has had no all-clear since. */
+    final Map<Check, Long> alerted = new HashMap<>();
+
+    /** When it last could not reach each other machine. */
+    final Map<Station, Long> missedMillis = new HashMap<>();
+
+    /** When its last stall ends or ended. */
+    long stalledUntilMillis = -1;
+
+    /** Whether it was stopped as planned. */
+    boolean left;
+
+    long leftMillis = -1;
+
+    /** When it could last reach each other machine. */
+    final Map<Station, Long> metMillis = new HashMap<>();
+
+    /** The machines whose last message here was a shutdown notice. */
+    final Set<Station> saidGoodbye = new HashSet<>();
+
+    long startedMillis;
+    long crashedMillis = Long.MIN_VALUE;
+
+    /** Null while the node is stopped. */
+    AlertWatch watch;
+
+    List<PendingIncident> kept = List.of();
+
+    Station(VirtualNode node, VirtualCell cell, boolean speaks) {
+      this.node = node;
+      this.cell = cell;
+      this.speaks = speaks;
+      node.machine = checks::findings;
+    }
+
+    boolean connected() {
+      return node.running() && cell.connected(node);
+    }
+
+    boolean canReach(Station other) {
+      // Its own stall is no absence of the others.
+      return connected()
+          && other.connected()
+          && (other == this || !other.node.suspended())
+          && (cell == other.cell || bridge.up());
+    }
+
+    void start() {
+      node.start();
+      left = false;
+      stations.forEach(each -> each.saidGoodbye.remove(this));
+      startedMillis = swarm.nowMillis();
+      watch =
+          new AlertWatch(
+              new IncidentSettings(SILENT_AFTER_MILLIS, false, IncidentSettings.SETTLE_MILLIS),
+              kept);
+    }
+
+    void crash() {
+      if (node.running()) {
+        node.crash();
+        crashedMillis = swarm.nowMillis();
+        watch = null;
+      }
+    }
+
+    void shutDown(boolean planned) {
+      if (planned) {
+        stations.stream()
+            .filter(this::canReach)
+            .filter(each -> !each.node.suspended())
+            .forEach(each -> each.saidGoodbye.add(this));
+        node.goodbye();
+      } else {
+        node.terminated();
+      }
+      swarm.run(1_000); // as an agent that stops, until its links have sent the notice
+      node.leave();
+      left = planned;
+      leftMillis = planned ? swarm.nowMillis() : leftMillis;
+      watch = null;
+    }
+
+    void wakeIfDue() {
+      if (node.suspended() && swarm.nowMillis() >= stalledUntilMillis) {
+        if (random.nextBoolean()) {
+          node.resume();
+        } else {
+          node.thaw();
+        }
+      }
+    }
+
+    void look() {
+      if (!speaks || !node.running() || node.suspended()) {
+        return;
+      }
+      Now now = node.clock.now();
+      OptionalLong open =
+          openMillis < 0
+              ? OptionalLong.empty()
+              : OptionalLong.of(now.monoMillis() - (swarm.nowMillis() - openMillis));
+      AlertPlan plan =
+          watch.look(
+              node.core(),
+              link ->
+                  node.core().links().stream()
+                      .filter(view -> view.name().equals(link))
+                      .noneMatch(LinkView::up),
+              false,
+              open,
+              now);
+      kept = watch.waiting();
+      plan.records().forEach(this::record);
+      if (openMillis >= 0) {
+        plan.alerts().stream().takeWhile(each -> node.running()).forEach(this::send);
+      }
+    }
+
+    void record(String key, Command command) {
+      Optional<Reply.Result> reply = node.running() ? node.command(command) : Optional.empty();
+      if (reply.filter(Reply.Accepted.class::isInstance).isPresent()) {
+        watch.recorded(key);
+      }
+    }
+
+    void send(DueAlert alert) {
+      messages++;
+      judge(this, alert);
+      Command record = watch.sent(alert, "text");
+      if (random.nextInt(20) == 0) {
+        crash(); // between the message and its record
+      } else {
+        record(alert.key(), record);
+      }
+    }
+  }
+
+  private void judge(Station sender, DueAlert alert) {
+    for (AlertedMachine machine : alert.machines()) {
+      Station about = byKey.get(machine.id());
+      if (alert.kind() == Kind.CRITICAL) {
+        Incident.readings(alert.subject())
+            .forEach(reading -> judge(sender, new Check(about, reading), alert));
+        continue;
+      }
+      switch (alert.stage()) {
+        case BEGUN -> begun(sender, about, alert);
+        case BACK -> {
+          back(sender, about);
+          if (over.contains(sender.node.id() + alert.number() + about.node.id())) {
+            violate(sender, "said again that " + about.node.id() + " is back");
+          }
+        }
+        case LASTS -> violate(sender, "repeated a message within a day");
+      }
+    }
+  }
+
+  private void judge(Station sender, Check check, DueAlert alert) {
+    long now = swarm.nowMillis();
+    Station about = check.station();
+    String name = check.reading() + " of " + about.node.id();
+    Optional<FaultyChecks.Fault> fault = about.checks.fault(check.reading());
+    // Otherwise the sender may have only an old report.
+    boolean informed =
+        laterMillis(sender, about) == 0 && isSteady(sender, about, now - NOTICED_MILLIS);
+    if (alert.stage() == DueAlert.Stage.BACK) {
+      if (informed
+          && fault
+              .filter(
+                  each ->
+                      each.lasts() && !each.flaps() && now - each.sinceMillis() > NOTICED_MILLIS)
+              .isPresent()) {
+        violate(sender, "said that " + name + " recovered");
+      }
+      stations.forEach(each -> each.alerted.remove(check));
+      return;
+    }
+    long began = alert.sinceMillis() - VirtualSwarm.WALL_START_MILLIS;
+    if (alert.stage() == DueAlert.Stage.LASTS) {
+      violate(sender, "repeated a message within a day");
+    } else if (fault.isEmpty()
+        && laterMillis(sender, about) == 0
+        && isSteady(sender, about, began - 60_000)) {
+      violate(sender, "reported " + name + ", which was not critical for long");
+    } else if (now - began < SILENT_AFTER_MILLIS / 4 * 3 - SLICE_MILLIS) {
+      violate(sender, "reported " + name + " too early");
+    }
+    // The rare reports of a metered node may all fall into the pauses of a flapping reading.
+    boolean mayLookRecovered =
+        laterMillis(sender, about) > 0 && fault.filter(FaultyChecks.Fault::flaps).isPresent();
+    for (Station other : stations) {
+      long before = other.alerted.getOrDefault(check, -1L);
+      // A sender that does not know a machine closes its incidents without an all-clear.
+      if (before >= fault.map(FaultyChecks.Fault::sinceMillis).orElse(0L)
+          && !mayLookRecovered
+          && about.leftMillis < before - METERED_MILLIS
+          && isSteady(sender, other, before - 60_000)
+          && Math.max(sender.crashedMillis, other.crashedMillis) < before - SLICE_MILLIS
+          && (before < now || other == sender)) {
+        violate(sender, "repeated what " + other.node.id() + " had said of " + name);
+      }
+    }
+    if (alert.untilMillis() == 0) {
+      sender.alerted.put(check, now);
+    }
+  }
+
+  /** Whether a node has reached another one without interruption since this time. */
+  private static boolean isSteady(Station one, Station other, long sinceMillis) {
+    long reaches = one.reaches.get(other);
+    return reaches >= 0 && Math.max(reaches, one.stalledUntilMillis) <= sinceMillis;
+  }
+
+  private void begun(Station sender, Station about, DueAlert alert) {
+    long now = swarm.nowMillis();
+    long missing = sender.misses.get(about);
+    long began = alert.sinceMillis() - VirtualSwarm.WALL_START_MILLIS;
+    if (sender.missedMillis.getOrDefault(about, -1L)
+        < began - NOTICED_MILLIS - laterMillis(sender, about)) {
+      violate(sender, "reported " + about.node.id() + ", which was there all the time");
+    }
+    boolean lasts = alert.untilMillis() == 0;
+    // It may have been there for a moment since the incident began.
+    boolean since = began > missing - 60_000;
+    boolean early =
+        missing < 0
+            ? now - sender.reaches.get(about) > 2 * BEACON_MILLIS + laterMillis(sender, about)
+            : now - missing < SILENT_AFTER_MILLIS / 4 * 3 - 2 * BEACON_MILLIS;
+    if (lasts && since && early) {
+      violate(sender, "reported " + about.node.id() + " too early");
+    }
+    // Just when the node that sends the feed changes, a shutdown notice may be lost to its readers.
+    if (lasts && about.left && sender.saidGoodbye.contains(about) && !sender.node.metered) {
+      violate(sender, "reported " + about.node.id() + ", which had shut down");
+    }
+    if (alert.untilMillis() > 0) {
+      over.add(sender.node.id() + alert.number() + about.node.id());
+    } else {
+      over.remove(sender.node.id() + alert.number() + about.node.id());
+    }
+    if (waitedMillis(sender, alert) >= TURN_MILLIS) {
+      sender.waitedFor.add(about);
+    } else {
+      sender.waitedFor.remove(about);
+    }
+    twice(sender, about);
+    sender.reported.put(about, now);
+  }
+
+  private static long waitedMillis(Station sender, DueAlert alert) {
+    PendingIncident incident =
+        sender.kept.stream()
+            .filter(each -> each.number().equals(alert.number()))
+            .findFirst()
+            .orElseThrow();
+    return sender.node.clock.now().wallMillis() - incident.noticedMillis();
+  }
+
+  private void back(Station sender, Station about) {
+    long missing = sender.misses.get(about);
+    if (about != sender
+        && missing >= 0
+        && swarm.nowMillis() - missing > NOTICED_MILLIS + laterMillis(sender, about)
+        && about.leftMillis <= sender.metMillis.getOrDefault(about, 0L)) {
+      violate(sender, "said that " + about.node.id() + " is back");
+    }
+    stations.forEach(each -> each.reported.remove(about));
+  }
+
+  /** Only a crash, a partition between the senders, or a crossing excuses a second message. */
+  private void twice(Station sender, Station about) {
+    long missing = sender.misses.get(about);
+    long back =
+        sender.watch.alertIndex().backMillis(about.node.author()) - VirtualSwarm.WALL_START_MILLIS;
+    for (Station other : stations) {
+      long before = other.reported.getOrDefault(about, -1L);
+      // The ledger has whole seconds.
+      boolean same =
+          before >= 0 && missing >= 0 && missing <= before && back < before / 1_000 * 1_000;
+      boolean apart = !other.equals(sender) && !isSteady(sender, other, before - 60_000);
+      boolean crashed =
+          Math.max(sender.crashedMillis, other.crashedMillis) >= before - SLICE_MILLIS;
+      if (same && !apart && !crashed && !crossed(sender, other, about)) {
+        violate(sender, "repeated what " + other.node.id() + " had said of " + about.node.id());
+      }
+    }
+  }
+
+  /**
+   * Whether a sender that was late acted at the very moment when another one had waited its turn
+   * for it, so that neither could have the other's record. No timeout rules that out, but it is so
+   * rare that a second time in one schedule is no coincidence.
+   */
+  private boolean crossed(Station sender, Station other, Station about) {
+    long now = swarm.nowMillis();
+    boolean crossed =
+        !other.equals(sender)
+            && other.reported.get(about) == now
+            && (sender.waitedFor.contains(about) || other.waitedFor.contains(about))
+            && (crossedMillis < 0 || crossedMillis == now);
+    crossedMillis = crossed ? now : crossedMillis;
+    return crossed;
+  }
+
+  private void violate(Station station, String what) {
+    violations.add(Texts.format("%.0f s: %s %s", swarm.nowMillis() / 1e3, station.node.id(), what));
+  }
+
+  private ScenarioCampaign.Result run() {
+    int nodes = 3 + random.nextInt(6);
+    int senders = 1 + random.nextInt(3);
+    for (int i = 0; i < nodes; i++) {
+      VirtualCell cell = cells.get(random.nextInt(3) / 2);
+      VirtualNode node = swarm.node(cell);
+      node.maxAgeMillis = 900_000;
+      node.metered = random.nextInt(3) == 0;
+      node.earlier = !node.metered && random.nextInt(4) == 0;
+      cell.wills = random.nextBoolean();
+      Station station = new Station(node, cell, i < senders);
+      stations.add(station);
+      byKey.put(node.author(), station);
+    }
+    bridge.heal();
+    stations.forEach(Station::start);
+    for (int slice = 0; slice < SLICES && violations.isEmpty(); slice++) {
+      swarm.run(SLICE_MILLIS);
+      stations.forEach(Station::wakeIfDue);
+      follow();
+      stations.forEach(Station::look);
+      missed();
+      happen();
+    }
+    return new ScenarioCampaign.Result(seed, nodes, messages, violations);
+  }
+
+  private void follow() {
+    long now = swarm.nowMillis();
+    for (Station one : stations) {
+      for (Station other : stations) {
+        boolean can = one.canReach(other);
+        if (can) {
+          one.saidGoodbye.remove(other);
+          long since = one.reaches.getOrDefault(other, -1L);
+          // A metered node may miss a short visit.
+          if (now - (since < 0 ? now : since) >= laterMillis(one, other)) {
+            one.metMillis.put(other, now);
+          }
+        } else {
+          one.missedMillis.put(other, now);
+        }
+        one.reaches.merge(other, can ? now : -1, (old, next) -> can && old >= 0 ? old : next);
+        one.misses.merge(other, can ? -1 : now, (old, next) -> !can && old >= 0 ? old : next);
+      }
+    }
+  }
+
+  /** Finds absences and faults that somebody should have reported by now. */
+  private void missed() {
+    long now = swarm.nowMillis();
+    for (Station sender : stations) {
+      if (!sender.speaks
+          || !sender.node.running()
+          || sender.node.suspended()
+          || sender.openMillis < 0) {
+        continue;
+      }
+      for (Station about : stations) {
+        long missing = sender.misses.getOrDefault(about, -1L);
+        long able =
+            Math.max(
+                Math.max(sender.stalledUntilMillis, sender.startedMillis),
+                Math.max(sender.openMillis, joinedMillis));
+        FaultyChecks.LASTING.forEach(reading -> missed(sender, new Check(about, reading), able));
+        long from =
+            Math.max(missing, able)
+                + SILENT_AFTER_MILLIS
+                + LATE_MILLIS
+                + laterMillis(sender, about);
+        if (about != sender
+            && missing >= 0
+            && !about.left
+            && about.leftMillis <= sender.metMillis.getOrDefault(about, 0L)
+            && now > from
+            && !isKnown(sender, about, missing)) {
+          violate(sender, "did not report " + about.node.id());
+        }
+      }
+    }
+  }
+
+  /** {@code ableMillis}: since when nothing keeps the sender from sending. */
+  private void missed(Station sender, Check check, long ableMillis) {
+    Station about = check.station();
+    Optional<FaultyChecks.Fault> fault =
+        about.checks.fault(check.reading()).filter(FaultyChecks.Fault::lasts);
+    if (fault.isEmpty()) {
+      return;
+    }
+    long since = fault.get().sinceMillis();
+    long from =
+        swarm.nowMillis()
+            - (fault.get().flaps() ? 2 : 1) * SILENT_AFTER_MILLIS
+            - LATE_MILLIS
+            - laterMillis(sender, about);
+    if (Math.max(since, ableMillis) <= from
+        && isSteady(sender, about, from)
+        && sender.watch.alertIndex().incidents().stream()
+            .filter(each -> each.kind() == Kind.CRITICAL)
+            .filter(each -> Incident.readings(each.subject()).contains(check.reading()))
+            .noneMatch(
+                each -> each.tells(about.node.author(), VirtualSwarm.WALL_START_MILLIS + since))) {
+      violate(sender, "did not report " + check.reading() + " of " + about.node.id());
+    }
+  }
+
+  /** How much later than usual a sender may notice something about a machine. */
+  private static long laterMillis(Station sender, Station about) {
+    return sender.node.metered || about.node.metered ? METERED_MILLIS : 0;
+  }
+
+  /** Whether a sender's ledger shows that people know of a machine. */
+  private static boolean isKnown(Station sender, Station about, long missingMillis) {
+    return sender.watch.alertIndex().incidents().stream()
+        .filter(incident -> incident.kind().isAbsence())
+        .anyMatch(
+            incident ->
+                incident.tells(
+                    about.node.author(), VirtualSwarm.WALL_START_MILLIS + missingMillis));
+  }
+
+  /** Causes a fault, or ends one. */
+  private void happen() {
+    Station any = stations.get(random.nextInt(stations.size()));
+    switch (any.node.suspended() ? -1 : random.nextInt(900)) {
+      case 0, 1, 2, 3, 4, 5 -> any.crash();
+      case 6, 7, 8, 9, 10, 11, 12, 13 -> {
+        if (!any.node.running()) {
+          any.start();
+        }
+      }
+      case 14, 15, 16 -> any.node.cut(any.cell);
+      case 17, 18, 19, 20, 21 -> any.node.heal(any.cell);
+      case 22, 23 -> bridge.cut();
+      case 24, 25, 26, 27 -> {
+        if (!bridge.up()) {
+          bridge.heal();
+          joinedMillis = swarm.nowMillis();
+        }
+      }
+      case 28, 29, 30 -> {
+        if (any.connected()) {
+          any.shutDown(true);
+        }
+      }
+      case 31, 32, 33 -> any.openMillis = -1;
+      case 34, 35, 36, 37, 38, 39 ->
+          any.openMillis = any.openMillis < 0 ? swarm.nowMillis() : any.openMillis;
+      case 40, 41 -> {
+        if (any.connected()) {
+          any.shutDown(false);
+        }
+      }
+      case 42, 43 -> {
+        if (any.connected()) {
+          any.shutDown(false);
+          any.start();
+          if (random.nextBoolean()) {
+            swarm.run(random.nextInt(3_000));
+            any.shutDown(false); // the restart fails
+          }
+        }
+      }
+      case 44, 45, 46, 47, 48, 49, 50, 51 ->
+          any.checks.toggle(FaultyChecks.LASTING.get(random.nextInt(2)), random.nextInt(3) == 0);
+      case 52, 53 -> any.checks.blip();
+      case 54, 55, 56, 57 -> {
+        if (any.speaks && any.node.running()) {
+          any.node.suspend();
+          any.stalledUntilMillis = swarm.nowMillis() + (20_000L << random.nextInt(8));
+        }
+      }
+      default -> {}
+    }
+  }
+}
