@@ -3,11 +3,11 @@ package io.echofield.swarmkit.notice;
 import java.time.Duration;
 import java.util.List;
 
-/** A notice was not accepted. The message gives the reason in one line, without secrets. */
+/** An alert was not accepted. The message gives the reason in one line, without secrets. */
 public final class DeliveryException extends Exception {
   private static final long serialVersionUID = 1L;
 
-  /** What became of the notice. */
+  /** What became of the alert. */
   public enum Outcome {
     /** Nobody has it; a retry may succeed. */
     TEMPORARY,
@@ -25,7 +25,7 @@ public final class DeliveryException extends Exception {
   private final Duration retryAfter;
   private final String[] deferred;
 
-  /** A transient failure: the notice is retried later. */
+  /** A transient failure: the alert is retried later. */
   public DeliveryException(String message, Throwable cause) {
     this(message, false, cause);
   }
@@ -51,7 +51,7 @@ public final class DeliveryException extends Exception {
     this.deferred = deferred.toArray(String[]::new);
   }
 
-  /** The notice may have arrived. */
+  /** The alert may have arrived. */
   public static DeliveryException unknown(String message, Throwable cause) {
     return new DeliveryException(message, Outcome.UNKNOWN, Duration.ZERO, List.of(), cause);
   }
@@ -62,7 +62,7 @@ public final class DeliveryException extends Exception {
   }
 
   /**
-   * Only some recipients have the notice.
+   * Only some recipients have the alert.
    *
    * @param refused whether a recipient is refused permanently
    */
@@ -79,7 +79,7 @@ public final class DeliveryException extends Exception {
     return outcome == Outcome.LASTING;
   }
 
-  /** Whether some recipients have the notice, so that it must not go to all of them again. */
+  /** Whether some recipients have the alert, so that it must not go to all of them again. */
   public boolean isPartial() {
     return outcome == Outcome.PARTLY_DEFERRED || outcome == Outcome.PARTLY_REFUSED;
   }
@@ -89,7 +89,7 @@ public final class DeliveryException extends Exception {
     return retryAfter;
   }
 
-  /** Returns the recipients for which a retry may succeed, see {@link NoticeSender#only}. */
+  /** Returns the recipients for which a retry may succeed, see {@link AlertSender#only}. */
   public List<String> deferred() {
     return List.of(deferred);
   }

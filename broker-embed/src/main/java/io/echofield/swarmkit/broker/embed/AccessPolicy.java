@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.broker.embed;
 
+import io.echofield.swarmkit.broker.AlertTopics;
 import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
-import io.echofield.swarmkit.broker.NoticeTopics;
 import io.echofield.swarmkit.broker.embed.Account.Kind;
 import io.echofield.swarmkit.broker.embed.Admission.Admitted;
 import io.echofield.swarmkit.broker.embed.Admission.Refusal;
@@ -17,10 +17,10 @@ import java.util.Set;
  * Decides who may connect, publish and subscribe. Denies everything that is not explicitly allowed.
  *
  * <p>Nodes write their own topics ({@link NodeTopics}) and notices for people ({@link
- * NoticeTopics}), read all topics of the swarm, and may publish the health of other members as
- * their gateway. Tools read and write what their account allows, but never write below the swarm's
- * root. A client without a user name, if admitted at all, reads {@code <root>/health/#} on the
- * plain listener from loopback. The rule for a publish also applies to a will. Any thread; {@link
+ * AlertTopics}), read all topics of the swarm, and may publish the health of other members as their
+ * gateway. Tools read and write what their account allows, but never write below the swarm's root.
+ * A client without a user name, if admitted at all, reads {@code <root>/health/#} on the plain
+ * listener from loopback. The rule for a publish also applies to a will. Any thread; {@link
  * #replace} applies to the next packet.
  */
 final class AccessPolicy {
@@ -89,7 +89,7 @@ final class AccessPolicy {
     }
     return account.kind() == Kind.TOOL
         ? now.mayToolWrite(account.name(), topic)
-        : account.kind() == Kind.NODE && NoticeTopics.contains(topic);
+        : account.kind() == Kind.NODE && AlertTopics.contains(topic);
   }
 
   /**

@@ -68,7 +68,7 @@ public final class LinkModule extends AbstractModule {
   private final Settings settings;
   private final Identity identity;
   private final HubLogin passport;
-  private final LinkNotices notices;
+  private final LinkAlerts notices;
 
   public LinkModule(Settings settings, Identity identity) {
     this(settings, identity, HubLogin.member(identity));
@@ -78,7 +78,7 @@ public final class LinkModule extends AbstractModule {
     this.settings = settings;
     this.identity = identity;
     this.passport = passport;
-    this.notices = new LinkNotices(settings.topicRoot());
+    this.notices = new LinkAlerts(settings.topicRoot());
   }
 
   /** Creates links for a machine that only has an invitation of the swarm. */
@@ -87,7 +87,7 @@ public final class LinkModule extends AbstractModule {
   }
 
   /** Returns the publisher of notices, which uses every MQTT link made here. */
-  public LinkNotices notices() {
+  public LinkAlerts notices() {
     return notices;
   }
 

@@ -60,7 +60,7 @@ public final class NearbyFeature implements Feature {
   private final TokenBucket datagrams = new TokenBucket(500, 250);
 
   private List<Author> carried = List.of();
-  private Optional<HubNotice> announced = Optional.empty();
+  private Optional<HubAnnouncement> announced = Optional.empty();
   private long announcedMillis;
   private long networksMillis;
 
@@ -158,7 +158,7 @@ public final class NearbyFeature implements Feature {
     if (!step.carried().isEmpty() || !carried.isEmpty() || cutOff) {
       driver.carry(step.carried());
     }
-    Optional<HubNotice> notice = own.follow(step, broker);
+    Optional<HubAnnouncement> notice = own.follow(step, broker);
     if (notice.isPresent()
         && (!notice.equals(announced) || now - announcedMillis >= Neighbours.NOTICE_MILLIS)) {
       announcedMillis = now;
@@ -185,8 +185,8 @@ public final class NearbyFeature implements Feature {
   }
 
   private boolean take(Broadcasts.Heard datagram, Neighbours neighbours) {
-    Optional<HubNotice> notice =
-        HubNotice.read(datagram.content())
+    Optional<HubAnnouncement> notice =
+        HubAnnouncement.read(datagram.content())
             .filter(
                 read ->
                     !read.member().equals(identity.signer().author())
@@ -197,7 +197,7 @@ public final class NearbyFeature implements Feature {
             .flatMap(read -> driver.query(node -> node.roster().member(read.member())).join())
             .filter(
                 member ->
-                    HubNotice.isSigned(
+                    HubAnnouncement.isSigned(
                         datagram.content(), member.publicKey(), swarm, bytes(datagram.from())))
             .isPresent();
     Neighbours.Place place =

@@ -75,7 +75,7 @@ final class NeighbourLinks {
   }
 
   /** Carries out a step; returns what to announce, if the hub listens. */
-  Optional<HubNotice> follow(Neighbours.Step step, int brokerPort) throws AgentException {
+  Optional<HubAnnouncement> follow(Neighbours.Step step, int brokerPort) throws AgentException {
     step.end().forEach(this::end);
     for (Neighbours.Call call : step.begin()) {
       begin(call);
@@ -94,7 +94,7 @@ final class NeighbourLinks {
     now.guard().rosterIs(fellows);
     long version = driver.query(node -> node.roster().version()).join();
     return Optional.of(
-            new HubNotice(
+            new HubAnnouncement(
                 identity.signer().author(),
                 version,
                 now.hub().port(),
@@ -144,7 +144,7 @@ final class NeighbourLinks {
   }
 
   private void begin(Neighbours.Call call) throws AgentException {
-    HubNotice hub = call.hub();
+    HubAnnouncement hub = call.hub();
     Security pinned = new Security.Pinned(hub.pin());
     LinkSetting setting =
         call.broker()

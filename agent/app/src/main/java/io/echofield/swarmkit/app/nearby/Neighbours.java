@@ -57,14 +57,14 @@ public final class Neighbours {
   public record Place(String network, String host) {}
 
   /** A link to a member's hub, or to its broker. */
-  public record Call(LinkName link, HubNotice hub, String host, boolean broker) {}
+  public record Call(LinkName link, HubAnnouncement hub, String host, boolean broker) {}
 
   /**
    * What to do now.
    *
    * @param open whether the node's own hub runs and is announced
-   * @param linked for {@link HubNotice#linked}
-   * @param served for {@link HubNotice#served}
+   * @param linked for {@link HubAnnouncement#linked}
+   * @param served for {@link HubAnnouncement#served}
    * @param again whether to introduce the node again on all links
    * @param carried the members whose last reports the node passes on
    */
@@ -84,7 +84,7 @@ public final class Neighbours {
             Comparator.comparing((Place place) -> place.host().contains(":"))
                 .thenComparing(Place::host));
 
-    HubNotice notice;
+    HubAnnouncement notice;
     Optional<Call> call = Optional.empty();
     long upMillis;
     long reachedMillis;
@@ -130,7 +130,7 @@ public final class Neighbours {
   }
 
   /** Takes a notice that another member has signed; returns whether its hub is new. */
-  public boolean heard(HubNotice notice, Place place, long nowMillis) {
+  public boolean heard(HubAnnouncement notice, Place place, long nowMillis) {
     Hub hub = hubs.computeIfAbsent(notice.member(), any -> new Hub());
     boolean isNew = hub.notice == null;
     if (isNew) {

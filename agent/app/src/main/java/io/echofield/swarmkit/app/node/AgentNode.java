@@ -24,7 +24,7 @@ import io.echofield.swarmkit.app.links.BrokerSlot;
 import io.echofield.swarmkit.app.links.HubHost;
 import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.links.NearbyBrokers;
-import io.echofield.swarmkit.app.links.TaskNotices;
+import io.echofield.swarmkit.app.links.TaskEventPublisher;
 import io.echofield.swarmkit.app.membership.Admissions;
 import io.echofield.swarmkit.app.membership.Authority;
 import io.echofield.swarmkit.app.membership.Identity;
@@ -234,7 +234,7 @@ public final class AgentNode implements AutoCloseable {
   /** Starts what other nodes and programs connect to. */
   private void listen(LinkModule links) throws AgentException {
     if (settings.tools().taskEvents()) {
-      closers.add(TaskNotices.start(driver, links.notices()::tellTask)::close);
+      closers.add(TaskEventPublisher.start(driver, links.notices()::tellTask)::close);
     }
     if (settings.broker().enabled()) {
       requireClosedSwarmForTls(settings, identity);

@@ -29,7 +29,7 @@ import io.echofield.swarmkit.machine.network.Interfaces;
 import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.machine.process.ScriptHome;
 import io.echofield.swarmkit.machine.service.Services;
-import io.echofield.swarmkit.notice.NoticeSink;
+import io.echofield.swarmkit.notice.AlertSink;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.Orders;
@@ -84,8 +84,8 @@ final class RemedyModule extends AbstractModule {
     InstantSource clock = InstantSource.system();
     Path data = settings.dataDir();
     Path home = Path.of(System.getProperty("user.home"));
-    Provider<NoticeSink> notices = getProvider(NoticeSink.class);
-    NoticeSink sink =
+    Provider<AlertSink> notices = getProvider(AlertSink.class);
+    AlertSink sink =
         (to, notice, action, deadline) -> notices.get().send(to, notice, action, deadline);
     handlers
         .addBinding(NotifyHandler.NAME)

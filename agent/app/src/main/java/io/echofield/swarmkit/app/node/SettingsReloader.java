@@ -18,7 +18,7 @@ import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.driver.NodeFactory;
-import io.echofield.swarmkit.notice.NoticeSink;
+import io.echofield.swarmkit.notice.AlertSink;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.RemediationHandler;
@@ -92,7 +92,7 @@ final class SettingsReloader {
         new CheckModule(settings),
         new RemedyModule(settings, parts.memory()),
         binder -> {
-          binder.bind(NoticeSink.class).toInstance(first.getInstance(NoticeSink.class));
+          binder.bind(AlertSink.class).toInstance(first.getInstance(AlertSink.class));
           binder.bind(NodeComposition.HOOKS).toInstance(first.getInstance(NodeComposition.HOOKS));
         },
         more);

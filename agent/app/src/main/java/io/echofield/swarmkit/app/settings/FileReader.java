@@ -89,7 +89,7 @@ final class FileReader {
         .ifPresent(checks -> ChecksReader.read(checks, layer, this::path));
     section("remediation")
         .ifPresent(remediation -> RemediationReader.read(remediation, this::path, layer));
-    section("notices").ifPresent(notices -> NoticeReader.read(notices, this::path, layer));
+    section("notices").ifPresent(notices -> AlertSettingReader.read(notices, this::path, layer));
     for (SettingKey.Items<?> key : SettingKey.structured()) {
       sectionOf(key).ifPresent(section -> StructuredReader.read(section, key, layer));
     }

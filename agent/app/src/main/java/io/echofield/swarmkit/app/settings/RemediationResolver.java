@@ -14,8 +14,8 @@ import io.echofield.swarmkit.core.health.Comparison;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.AlertTopic;
 import io.echofield.swarmkit.remedy.FromMembers;
-import io.echofield.swarmkit.remedy.NoticeTopic;
 import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.host.NotifyHandler;
@@ -102,7 +102,7 @@ final class RemediationResolver {
     }
     for (String topic :
         action.value().handler().equals(NotifyHandler.NAME) ? topics : List.<String>of()) {
-      NoticeTopic.fault(topic, topicRoot)
+      AlertTopic.fault(topic, topicRoot)
           .ifPresent(
               fault ->
                   from.faults.add(

@@ -30,7 +30,7 @@ import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.remedy.Action;
-import io.echofield.swarmkit.remedy.NoticeTopic;
+import io.echofield.swarmkit.remedy.AlertTopic;
 import io.echofield.swarmkit.setting.Setting;
 import io.echofield.swarmkit.setting.SettingValues;
 import io.echofield.swarmkit.setting.Wording;
@@ -207,7 +207,7 @@ public final class SettingsResolver {
     // Checked here because the swarm's name may come from an option.
     for (Destination one : to) {
       if (one.kind() == Destination.Kind.TOPIC) {
-        NoticeTopic.fault(one.address(), topicRoot)
+        AlertTopic.fault(one.address(), topicRoot)
             .ifPresent(
                 fault ->
                     from.refuse(

@@ -43,7 +43,8 @@ class NeighboursTest {
 
   private void hear(
       Author member, String network, long roster, int brokerPort, boolean served, long now) {
-    HubNotice notice = new HubNotice(member, roster, 8480, brokerPort, Bytes.EMPTY, false, served);
+    HubAnnouncement notice =
+        new HubAnnouncement(member, roster, 8480, brokerPort, Bytes.EMPTY, false, served);
     neighbours.heard(notice, new Neighbours.Place(network, "192.0.2.7"), now);
   }
 

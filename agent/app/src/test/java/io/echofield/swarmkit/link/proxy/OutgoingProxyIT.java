@@ -24,9 +24,9 @@ import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Address;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Broker;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.machine.network.FreePort;
+import io.echofield.swarmkit.notice.Alert;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
-import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.host.HostSenders;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
@@ -251,7 +251,7 @@ class OutgoingProxyIT {
   private static String send(HostSenders ways, String address) throws DeliveryException {
     return ways.to(Destination.of(Destination.Kind.URL, address))
         .send(
-            new Notice("base", "mast-4 is silent", "a1", Instant.EPOCH, false),
+            new Alert("base", "mast-4 is silent", "a1", Instant.EPOCH, false),
             Waits.ampleDeadlineNanos());
   }
 

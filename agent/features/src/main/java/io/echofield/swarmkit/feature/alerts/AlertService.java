@@ -18,8 +18,8 @@ import io.echofield.swarmkit.feature.DashboardAddress;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.machine.Daemons;
-import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.NoticeText;
+import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.notice.AlertText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -64,8 +64,8 @@ public final class AlertService implements AutoCloseable {
   private final TimedNode timed;
   private final Clocks clocks = new Clocks();
   private final BooleanSupplier waitsForBroker;
-  private final NoticeDispatcher dispatcher;
-  private final NoticeTimes times = new NoticeTimes();
+  private final AlertDispatcher dispatcher;
+  private final AlertTimes times = new AlertTimes();
   private final IncidentTexts texts = new IncidentTexts(times);
   private final PendingIncidentsFile file;
   private final AlertWatch watch;
@@ -84,9 +84,9 @@ public final class AlertService implements AutoCloseable {
   private volatile long workedNanos = System.nanoTime();
 
   /** A message, its alerts, and whether a destination accepted it. */
-  private record Sending(List<DueAlert> alerts, Notice notice, Future<Boolean> accepted) {}
+  private record Sending(List<DueAlert> alerts, Alert notice, Future<Boolean> accepted) {}
 
-  private AlertService(FeatureContext context, AlertOptions options, NoticeDispatcher dispatcher) {
+  private AlertService(FeatureContext context, AlertOptions options, AlertDispatcher dispatcher) {
     this.waitsForBroker = options.waitsForBroker();
     this.comesAndGoes = options.comesAndGoes();
     this.context = context;
@@ -101,7 +101,7 @@ public final class AlertService implements AutoCloseable {
   }
 
   static AlertService start(
-      FeatureContext context, AlertOptions options, NoticeDispatcher dispatcher) {
+      FeatureContext context, AlertOptions options, AlertDispatcher dispatcher) {
     AlertService service = new AlertService(context, options, dispatcher);
     service.watch.recall(context.api().recalledLinks());
     ScheduledFuture<?> unused =
@@ -206,7 +206,7 @@ public final class AlertService implements AutoCloseable {
 
   /** Sends a message; returns whether a destination has accepted it by now. */
   @CanIgnoreReturnValue
-  private boolean tell(List<DueAlert> alerts, Notice notice)
+  private boolean tell(List<DueAlert> alerts, Alert notice)
       throws InterruptedException, ExecutionException, TimeoutException {
     sending = Optional.of(new Sending(alerts, notice, dispatcher.tell(notice)));
     return settle();
@@ -234,7 +234,7 @@ public final class AlertService implements AutoCloseable {
     return accepted;
   }
 
-  private Notice notice(List<DueAlert> alerts, String text, Instant now) {
+  private Alert notice(List<DueAlert> alerts, String text, Instant now) {
     DueAlert alert = alerts.get(0);
     List<String> machines =
         alerts.stream()
@@ -243,9 +243,9 @@ public final class AlertService implements AutoCloseable {
             .distinct()
             .toList();
     String number = " #" + alert.number();
-    String clean = NoticeText.clean(text);
-    String cut = NoticeText.fit(clean, Notice.TEXT_CHARACTERS_MAX - number.length());
-    return new Notice(
+    String clean = AlertText.clean(text);
+    String cut = AlertText.fit(clean, Alert.TEXT_CHARACTERS_MAX - number.length());
+    return new Alert(
         node,
         cut + number,
         alert.number(),
@@ -255,7 +255,7 @@ public final class AlertService implements AutoCloseable {
         DashboardAddress.link(context, machines));
   }
 
-  private void told(DueAlert alert, Notice notice)
+  private void told(DueAlert alert, Alert notice)
       throws InterruptedException, ExecutionException, TimeoutException {
     LOG.warn("alarm incident={} text=\"{}\"", alert.number(), notice.text());
     Command record = watch.sent(alert, notice.text());

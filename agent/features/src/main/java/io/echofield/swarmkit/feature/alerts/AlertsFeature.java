@@ -18,16 +18,16 @@ import java.util.Optional;
 final class AlertsFeature implements Feature {
   private final FeatureContext node;
   private final AlertOptions options;
-  private final NoticeDispatcher dispatcher;
-  private final NoticeCalls calls;
+  private final AlertDispatcher dispatcher;
+  private final AlertCalls calls;
   private Optional<AlertService> alerts = Optional.empty();
   private volatile Optional<HeartbeatService> heartbeat = Optional.empty();
 
-  AlertsFeature(FeatureContext node, AlertOptions options, NoticeDispatcher dispatcher) {
+  AlertsFeature(FeatureContext node, AlertOptions options, AlertDispatcher dispatcher) {
     this.node = node;
     this.options = options;
     this.dispatcher = dispatcher;
-    this.calls = new NoticeCalls(node, dispatcher, () -> heartbeat);
+    this.calls = new AlertCalls(node, dispatcher, () -> heartbeat);
   }
 
   @Override
@@ -50,10 +50,10 @@ final class AlertsFeature implements Feature {
     if (!node.isLive()) {
       return List.of();
     }
-    List<Reason> problems = new ArrayList<>(NoticeReport.problems(dispatcher.rows()));
+    List<Reason> problems = new ArrayList<>(AlertReport.problems(dispatcher.rows()));
     heartbeat
         .map(HeartbeatService::row)
-        .flatMap(NoticeReport::aliveProblem)
+        .flatMap(AlertReport::aliveProblem)
         .ifPresent(problems::add);
     return problems;
   }

@@ -7,7 +7,7 @@ import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
-import io.echofield.swarmkit.notice.NoticeSink;
+import io.echofield.swarmkit.notice.AlertSink;
 import io.echofield.swarmkit.notice.host.HostSenders;
 import io.echofield.swarmkit.setting.Setting;
 import jakarta.inject.Singleton;
@@ -47,8 +47,8 @@ public final class AlertsModule extends FeatureModule {
 
   @Provides
   @Singleton
-  NoticeDispatcher dispatcher(FeatureContext node, AlertOptions options) {
-    return new NoticeDispatcher(
+  AlertDispatcher dispatcher(FeatureContext node, AlertOptions options) {
+    return new AlertDispatcher(
         new HostSenders(options.topics(), options.proxies()),
         options.to(),
         folder(node),
@@ -56,17 +56,17 @@ public final class AlertsModule extends FeatureModule {
   }
 
   @Provides
-  NoticeSink sink(NoticeDispatcher dispatcher) {
+  AlertSink sink(AlertDispatcher dispatcher) {
     return dispatcher;
   }
 
   @ProvidesIntoSet
-  Feature feature(FeatureContext node, AlertOptions options, NoticeDispatcher dispatcher) {
+  Feature feature(FeatureContext node, AlertOptions options, AlertDispatcher dispatcher) {
     return new AlertsFeature(node, options, dispatcher);
   }
 
   @ProvidesIntoSet
   ExecutionHook announcePower(FeatureContext node) {
-    return new PowerNotices(node);
+    return new PowerAnnouncer(node);
   }
 }

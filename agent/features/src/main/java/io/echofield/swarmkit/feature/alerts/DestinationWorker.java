@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.feature.alerts;
 
 import io.echofield.swarmkit.core.time.Backoff;
+import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.notice.AlertSender;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.DeliveryException.Outcome;
-import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.NoticeSender;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -27,7 +27,7 @@ final class DestinationWorker {
   private static final Logger LOG = LoggerFactory.getLogger(DestinationWorker.class);
 
   /**
-   * Rate limit: messages per {@link NoticeClass} and hour that may have arrived; further ones wait
+   * Rate limit: messages per {@link AlertClass} and hour that may have arrived; further ones wait
    * for a summary.
    */
   static final int HOUR_MAX = 20;
@@ -50,14 +50,14 @@ final class DestinationWorker {
   private static final long CALL_NANOS_MAX = TimeUnit.MINUTES.toNanos(30);
 
   // fixed
-  private final NoticeSender sender;
+  private final AlertSender sender;
   private final LongSupplier nanos;
 
   /** Held during a call, which may take many minutes. */
   private final Lock calls = new ReentrantLock();
 
   // guarded by this object's monitor
-  private final Map<NoticeClass, Deque<Long>> sent = new EnumMap<>(NoticeClass.class);
+  private final Map<AlertClass, Deque<Long>> sent = new EnumMap<>(AlertClass.class);
   private Optional<String> fault = Optional.empty();
   private boolean lasting;
 
@@ -78,7 +78,7 @@ final class DestinationWorker {
   private long lookedNanos;
   private OptionalLong openNanos = OptionalLong.empty();
 
-  DestinationWorker(NoticeSender sender, LongSupplier nanos) {
+  DestinationWorker(AlertSender sender, LongSupplier nanos) {
     this.sender = sender;
     this.nanos = nanos;
     this.againNanos = nanos.getAsLong();
@@ -134,7 +134,7 @@ final class DestinationWorker {
   }
 
   /** Whether the backoff and the rate limit allow an attempt. */
-  synchronized boolean isReady(NoticeClass quota) {
+  synchronized boolean isReady(AlertClass quota) {
     long now = nanos.getAsLong();
     sent(quota).removeIf(at -> now - at >= HOUR_NANOS);
     return now - againNanos >= 0 && sent(quota).size() < HOUR_MAX;
@@ -142,15 +142,15 @@ final class DestinationWorker {
 
   /** The same for an alert about an incident. */
   boolean isReady() {
-    return isReady(NoticeClass.INCIDENTS);
+    return isReady(AlertClass.INCIDENTS);
   }
 
-  private synchronized Deque<Long> sent(NoticeClass quota) {
+  private synchronized Deque<Long> sent(AlertClass quota) {
     return sent.computeIfAbsent(quota, each -> new ArrayDeque<>());
   }
 
-  private synchronized void count(Notice notice) {
-    sent(NoticeClass.of(notice)).addLast(nanos.getAsLong());
+  private synchronized void count(Alert alert) {
+    sent(AlertClass.of(alert)).addLast(nanos.getAsLong());
   }
 
   /** Allows the next attempt now, unless the service asked for a delay. */
@@ -167,15 +167,15 @@ final class DestinationWorker {
   }
 
   /**
-   * Sends a notice, unless the service asked for a delay.
+   * Sends an alert, unless the service asked for a delay.
    *
    * @return the service's response
    */
-  String send(Notice notice, long deadlineNanos) throws DeliveryException {
+  String send(Alert alert, long deadlineNanos) throws DeliveryException {
     calls.lock();
     try {
       begin();
-      return call(notice, deadlineNanos);
+      return call(alert, deadlineNanos);
     } finally {
       end();
       calls.unlock();
@@ -194,15 +194,15 @@ final class DestinationWorker {
     sending = false;
   }
 
-  private String call(Notice notice, long deadlineNanos) throws DeliveryException {
+  private String call(Alert alert, long deadlineNanos) throws DeliveryException {
     try {
-      String answer = sender.send(notice, deadlineNanos);
-      count(notice);
+      String answer = sender.send(alert, deadlineNanos);
+      count(alert);
       works(Optional.empty());
       return answer;
     } catch (DeliveryException e) {
       if (e.isPartial() || e.outcome() == Outcome.UNKNOWN) {
-        count(notice);
+        count(alert);
       }
       ended(e);
       throw e;

@@ -54,7 +54,7 @@ public final class HeartbeatService implements AutoCloseable {
 
   /** Starts, if the settings have a dead man's switch. */
   static Optional<HeartbeatService> start(
-      AlertOptions options, NoticeDispatcher dispatcher, AlertService alerts) {
+      AlertOptions options, AlertDispatcher dispatcher, AlertService alerts) {
     BooleanSupplier works =
         () -> alerts.isWorking() && (!dispatcher.hasReceivers() || dispatcher.isHeard());
     Optional<HeartbeatService> started =
@@ -133,17 +133,17 @@ public final class HeartbeatService implements AutoCloseable {
     fault = failure;
   }
 
-  /** Calls the service now; returns a row like those of {@link NoticeDispatcher#test}. */
+  /** Calls the service now; returns a row like those of {@link AlertDispatcher#test}. */
   public Map<String, Object> test() {
     try {
-      return NoticeReport.tested(HeartbeatCall.name(url), true, call());
+      return AlertReport.tested(HeartbeatCall.name(url), true, call());
     } catch (DeliveryException e) {
-      return NoticeReport.tested(HeartbeatCall.name(url), false, e.getMessage());
+      return AlertReport.tested(HeartbeatCall.name(url), false, e.getMessage());
     }
   }
 
   /**
-   * Returns a row like those of {@link NoticeDispatcher#rows}, without {@code waiting}; {@code
+   * Returns a row like those of {@link AlertDispatcher#rows}, without {@code waiting}; {@code
    * held_back} is whether the node makes no calls because it cannot send alerts.
    */
   public Map<String, Object> row() {

@@ -16,8 +16,8 @@ import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
-import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.NoticeText;
+import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.notice.AlertText;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,11 +35,11 @@ final class IncidentTexts {
   private static final int OFTEN = 4;
 
   /** Leaves room for the incident's number, so that a command at the end is never cut. */
-  private static final int TEXT_CHARACTERS_MAX = Notice.TEXT_CHARACTERS_MAX - 6;
+  private static final int TEXT_CHARACTERS_MAX = Alert.TEXT_CHARACTERS_MAX - 6;
 
-  private final NoticeTimes times;
+  private final AlertTimes times;
 
-  IncidentTexts(NoticeTimes times) {
+  IncidentTexts(AlertTimes times) {
     this.times = times;
   }
 
@@ -117,7 +117,7 @@ final class IncidentTexts {
                 .map("; "::concat)
                 .orElse("")
             : "";
-    return NoticeText.fit(text + often + others + wish, TEXT_CHARACTERS_MAX);
+    return AlertText.fit(text + often + others + wish, TEXT_CHARACTERS_MAX);
   }
 
   /** Returns what to do about lost files or a ledger that outgrows heap or disk. */

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.feature.DashboardAddress;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.Alert;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
@@ -37,14 +37,14 @@ final class RuleAlertService {
   private static final int MESSAGES_MAX = 5;
 
   /** A message and the alerts in it. */
-  private record Message(List<RuleAlert> alerts, Notice notice) {}
+  private record Message(List<RuleAlert> alerts, Alert alert) {}
 
   private record Sending(Message message, Future<Boolean> accepted) {}
 
   // fixed
   private final FeatureContext context;
   private final TimedNode timed;
-  private final NoticeDispatcher dispatcher;
+  private final AlertDispatcher dispatcher;
   private final RuleTexts texts;
   private final RuleWatch watch;
   private final boolean sends;
@@ -52,7 +52,7 @@ final class RuleAlertService {
   /** The message in flight; no other one starts before its result is known. */
   private Optional<Sending> sending = Optional.empty();
 
-  RuleAlertService(FeatureContext node, NoticeDispatcher dispatcher, AlertIndex alertIndex) {
+  RuleAlertService(FeatureContext node, AlertDispatcher dispatcher, AlertIndex alertIndex) {
     Set<RuleAlert.Cause> causes = EnumSet.noneOf(RuleAlert.Cause.class);
     if (node.setting(AlertsModule.RULES)) {
       causes.add(RuleAlert.Cause.NOTIFY);
@@ -63,7 +63,7 @@ final class RuleAlertService {
     this.context = node;
     this.timed = new TimedNode(node.driver());
     this.dispatcher = dispatcher;
-    this.texts = new RuleTexts(node.name().text(), new NoticeTimes());
+    this.texts = new RuleTexts(node.name().text(), new AlertTimes());
     this.watch = new RuleWatch(causes, alertIndex, AlertsModule.settleMillis());
     this.sends = !causes.isEmpty();
   }
@@ -84,7 +84,7 @@ final class RuleAlertService {
       dispatcher.look();
     }
     for (Message message : sending.isEmpty() ? due.get() : List.<Message>of()) {
-      sending = Optional.of(new Sending(message, dispatcher.tell(message.notice())));
+      sending = Optional.of(new Sending(message, dispatcher.tell(message.alert())));
       if (!settle(TELL_SECONDS_MAX)) {
         return;
       }
@@ -109,8 +109,8 @@ final class RuleAlertService {
   private Message message(List<RuleAlert> alerts, SwarmNode node, Instant now) {
     List<String> machines =
         alerts.stream().map(RuleAlert::machine).map(node::nameOf).distinct().toList();
-    Notice notice = texts.of(alerts, node::nameOf, now);
-    return new Message(alerts, notice.linkedTo(DashboardAddress.link(context, machines)));
+    Alert alert = texts.of(alerts, node::nameOf, now);
+    return new Message(alerts, alert.linkedTo(DashboardAddress.link(context, machines)));
   }
 
   /** Records what was accepted; returns whether the message in flight was, within this time. */
@@ -126,7 +126,7 @@ final class RuleAlertService {
       }
       sending = Optional.empty();
       if (accepted) {
-        LOG.info("alert of=rule text=\"{}\"", message.notice().text());
+        LOG.info("alert of=rule text=\"{}\"", message.alert().text());
         watch.sent(message.alerts());
         dispatcher.rulesWait(watch.unsent());
       }

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.feature.alerts;
 
 import io.echofield.swarmkit.core.alert.RuleAlert;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.NoticeText;
+import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.notice.AlertText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -17,12 +17,12 @@ final class RuleTexts {
   private static final Duration SOON = Duration.ofMinutes(5);
 
   /** Leaves room for the number of texts that do not fit. */
-  private static final int SUMMARY_CHARACTERS_MAX = Notice.TEXT_CHARACTERS_MAX - 15;
+  private static final int SUMMARY_CHARACTERS_MAX = Alert.TEXT_CHARACTERS_MAX - 15;
 
   private final String sender;
-  private final NoticeTimes times;
+  private final AlertTimes times;
 
-  RuleTexts(String sender, NoticeTimes times) {
+  RuleTexts(String sender, AlertTimes times) {
     this.sender = sender;
     this.times = times;
   }
@@ -32,7 +32,7 @@ final class RuleTexts {
    *
    * @param alerts the oldest first
    */
-  Notice of(List<RuleAlert> alerts, Function<Author, String> names, Instant now) {
+  Alert of(List<RuleAlert> alerts, Function<Author, String> names, Instant now) {
     Instant at = Instant.ofEpochMilli(alerts.get(0).at().wallMillis());
     String text;
     if (alerts.size() > 1) {
@@ -40,11 +40,11 @@ final class RuleTexts {
     } else {
       String when = at.isBefore(now.minus(SOON)) ? " (" + times.of(at, now) + ")" : "";
       text =
-          NoticeText.fit(line(alerts.get(0), names), Notice.TEXT_CHARACTERS_MAX - when.length())
+          AlertText.fit(line(alerts.get(0), names), Alert.TEXT_CHARACTERS_MAX - when.length())
               + when;
     }
     // The same time at each retry, so that services recognise duplicates.
-    return new Notice(sender, text, "", at, false);
+    return new Alert(sender, text, "", at, false);
   }
 
   private static String line(RuleAlert alert, Function<Author, String> names) {
@@ -54,7 +54,7 @@ final class RuleTexts {
           case NOTIFY -> alert.text();
           case REPAIR -> "repaired \"" + alert.text() + "\"" + with;
         };
-    return NoticeText.clean(names.apply(alert.machine()) + ": " + what);
+    return AlertText.clean(names.apply(alert.machine()) + ": " + what);
   }
 
   /** Names each text once, the newest first. */
@@ -73,7 +73,7 @@ final class RuleTexts {
       if (!first && each.getKey().length() > room) {
         return text + "; and " + left + " more";
       }
-      text.append(first ? ". " : "; ").append(NoticeText.fit(each.getKey(), room)).append(often);
+      text.append(first ? ". " : "; ").append(AlertText.fit(each.getKey(), room)).append(often);
       left -= each.getValue();
     }
     return text.toString();

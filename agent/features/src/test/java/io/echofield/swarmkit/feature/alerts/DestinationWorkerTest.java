@@ -3,9 +3,9 @@ package io.echofield.swarmkit.feature.alerts;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.notice.AlertSender;
 import io.echofield.swarmkit.notice.DeliveryException;
-import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.NoticeSender;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -15,21 +15,21 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class DestinationWorkerTest {
-  private static final Notice NOTICE = new Notice("base", "hello", "a1", Instant.EPOCH, false);
+  private static final Alert NOTICE = new Alert("base", "hello", "a1", Instant.EPOCH, false);
 
   private long nanos = 5;
   private Optional<DeliveryException> fault = Optional.empty();
   private final DestinationWorker outlet = new DestinationWorker(new Scripted(), () -> nanos);
 
   /** Accepts everything unless the test sets a fault. */
-  private final class Scripted implements NoticeSender {
+  private final class Scripted implements AlertSender {
     @Override
     public String name() {
       return "ntfy at here";
     }
 
     @Override
-    public String send(Notice notice, long deadlineNanos) throws DeliveryException {
+    public String send(Alert alert, long deadlineNanos) throws DeliveryException {
       if (fault.isPresent()) {
         throw fault.get();
       }
@@ -127,15 +127,15 @@ class DestinationWorkerTest {
   void itsStateCanBeReadDuringACall() throws Exception {
     CountDownLatch begun = new CountDownLatch(1);
     CountDownLatch end = new CountDownLatch(1);
-    NoticeSender slow =
-        new NoticeSender() {
+    AlertSender slow =
+        new AlertSender() {
           @Override
           public String name() {
             return "slow";
           }
 
           @Override
-          public String send(Notice notice, long deadlineNanos) throws DeliveryException {
+          public String send(Alert alert, long deadlineNanos) throws DeliveryException {
             begun.countDown();
             try {
               end.await();

@@ -45,13 +45,13 @@ class HeartbeatServiceTest {
     service.answer(status, body);
     String cause = "webhook at 127.0.0.1 answered " + answer;
     assertThat(duty.work()).hasMinutes(5);
-    assertThat(NoticeReport.aliveProblem(duty.row()))
+    assertThat(AlertReport.aliveProblem(duty.row()))
         .contains(AlertProblem.ALIVE_REFUSED.reason().with("cause", cause));
     assertThat(duty.test()).containsEntry("accepted", false).containsEntry("answer", cause);
 
     service.answer(200, "OK");
     assertThat(duty.test()).containsEntry("accepted", true);
-    assertThat(NoticeReport.aliveProblem(duty.row())).isEmpty();
+    assertThat(AlertReport.aliveProblem(duty.row())).isEmpty();
   }
 
   @Test
@@ -65,7 +65,7 @@ class HeartbeatServiceTest {
       nanos += delay.toNanos();
     }
     assertThat(delays).containsExactly(10L, 20L, 40L, 60L, 60L, 60L, 60L);
-    assertThat(NoticeReport.aliveProblem(duty.row()))
+    assertThat(AlertReport.aliveProblem(duty.row()))
         .contains(
             AlertProblem.ALIVE_MISSED.reason().with("cause", "webhook at 127.0.0.1 answered 503"));
 

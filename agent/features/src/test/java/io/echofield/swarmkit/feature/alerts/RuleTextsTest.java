@@ -8,7 +8,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.time.HybridTime;
-import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.Alert;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -34,7 +34,7 @@ class RuleTextsTest {
   }
 
   private static String text(long minutesLater, List<RuleAlert> alerts) {
-    return new RuleTexts("base", new NoticeTimes(ZoneOffset.UTC))
+    return new RuleTexts("base", new AlertTimes(ZoneOffset.UTC))
         .of(alerts, machine -> "van", AT.plus(Duration.ofMinutes(minutesLater)))
         .text();
   }
@@ -44,7 +44,7 @@ class RuleTextsTest {
     assertThat(text(1, List.of(said("memory\nis low")))).isEqualTo("van: memory is low");
     assertThat(text(60, List.of(said("memory is low")))).isEqualTo("van: memory is low (02:10)");
     assertThat(text(60, List.of(said("x".repeat(400)))))
-        .hasSize(Notice.TEXT_CHARACTERS_MAX)
+        .hasSize(Alert.TEXT_CHARACTERS_MAX)
         .endsWith("x\u2026 (02:10)");
     assertThat(text(1, List.of(alert(Cause.REPAIR, "web down"))))
         .isEqualTo("van: repaired \"web down\" with restart-web");
@@ -55,7 +55,7 @@ class RuleTextsTest {
     assertThat(text(60, List.of(said("hot"), said("hot"), said("dry"))))
         .isEqualTo("3 alerts of rules since 02:10. van: dry; van: hot (2 times)");
     assertThat(text(60, IntStream.range(0, 1_000).mapToObj(i -> said("x".repeat(i))).toList()))
-        .hasSizeLessThanOrEqualTo(Notice.TEXT_CHARACTERS_MAX)
+        .hasSizeLessThanOrEqualTo(Alert.TEXT_CHARACTERS_MAX)
         .matches("1000 alerts of rules since 02:10. van: x+\u2026 \\(\\d+ times\\); and \\d+ more");
   }
 }

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.util.concurrent.ForwardingExecutorService;
 import com.google.common.util.concurrent.MoreExecutors;
+import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.notice.AlertSender;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
-import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.NoticeSender;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -27,11 +27,11 @@ class SlowDeliveryTest {
   private final List<Runnable> calls = new ArrayList<>();
   private final Map<String, DeliveryException> faults = new HashMap<>();
   private final List<String> attempts = new ArrayList<>();
-  private final List<Notice> notices = new ArrayList<>();
+  private final List<Alert> notices = new ArrayList<>();
   private Instant now = Instant.parse("2026-12-21T02:10:00Z");
-  private NoticeDispatcher dispatcher;
+  private AlertDispatcher dispatcher;
 
-  private final class Scripted implements NoticeSender {
+  private final class Scripted implements AlertSender {
     private final String name;
 
     Scripted(String name) {
@@ -44,9 +44,9 @@ class SlowDeliveryTest {
     }
 
     @Override
-    public String send(Notice notice, long deadlineNanos) throws DeliveryException {
-      attempts.add(name + ": " + notice.text());
-      notices.add(notice);
+    public String send(Alert alert, long deadlineNanos) throws DeliveryException {
+      attempts.add(name + ": " + alert.text());
+      notices.add(alert);
       if (faults.containsKey(name)) {
         throw faults.get(name);
       }
@@ -54,7 +54,7 @@ class SlowDeliveryTest {
     }
 
     @Override
-    public NoticeSender only(String receiver) {
+    public AlertSender only(String receiver) {
       return new Scripted(receiver);
     }
   }
@@ -78,7 +78,7 @@ class SlowDeliveryTest {
   private void open(String... names) {
     calls.clear();
     dispatcher =
-        new NoticeDispatcher(
+        new AlertDispatcher(
             to -> new Scripted(to.address()),
             Stream.of(names).map(SlowDeliveryTest::to).toList(),
             folder,
@@ -88,7 +88,7 @@ class SlowDeliveryTest {
   }
 
   private Future<Boolean> tell(String text) {
-    return dispatcher.tell(new Notice("base", text, "", now, true));
+    return dispatcher.tell(new Alert("base", text, "", now, true));
   }
 
   private void endAll() {
@@ -162,7 +162,7 @@ class SlowDeliveryTest {
     open();
     assertThat(
             dispatcher.send(
-                to("slow"), new Notice("base", "a", "", now, false), "tell", System.nanoTime()))
+                to("slow"), new Alert("base", "a", "", now, false), "tell", System.nanoTime()))
         .contains("slow has not answered yet");
     pass(Duration.ofHours(1));
     assertThat(attempts).containsExactly("slow: a");

@@ -4,19 +4,17 @@ import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.link.proxy.ClientProxies;
 import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.notice.AlertSender;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
-import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.NoticeSender;
 import java.io.IOException;
 import java.util.function.Function;
 
-/**
- * A sender to a server. If its address is in a file, each notice goes to the file's current one.
- */
+/** A sender to a server. If its address is in a file, each alert goes to the file's current one. */
 record AddressSender(
     Destination destination, Function<Address, DeliveryService> services, ClientProxies proxies)
-    implements NoticeSender {
+    implements AlertSender {
 
   @Override
   public String name() {
@@ -28,13 +26,13 @@ record AddressSender(
   }
 
   @Override
-  public String send(Notice notice, long deadlineNanos) throws DeliveryException {
+  public String send(Alert alert, long deadlineNanos) throws DeliveryException {
     Address to = address(destination.address());
-    return CallDeadline.call(to.name(), deadlineNanos, () -> services.apply(to).send(to, notice));
+    return CallDeadline.call(to.name(), deadlineNanos, () -> services.apply(to).send(to, alert));
   }
 
   @Override
-  public NoticeSender only(String receiver) {
+  public AlertSender only(String receiver) {
     return new AddressSender(destination, to -> services.apply(to).only(receiver), proxies);
   }
 

@@ -4,16 +4,16 @@ import io.echofield.swarmkit.link.proxy.ClientProxies;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.notice.AlertSender;
+import io.echofield.swarmkit.notice.AlertSenders;
+import io.echofield.swarmkit.notice.AlertText;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
-import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.NoticeSender;
-import io.echofield.swarmkit.notice.NoticeSenders;
-import io.echofield.swarmkit.notice.NoticeText;
 import io.echofield.swarmkit.notice.TopicPublisher;
 
 /** Creates this machine's senders. Any thread. */
-public final class HostSenders implements NoticeSenders {
+public final class HostSenders implements AlertSenders {
   private final TopicPublisher publisher;
   private final WebClient web;
   private final Tls tls;
@@ -42,7 +42,7 @@ public final class HostSenders implements NoticeSenders {
   }
 
   @Override
-  public NoticeSender to(Destination destination) {
+  public AlertSender to(Destination destination) {
     String name = destination.name();
     return new CleanWay(
         switch (destination.kind()) {
@@ -52,8 +52,8 @@ public final class HostSenders implements NoticeSenders {
                   name,
                   destination.address(),
                   destination.method().equals(Destination.MAIL)
-                      ? NoticeMail::text
-                      : notice -> notice.text() + "\n");
+                      ? AlertMail::text
+                      : alert -> alert.text() + "\n");
           case URL ->
               new AddressSender(destination, address -> service(address, destination), proxies);
         });
@@ -69,28 +69,28 @@ public final class HostSenders implements NoticeSenders {
     };
   }
 
-  /** Whatever wrote the notice, services get clean texts. */
-  private record CleanWay(NoticeSender sender) implements NoticeSender {
+  /** Whatever wrote the alert, services get clean texts. */
+  private record CleanWay(AlertSender sender) implements AlertSender {
     @Override
     public String name() {
       return sender.name();
     }
 
     @Override
-    public String send(Notice notice, long deadlineNanos) throws DeliveryException {
+    public String send(Alert alert, long deadlineNanos) throws DeliveryException {
       return sender.send(
-          new Notice(
-              NoticeText.clean(notice.node()),
-              NoticeText.clean(notice.text()),
-              NoticeText.clean(notice.incident()),
-              notice.time(),
-              notice.urgent(),
-              notice.link()),
+          new Alert(
+              AlertText.clean(alert.node()),
+              AlertText.clean(alert.text()),
+              AlertText.clean(alert.incident()),
+              alert.time(),
+              alert.urgent(),
+              alert.link()),
           deadlineNanos);
     }
 
     @Override
-    public NoticeSender only(String receiver) {
+    public AlertSender only(String receiver) {
       return new CleanWay(sender.only(receiver));
     }
 

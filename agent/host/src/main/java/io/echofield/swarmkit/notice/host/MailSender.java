@@ -2,8 +2,8 @@ package io.echofield.swarmkit.notice.host;
 
 import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.Alert;
 import io.echofield.swarmkit.notice.DeliveryException;
-import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.notice.host.SmtpDialogue.Reply;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
@@ -50,17 +50,17 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
   }
 
   @Override
-  public String send(Address to, Notice notice) throws DeliveryException {
+  public String send(Address to, Alert alert) throws DeliveryException {
     List<String> receivers =
         all(to).stream().filter(each -> receiver.isEmpty() || each.equals(receiver)).toList();
     if (receivers.isEmpty()) {
       return "not sent: the receiver was removed";
     }
     Optional<String> name = HeloName.find();
-    Attempt attempt = attempt(to, notice, receivers, name);
+    Attempt attempt = attempt(to, alert, receivers, name);
     if (name.isPresent() && refusesName(attempt.dialogue(), receivers.size())) {
       // A strict server wants a name that it can look up, or else an address.
-      Attempt second = attempt(to, notice, receivers, Optional.empty());
+      Attempt second = attempt(to, alert, receivers, Optional.empty());
       attempt = refusesName(second.dialogue(), receivers.size()) ? attempt : second;
     }
     if (attempt.dialogue().receipt().isEmpty()) {
@@ -73,7 +73,7 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
     return Stream.of(to.options().get("to").split(",", -1)).distinct().toList();
   }
 
-  private Attempt attempt(Address to, Notice notice, List<String> receivers, Optional<String> name)
+  private Attempt attempt(Address to, Alert alert, List<String> receivers, Optional<String> name)
       throws DeliveryException {
     // Unlike other sockets, that of a channel is closed when its thread is interrupted.
     try (SocketChannel channel = SocketChannel.open()) {
@@ -90,7 +90,7 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
               to.isLocal() && host.isLoopbackAddress());
       SmtpDialogue dialogue = new SmtpDialogue(session, to, socket);
       try (dialogue) {
-        MimeMessage mail = NoticeMail.of(session, notice, to.options().get("from"));
+        MimeMessage mail = AlertMail.of(session, alert, to.options().get("from"));
         mail.setRecipients(MimeMessage.RecipientType.TO, addresses(all(to)));
         mail.saveChanges();
         dialogue.connect(to.tls() ? secured(socket, to) : socket);

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.notice.host;
 
 import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.Alert;
 import io.echofield.swarmkit.notice.DeliveryException;
-import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.web.HttpText;
 import java.net.URI;
 import java.util.Map;
@@ -19,7 +19,7 @@ record NtfySender(WebClient web) implements DeliveryService {
   private static final int USUAL = 3;
 
   @Override
-  public String send(Address to, Notice notice) throws DeliveryException {
+  public String send(Address to, Alert alert) throws DeliveryException {
     Map<String, String> headers = new TreeMap<>();
     headers.put("Content-Type", Template.Form.JSON.type());
     if (to.options().containsKey("token")) {
@@ -27,15 +27,15 @@ record NtfySender(WebClient web) implements DeliveryService {
     } else if (!to.user().isEmpty() || !to.password().isEmpty()) {
       headers.put("Authorization", HttpText.basicLogin(to.user(), to.password()));
     }
-    int priority = notice.urgent() ? URGENT : USUAL;
+    int priority = alert.urgent() ? URGENT : USUAL;
     String topic = "{\"topic\":\"" + to.path() + "\",\"priority\":" + priority;
-    String click = notice.link().isEmpty() ? "" : ",\"click\":\"{link}\"";
+    String click = alert.link().isEmpty() ? "" : ",\"click\":\"{link}\"";
     String template = topic + click + ",\"title\":\"{node}\",\"message\":\"{text}\"}";
     return web.call(
         to,
         URI.create(to.origin() + "/"),
         "POST",
         headers,
-        Template.fill(template, Template.Form.JSON, notice));
+        Template.fill(template, Template.Form.JSON, alert));
   }
 }

@@ -3,25 +3,25 @@ package io.echofield.swarmkit.notice.host;
 import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.machine.process.Program;
+import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.notice.AlertSender;
 import io.echofield.swarmkit.notice.DeliveryException;
-import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.NoticeSender;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * Runs a program that reads the notice from its standard input.
+ * Runs a program that reads the alert from its standard input.
  *
  * @param input what the program reads
  */
-record ProgramSender(String name, String command, Function<Notice, String> input)
-    implements NoticeSender {
+record ProgramSender(String name, String command, Function<Alert, String> input)
+    implements AlertSender {
   /** A mailer may wait this long for its server. Source: RFC 5321, 4.5.3.2.6. */
   private static final long RUN_NANOS_MAX = TimeUnit.MINUTES.toNanos(10);
 
   @Override
-  public String send(Notice notice, long deadlineNanos) throws DeliveryException {
+  public String send(Alert alert, long deadlineNanos) throws DeliveryException {
     CommandLine line =
         Decoding.orThrow(
             CommandLine.read(command),
@@ -31,7 +31,7 @@ record ProgramSender(String name, String command, Function<Notice, String> input
     long left = deadlineNanos - now - TimeUnit.MILLISECONDS.toNanos(Program.OVERTIME_MILLIS_MAX);
     Program.Ended ended;
     try {
-      ended = Program.tell(line.words(), input.apply(notice), now + Math.min(left, RUN_NANOS_MAX));
+      ended = Program.tell(line.words(), input.apply(alert), now + Math.min(left, RUN_NANOS_MAX));
     } catch (IOException e) {
       throw new DeliveryException(name + " does not run: " + e.getMessage(), true, e);
     } catch (InterruptedException e) {

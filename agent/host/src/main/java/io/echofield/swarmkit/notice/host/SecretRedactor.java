@@ -2,7 +2,7 @@ package io.echofield.swarmkit.notice.host;
 
 import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.Address.Service;
-import io.echofield.swarmkit.notice.NoticeText;
+import io.echofield.swarmkit.notice.AlertText;
 import io.echofield.swarmkit.web.HttpText;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -99,7 +99,7 @@ final class SecretRedactor {
     // In parts, because a clean text is shorter than some reasons.
     String clean =
         Stream.of(words.split("\\s+", charactersMax))
-            .map(NoticeText::clean)
+            .map(AlertText::clean)
             .collect(Collectors.joining(" "))
             .strip();
     return clean.substring(0, Math.min(clean.length(), charactersMax)).strip();

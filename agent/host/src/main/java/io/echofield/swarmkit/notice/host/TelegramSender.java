@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.notice.host;
 
 import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.Alert;
 import io.echofield.swarmkit.notice.DeliveryException;
-import io.echofield.swarmkit.notice.Notice;
 import java.net.URI;
 import java.util.Map;
 
@@ -10,8 +10,8 @@ import java.util.Map;
 record TelegramSender(WebClient web) implements DeliveryService {
 
   @Override
-  public String send(Address to, Notice notice) throws DeliveryException {
-    String text = notice.link().isEmpty() ? "{text}" : "{text}\\n{link}";
+  public String send(Address to, Alert alert) throws DeliveryException {
+    String text = alert.link().isEmpty() ? "{text}" : "{text}\\n{link}";
     String chat = "{\"chat_id\":\"" + to.path() + "\",\"text\":\"" + text + "\",";
     // Telegram knows no thread 1: the topic "General" gets what names none.
     String topic = to.options().getOrDefault("topic", "1");
@@ -22,6 +22,6 @@ record TelegramSender(WebClient web) implements DeliveryService {
         URI.create(to.url() + "/bot" + to.user() + "/sendMessage"),
         "POST",
         Map.of("Content-Type", Template.Form.JSON.type()),
-        Template.fill(template, Template.Form.JSON, notice));
+        Template.fill(template, Template.Form.JSON, alert));
   }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
-import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.Alert;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A string with placeholders for the parts of a notice, such as {@code {text}}. Each part is
+ * A string with placeholders for the parts of an alert, such as {@code {text}}. Each part is
  * escaped for where it stands. Pure.
  */
 public final class Template {
@@ -84,17 +84,17 @@ public final class Template {
   private static final Pattern NOT_IN_URLS = Pattern.compile("[^!-~]|[\"<>\\\\^`{|}]");
 
   /** Detects an unquoted placeholder, among others. */
-  private static final Notice SAMPLE =
-      new Notice("base", "a \"quoted\" \\ text", "a-1", Instant.EPOCH, true);
+  private static final Alert SAMPLE =
+      new Alert("base", "a \"quoted\" \\ text", "a-1", Instant.EPOCH, true);
 
   /** For URLs without placeholders. */
-  static final Notice EMPTY = new Notice("", "", "", Instant.EPOCH, false);
+  static final Alert EMPTY = new Alert("", "", "", Instant.EPOCH, false);
 
   private Template() {}
 
   /** Returns what a webhook gets without a template, and every topic. */
-  static String usual(Notice notice) {
-    return notice.link().isEmpty() ? USUAL : USUAL.replaceFirst("}$", ",\"link\":\"{link}\"}");
+  static String usual(Alert alert) {
+    return alert.link().isEmpty() ? USUAL : USUAL.replaceFirst("}$", ",\"link\":\"{link}\"}");
   }
 
   /**
@@ -205,7 +205,7 @@ public final class Template {
     }
   }
 
-  static String fill(String template, Form form, Notice notice) {
+  static String fill(String template, Form form, Alert alert) {
     return PLACE
         .matcher(template)
         .replaceAll(
@@ -213,9 +213,7 @@ public final class Template {
                 Matcher.quoteReplacement(
                     NAMES.contains(place.group(1))
                         ? escaped(
-                            part(place.group(1), notice),
-                            form,
-                            template.substring(0, place.start()))
+                            part(place.group(1), alert), form, template.substring(0, place.start()))
                         : place.group()));
   }
 
@@ -228,33 +226,32 @@ public final class Template {
     return url.replaceFirst("^([^:/]+://)[^/?#]*@", "$1");
   }
 
-  private static String part(String name, Notice notice) {
+  private static String part(String name, Alert alert) {
     return switch (name) {
-      case "text" -> notice.text();
-      case "node" -> notice.node();
-      case "link" -> notice.link();
-      case "incident" -> notice.incident();
-      case "time" -> notice.time().truncatedTo(ChronoUnit.SECONDS).toString();
-      case "id" -> id(notice);
-      case "markdown" -> MARKDOWN.matcher(notice.text()).replaceAll("\\\\$0");
-      default -> entities(notice.text());
+      case "text" -> alert.text();
+      case "node" -> alert.node();
+      case "link" -> alert.link();
+      case "incident" -> alert.incident();
+      case "time" -> alert.time().truncatedTo(ChronoUnit.SECONDS).toString();
+      case "id" -> id(alert);
+      case "markdown" -> MARKDOWN.matcher(alert.text()).replaceAll("\\\\$0");
+      default -> entities(alert.text());
     };
   }
 
-  /** The URL with the parts of a notice, and without a user. */
-  static URI uri(String template, Notice notice) {
-    String url = withoutUser(fill(template, Form.URL, notice));
+  /** The URL with the parts of an alert, and without a user. */
+  static URI uri(String template, Alert alert) {
+    String url = withoutUser(fill(template, Form.URL, alert));
     return URI.create(
         NOT_IN_URLS
             .matcher(url)
             .replaceAll(found -> Matcher.quoteReplacement(encoded(found.group()))));
   }
 
-  /** The same whenever a notice is sent again, and different for any other. */
-  static String id(Notice notice) {
+  /** The same whenever an alert is sent again, and different for any other. */
+  static String id(Alert alert) {
     String all =
-        String.join(
-            "\n", notice.node(), notice.incident(), notice.time().toString(), notice.text());
+        String.join("\n", alert.node(), alert.incident(), alert.time().toString(), alert.text());
     byte[] hash = SwarmHash.sha256().digest(all.getBytes(StandardCharsets.UTF_8));
     return HexFormat.of().formatHex(hash, 0, 16);
   }

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.notice.host;
 
 import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.Alert;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
-import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.web.HttpText;
 import java.io.IOException;
 import java.net.URI;
@@ -20,12 +20,11 @@ record WebhookSender(WebClient web, Destination form) implements DeliveryService
   private static final String TYPE = "Content-Type";
 
   @Override
-  public String send(Address to, Notice notice) throws DeliveryException {
+  public String send(Address to, Alert alert) throws DeliveryException {
     SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     for (Map.Entry<String, String> header : form.headers().entrySet()) {
       headers.put(
-          header.getKey(),
-          Template.fill(resolved(header.getValue()), Template.Form.HEADER, notice));
+          header.getKey(), Template.fill(resolved(header.getValue()), Template.Form.HEADER, alert));
     }
     if (!to.user().isEmpty() || !to.password().isEmpty()) {
       headers.putIfAbsent("Authorization", HttpText.basicLogin(to.user(), to.password()));
@@ -33,18 +32,18 @@ record WebhookSender(WebClient web, Destination form) implements DeliveryService
     String method = form.method().isEmpty() ? "POST" : form.method();
     String body = "";
     if (!method.equals("GET")) {
-      String template = form.template().isEmpty() ? Template.usual(notice) : form.template();
+      String template = form.template().isEmpty() ? Template.usual(alert) : form.template();
       Template.Form kind = Template.form(template, headers.getOrDefault(TYPE, ""));
       headers.putIfAbsent(TYPE, kind.type());
-      body = Template.fill(template, kind, notice);
+      body = Template.fill(template, kind, alert);
     }
-    return web.call(to, target(to, notice), method, headers, body);
+    return web.call(to, target(to, alert), method, headers, body);
   }
 
-  /** Returns the URL for a notice. */
-  static URI target(Address to, Notice notice) throws DeliveryException {
+  /** Returns the URL for an alert. */
+  static URI target(Address to, Alert alert) throws DeliveryException {
     try {
-      return Template.uri(to.url(), notice);
+      return Template.uri(to.url(), alert);
     } catch (IllegalArgumentException e) {
       // The exception shows the URL.
       throw new DeliveryException("the address of the " + to.name() + " is no URL", true, null);

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.remedy.host;
 
+import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.notice.AlertSink;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
-import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.NoticeSink;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.store.AtomicFile;
@@ -46,19 +46,19 @@ public final class NotifyHandler implements RemediationHandler {
   private final Path old;
   private final InstantSource clock;
   private final String node;
-  private final NoticeSink desk;
+  private final AlertSink desk;
   private final String action;
 
   /**
-   * @param node name of this node, for people who receive notices from several
-   * @param desk for notices that leave this machine
+   * @param node name of this node, for people who receive alerts from several
+   * @param desk for alerts that leave this machine
    */
-  public NotifyHandler(Path dataFolder, InstantSource clock, String node, NoticeSink desk) {
+  public NotifyHandler(Path dataFolder, InstantSource clock, String node, AlertSink desk) {
     this(dataFolder, clock, node, desk, "");
   }
 
   private NotifyHandler(
-      Path dataFolder, InstantSource clock, String node, NoticeSink desk, String action) {
+      Path dataFolder, InstantSource clock, String node, AlertSink desk, String action) {
     this.file = dataFolder.resolve(FILE);
     this.old = dataFolder.resolve(FILE + ".1");
     this.clock = clock;
@@ -67,7 +67,7 @@ public final class NotifyHandler implements RemediationHandler {
     this.action = action;
   }
 
-  /** Returns the handler for one action: a notice that waits tells whether its trouble is over. */
+  /** Returns the handler for one action: an alert that waits tells whether its trouble is over. */
   public NotifyHandler of(String name) {
     return new NotifyHandler(file.getParent(), clock, node, desk, name);
   }
@@ -92,17 +92,17 @@ public final class NotifyHandler implements RemediationHandler {
     try {
       append(now + " " + text + "\n");
     } catch (IOException e) {
-      // The notice may be about this full disk, so still send it elsewhere.
+      // The alert may be about this full disk, so still send it elsewhere.
       faults.add("cannot write " + file);
     }
     // Some services show only the text.
-    Notice notice = new Notice(node, node + ": " + text, "", now, false);
+    Alert alert = new Alert(node, node + ": " + text, "", now, false);
     boolean taken = false;
     for (String way : WAYS) {
       String to = parameters.get(way);
       if (to != null) {
         try {
-          desk.send(destination(way, to), notice, action, deadlineNanos)
+          desk.send(destination(way, to), alert, action, deadlineNanos)
               .ifPresent(why -> faults.add(way + " waits: " + why));
           taken = true;
         } catch (DeliveryException e) {
@@ -114,7 +114,7 @@ public final class NotifyHandler implements RemediationHandler {
     if (!faults.isEmpty() && !taken) {
       throw OneLine.failure("logged, but " + but);
     }
-    // Report success if one destination has it: a retry would repeat the notice there.
+    // Report success if one destination has it: a retry would repeat the alert there.
     return OneLine.result("notified: " + text + (faults.isEmpty() ? "" : "; but " + but));
   }
 

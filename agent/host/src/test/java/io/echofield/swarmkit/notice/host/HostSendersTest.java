@@ -10,12 +10,12 @@ import io.echofield.swarmkit.fixtures.FakeWebServer;
 import io.echofield.swarmkit.fixtures.FakeWebServer.Request;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.notice.AlertSender;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.DeliveryException.Outcome;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Destination.Kind;
-import io.echofield.swarmkit.notice.Notice;
-import io.echofield.swarmkit.notice.NoticeSender;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -42,8 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The ways against servers on this machine. */
 class HostSendersTest {
-  private static final Notice NOTICE =
-      new Notice(
+  private static final Alert NOTICE =
+      new Alert(
           "base",
           "mast-4 is silent; \"5 < 6\"\n@everyone",
           "a1",
@@ -276,7 +276,7 @@ class HostSendersTest {
   void aSilentServerIsAbandonedAtTheDeadline() throws Exception {
     try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       String address = "http://127.0.0.1:" + silent.getLocalPort() + "/";
-      NoticeSender way = ways.to(Destination.of(Kind.URL, address));
+      AlertSender way = ways.to(Destination.of(Kind.URL, address));
       CompletableFuture<DeliveryException> failure =
           CompletableFuture.supplyAsync(
               () ->
@@ -296,7 +296,7 @@ class HostSendersTest {
     for (BrokerKeys keys : List.of(right, other)) {
       try (FakeWebServer secure = FakeWebServer.start(keys.server())) {
         Destination to = Destination.of(Kind.URL, "ntfy://" + secure.hostPort() + "/t");
-        NoticeSender trusting =
+        AlertSender trusting =
             new HostSenders(
                     (topic, json, deadline) -> {},
                     Proxies.NONE,
@@ -336,7 +336,7 @@ class HostSendersTest {
 
   @Test
   void aDestinationIsOpenOnlyIfItsServerIsReachable() {
-    NoticeSender way = ways.to(Destination.of(Kind.URL, "ntfy+http://" + server.hostPort() + "/t"));
+    AlertSender way = ways.to(Destination.of(Kind.URL, "ntfy+http://" + server.hostPort() + "/t"));
     assertThat(way.name()).isEqualTo("ntfy at 127.0.0.1");
     assertThat(way.isOpen(ampleDeadlineNanos())).isTrue();
     assertThat(server.requests()).isEmpty();

@@ -7,11 +7,11 @@ import io.echofield.swarmkit.fixtures.BrokerKeys;
 import io.echofield.swarmkit.fixtures.SmtpServer;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.notice.Alert;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.DeliveryException.Outcome;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Destination.Kind;
-import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
@@ -34,8 +34,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Needs.Python
 class MailSenderIT {
   private static final String LOGIN = "ops@example.org:right%20one@";
-  private static final Notice NOTICE =
-      new Notice(
+  private static final Alert NOTICE =
+      new Alert(
           "base",
           "mast-4 schweigt für 3 h\r\nBcc: x@example.org",
           "inc 1",

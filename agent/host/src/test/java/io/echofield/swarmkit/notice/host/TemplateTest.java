@@ -2,7 +2,7 @@ package io.echofield.swarmkit.notice.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.notice.Notice;
+import io.echofield.swarmkit.notice.Alert;
 import io.echofield.swarmkit.notice.host.Template.Form;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
@@ -11,8 +11,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class TemplateTest {
-  private static final Notice NOTICE =
-      new Notice(
+  private static final Alert NOTICE =
+      new Alert(
           "base", "a \"b\" & *c* \\ 5 %", "in/1", Instant.parse("2026-12-21T02:10:00.5Z"), true);
 
   @Test
@@ -84,7 +84,7 @@ class TemplateTest {
 
   @Test
   void jsonWithinAFormIsEscapedForBoth() {
-    Notice quoted = new Notice("base", "\"", "", Instant.EPOCH, false);
+    Alert quoted = new Alert("base", "\"", "", Instant.EPOCH, false);
     assertThat(Template.fill("payload={\"t\": \"{text}\"}&t={text}", Form.URL, quoted))
         .isEqualTo("payload={\"t\": \"%5C%22\"}&t=%22");
   }
@@ -97,7 +97,7 @@ class TemplateTest {
 
   @Test
   void theIdStaysWhenANoticeIsSentAgain() {
-    Notice later = new Notice(NOTICE.node(), NOTICE.text(), NOTICE.incident(), Instant.EPOCH, true);
+    Alert later = new Alert(NOTICE.node(), NOTICE.text(), NOTICE.incident(), Instant.EPOCH, true);
     assertThat(Template.id(NOTICE)).isEqualTo(Template.id(NOTICE)).matches("[0-9a-f]{32}");
     assertThat(Template.id(later)).isNotEqualTo(Template.id(NOTICE));
   }

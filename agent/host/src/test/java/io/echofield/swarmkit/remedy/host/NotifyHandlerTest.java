@@ -3,9 +3,9 @@ package io.echofield.swarmkit.remedy.host;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.notice.Alert;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
-import io.echofield.swarmkit.notice.Notice;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.testing.Waits;
 import java.nio.charset.StandardCharsets;
@@ -118,19 +118,19 @@ class NotifyHandlerTest {
     assertThatThrownBy(() -> run(Map.of("text", "a", "topic", "wrong")))
         .isInstanceOf(RemedyException.class)
         .hasMessage("logged, but it is refused");
-    // A retry would repeat the notice where it arrived.
+    // A retry would repeat the alert where it arrived.
     assertThat(run(Map.of("text", "a", "topic", "wrong", "mail", "sendmail")))
         .isEqualTo("notified: a; but it is refused");
   }
 
   /** Takes what a handler sends; returns why it waits. */
-  private Optional<String> take(Destination to, Notice notice, String action, long deadlineNanos)
+  private Optional<String> take(Destination to, Alert alert, String action, long deadlineNanos)
       throws DeliveryException {
     if (to.address().equals("wrong")) {
       throw new DeliveryException("it is refused", true, null);
     }
     String how = to.method().isEmpty() ? "" : " by " + to.method();
-    taken.add(to.name() + ": " + notice.text() + how);
+    taken.add(to.name() + ": " + alert.text() + how);
     return to.address().equals("down") ? Optional.of("no broker") : Optional.empty();
   }
 

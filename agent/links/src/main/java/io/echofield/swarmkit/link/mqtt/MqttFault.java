@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
-import io.echofield.swarmkit.broker.NoticeTopics;
+import io.echofield.swarmkit.broker.AlertTopics;
 import io.echofield.swarmkit.link.mqtt.DialledSocket.NoTlsException;
 import io.echofield.swarmkit.link.mqtt.Dialler.NoAnswerException;
 import io.echofield.swarmkit.link.mqtt.WebSocketStreams.NoWebSocketException;
@@ -349,7 +349,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
   static MqttFault ofForeignNotice(String topic) {
     return new MqttFault(
         "the swarm's own broker accepts no notices on " + topic,
-        "choose a topic that begins with " + NoticeTopics.BEGINNING,
+        "choose a topic that begins with " + AlertTopics.BEGINNING,
         true);
   }
 

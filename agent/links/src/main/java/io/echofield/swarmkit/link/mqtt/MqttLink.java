@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
-import io.echofield.swarmkit.broker.NoticeTopics;
+import io.echofield.swarmkit.broker.AlertTopics;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
@@ -222,7 +222,7 @@ public final class MqttLink extends RecordingLink {
           Optional.of(
               new MqttFault(
                   "the link has `documents: false`", "use another link or address", false)));
-    } else if (ofSwarm() && !NoticeTopics.contains(topic)) {
+    } else if (ofSwarm() && !AlertTopics.contains(topic)) {
       sender.accept(Optional.of(MqttFault.ofForeignNotice(topic)));
     } else if (!up || thread.isStopping()) {
       LinkStatus now = recorder.status();

@@ -70,7 +70,7 @@ public final class Lists {
   /** Returns the reason for a state, and whether the machine is expected to be away. */
   static String reason(NodeRow node, Instant now) {
     String reason = node.state().equals("ok") && !node.self() ? "" : node.reason();
-    return Lines.joined("; ", reason, NoticeFormatter.presence(node.absence(), now));
+    return Lines.joined("; ", reason, AlertFormatter.presence(node.absence(), now));
   }
 
   /**

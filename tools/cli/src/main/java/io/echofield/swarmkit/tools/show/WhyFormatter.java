@@ -72,7 +72,7 @@ public final class WhyFormatter {
         lines.add("The reason is not known. Ask there: echofield why health");
       }
     }
-    String presence = NoticeFormatter.presence(answer.as(Presence.Absence.class), now);
+    String presence = AlertFormatter.presence(answer.as(Presence.Absence.class), now);
     // A machine that is late has a problem of its own below.
     if (!presence.isEmpty() && why.lateSince().isEmpty()) {
       lines.add(name + (presence.startsWith("away") ? " is " : " ") + presence + ".");

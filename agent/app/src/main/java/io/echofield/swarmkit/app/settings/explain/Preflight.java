@@ -102,9 +102,9 @@ public final class Preflight {
     }
     lines.addAll(OrderSentences.obstacles(settings));
     lines.addAll(ScheduleCheck.withScripts(settings).warnings(chosen));
-    NoticePreflight.ofDestinations(settings.notices(), file)
+    AlertPreflight.ofDestinations(settings.notices(), file)
         .forEach(line -> add.accept(SettingKey.NOTICES_TO.name(), line));
-    NoticePreflight.ofAlive(settings.notices())
+    AlertPreflight.ofAlive(settings.notices())
         .forEach(line -> add.accept(SettingKey.ALIVE.name(), line));
     return lines;
   }

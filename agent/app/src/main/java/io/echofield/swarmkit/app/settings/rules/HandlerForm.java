@@ -5,7 +5,7 @@ import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.machine.service.Services;
 import io.echofield.swarmkit.remedy.ActionCatalog;
-import io.echofield.swarmkit.remedy.NoticeTopic;
+import io.echofield.swarmkit.remedy.AlertTopic;
 import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.RiskClass;
 import io.echofield.swarmkit.remedy.TimeSpan;
@@ -47,7 +47,7 @@ record HandlerForm(
       new Listed(value -> CommandLine.read(value).fold(good -> Optional.empty(), Optional::of));
 
   /** An MQTT topic outside the swarm's own; {@code SettingsResolver} knows those. */
-  private static final Form TOPIC = new Listed(value -> NoticeTopic.fault(value.strip()));
+  private static final Form TOPIC = new Listed(value -> AlertTopic.fault(value.strip()));
 
   private static final HandlerForm CLEAN_DIRECTORY =
       of(

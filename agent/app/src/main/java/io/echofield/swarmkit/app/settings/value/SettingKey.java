@@ -156,7 +156,7 @@ public class SettingKey<T> {
   // read by ProxyReader
   public static final SettingKey<String> NO_PROXY = new SettingKey<>("no_proxy");
 
-  // read by NoticeReader
+  // read by AlertSettingReader
   public static final SettingKey<List<Destination>> NOTICES_TO = new SettingKey<>("notices.to");
 
   // read by ChecksReader

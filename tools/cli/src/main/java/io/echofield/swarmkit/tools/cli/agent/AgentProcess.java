@@ -51,7 +51,7 @@ final class AgentProcess {
   private final Globals globals;
   private final AgentFlags flags;
   private final SettingsResult.Loaded loaded;
-  private final Optional<ServiceNotices> manager;
+  private final Optional<ServiceNotifier> manager;
   private final LastRun lastRun;
 
   /** Null before the start. Guarded by this object's monitor. */
@@ -70,7 +70,7 @@ final class AgentProcess {
           .ifPresent(line -> globals.terminal().err().println("echofield: " + line));
     }
     this.lastRun = new LastRun(settings.dataDir());
-    this.manager = ServiceNotices.of(System.getenv());
+    this.manager = ServiceNotifier.of(System.getenv());
   }
 
   /** Runs until a signal, a {@code stop} call or, if wanted, the end of standard input. */
@@ -185,11 +185,11 @@ final class AgentProcess {
   /** Stops the node. Waits for a start or stop in progress, which must not be interrupted. */
   private synchronized void stop() {
     if (agent != null) {
-      manager.ifPresent(ServiceNotices::stopping);
+      manager.ifPresent(ServiceNotifier::stopping);
       agent.close();
     }
     lastRun.close();
-    manager.ifPresent(ServiceNotices::close);
+    manager.ifPresent(ServiceNotifier::close);
   }
 
   /**

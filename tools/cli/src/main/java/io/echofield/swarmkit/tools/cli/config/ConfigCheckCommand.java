@@ -11,8 +11,8 @@ import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.LostKeys;
 import io.echofield.swarmkit.app.settings.ToleratedErrors;
+import io.echofield.swarmkit.app.settings.explain.AlertSentences;
 import io.echofield.swarmkit.app.settings.explain.ClientKeyFaults;
-import io.echofield.swarmkit.app.settings.explain.NoticeSentences;
 import io.echofield.swarmkit.app.settings.explain.OrderSentences;
 import io.echofield.swarmkit.app.settings.schedules.ScheduleCheck;
 import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
@@ -198,8 +198,7 @@ public final class ConfigCheckCommand extends Subcommand {
     document.put("notices", Stream.concat(loaded.notices().stream(), obstacles.stream()).toList());
     rules.put(document);
     List<String> lines = new ArrayList<>(loaded.notices());
-    lines.addAll(
-        Paragraph.lines(String.join(" ", NoticeSentences.of(loaded.settings().notices()))));
+    lines.addAll(Paragraph.lines(String.join(" ", AlertSentences.of(loaded.settings().notices()))));
     lines.addAll(rules.lines());
     OrderSentences.of(loaded.settings()).forEach(line -> lines.addAll(Paragraph.lines(line)));
     ScheduleCheck.sentences(loaded.settings()).forEach(line -> lines.addAll(Paragraph.lines(line)));

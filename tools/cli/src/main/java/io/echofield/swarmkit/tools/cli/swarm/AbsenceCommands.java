@@ -8,7 +8,7 @@ import io.echofield.swarmkit.tools.cli.AnswerFormatter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.MachineOptions;
 import io.echofield.swarmkit.tools.cli.Subcommand;
-import io.echofield.swarmkit.tools.show.NoticeFormatter;
+import io.echofield.swarmkit.tools.show.AlertFormatter;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -127,7 +127,7 @@ public final class AbsenceCommands {
           begin(this, machines, "node.away").with("until", time.toString()),
           "declare %s away until " + ReturnTimeFormat.exact(time, ZoneId.systemDefault()),
           "",
-          NoticeFormatter::away);
+          AlertFormatter::away);
     }
   }
 
@@ -156,7 +156,7 @@ public final class AbsenceCommands {
           begin(this, machines, "node.back"),
           "end the absence of %s",
           "",
-          (doc, colours, now) -> NoticeFormatter.back(doc));
+          (doc, colours, now) -> AlertFormatter.back(doc));
     }
   }
 
@@ -232,7 +232,7 @@ public final class AbsenceCommands {
           request,
           intent,
           "problems",
-          (doc, colours, now) -> NoticeFormatter.known(doc, colours));
+          (doc, colours, now) -> AlertFormatter.known(doc, colours));
     }
   }
 }

@@ -23,11 +23,11 @@ import io.echofield.swarmkit.tools.cli.link.BrokerTestCommand;
 import io.echofield.swarmkit.tools.cli.link.LinkCommands;
 import io.echofield.swarmkit.tools.cli.link.LinkShareCommand;
 import io.echofield.swarmkit.tools.cli.link.OutboxCommands;
+import io.echofield.swarmkit.tools.cli.status.AlertCommands;
 import io.echofield.swarmkit.tools.cli.status.HealthCommands;
 import io.echofield.swarmkit.tools.cli.status.HealthHistoryCommand;
 import io.echofield.swarmkit.tools.cli.status.HealthRunCommand;
 import io.echofield.swarmkit.tools.cli.status.NodeStatusCommand;
-import io.echofield.swarmkit.tools.cli.status.NoticeCommands;
 import io.echofield.swarmkit.tools.cli.status.OpenCommand;
 import io.echofield.swarmkit.tools.cli.status.ScheduleListCommand;
 import io.echofield.swarmkit.tools.cli.status.WatchCommand;
@@ -131,10 +131,10 @@ final class CommandTree {
               CommandEntry.of("forget", NodeCommands.Forget::new)),
           new CommandEntry(
               "notices",
-              CommandEntry.withGlobals(NoticeCommands.Notices::new),
+              CommandEntry.withGlobals(AlertCommands.Notices::new),
               List.of(
-                  CommandEntry.of("list", NoticeCommands.Listing::new),
-                  CommandEntry.of("test", NoticeCommands.Test::new))),
+                  CommandEntry.of("list", AlertCommands.Listing::new),
+                  CommandEntry.of("test", AlertCommands.Test::new))),
           CommandEntry.group(
               "link",
               "link list|show|share|remove",

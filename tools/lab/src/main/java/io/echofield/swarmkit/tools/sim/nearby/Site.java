@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.sim.nearby;
 
 import io.echofield.swarmkit.app.links.Contact;
-import io.echofield.swarmkit.app.nearby.HubNotice;
+import io.echofield.swarmkit.app.nearby.HubAnnouncement;
 import io.echofield.swarmkit.app.nearby.Membership;
 import io.echofield.swarmkit.app.nearby.Neighbours;
 import io.echofield.swarmkit.core.id.Author;
@@ -37,7 +37,7 @@ final class Site {
     String network = ROAD;
     Neighbours neighbours;
     List<Author> carried = List.of();
-    Optional<HubNotice> announced = Optional.empty();
+    Optional<HubAnnouncement> announced = Optional.empty();
     long announcedMillis;
     boolean wasCalled;
 
@@ -174,8 +174,8 @@ final class Site {
     if (machine.announced.isEmpty()) {
       node.attach(machine.hub);
     }
-    HubNotice notice =
-        new HubNotice(
+    HubAnnouncement notice =
+        new HubAnnouncement(
             node.author(),
             node.core().roster().version(),
             1,

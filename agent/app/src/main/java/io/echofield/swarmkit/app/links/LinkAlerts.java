@@ -1,0 +1,105 @@
+package io.echofield.swarmkit.app.links;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.link.mqtt.MqttLink;
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.remedy.AlertTopic;
+import io.echofield.swarmkit.remedy.RemedyException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Publishes notices over the MQTT links of a node. Any thread. */
+public final class LinkAlerts {
+  private static final Logger LOG = LoggerFactory.getLogger(LinkAlerts.class);
+
+  /** For notices that are sent again if no broker answers. */
+  private static final long QUEUED_ANSWER_SECONDS_MAX = 60;
+
+  private final String topicRoot;
+  private final List<MqttLink> links = new CopyOnWriteArrayList<>();
+
+  LinkAlerts(String topicRoot) {
+    this.topicRoot = topicRoot;
+  }
+
+  void add(MqttLink link) {
+    links.add(link);
+  }
+
+  void remove(LinkName gone) {
+    links.removeIf(link -> link.name().equals(gone));
+  }
+
+  private void publishUntil(String topic, String json, long end) throws RemedyException {
+    Bytes payload = Bytes.copyOf(json.getBytes(StandardCharsets.UTF_8));
+    Map<LinkName, Future<Optional<String>>> answers = new TreeMap<>();
+    links.forEach(link -> answers.put(link.name(), link.publish(topic, payload)));
+    List<String> faults = new ArrayList<>();
+    for (Map.Entry<LinkName, Future<Optional<String>>> answer : answers.entrySet()) {
+      fault(answer.getValue(), end)
+          .ifPresent(
+              fault -> {
+                LOG.warn("notice topic={} link={} reason=\"{}\"", topic, answer.getKey(), fault);
+                faults.add("link " + answer.getKey() + ": " + fault);
+              });
+    }
+    if (answers.isEmpty()) {
+      throw new RemedyException(
+          "this node has no MQTT link for topic " + topic + "; add one to its links");
+    } else if (faults.size() == answers.size()) {
+      throw new RemedyException("no broker accepted it: " + String.join("; ", faults));
+    }
+  }
+
+  /**
+   * Publishes JSON once, not retained, on every broker. Returns when all have answered, or at the
+   * deadline.
+   */
+  public void publishText(String topic, String json, long deadlineNanos) throws DeliveryException {
+    Optional<String> illegal = AlertTopic.fault(topic, topicRoot);
+    if (illegal.isPresent()) {
+      throw new DeliveryException("topic " + topic + " " + illegal.get(), true, null);
+    }
+    long end =
+        Math.min(
+            deadlineNanos, System.nanoTime() + TimeUnit.SECONDS.toNanos(QUEUED_ANSWER_SECONDS_MAX));
+    try {
+      publishUntil(topic, json, end);
+    } catch (RemedyException e) {
+      throw System.nanoTime() - end >= 0
+          ? DeliveryException.unknown(e.getMessage(), e)
+          : new DeliveryException(e.getMessage(), links.isEmpty(), e);
+    }
+  }
+
+  /** Publishes a task event to other programs at all brokers. */
+  public void tellTask(Bytes json) {
+    links.forEach(link -> link.tellTask(json));
+  }
+
+  private static Optional<String> fault(Future<Optional<String>> answer, long endNanos)
+      throws RemedyException {
+    try {
+      return answer.get(Math.max(0, endNanos - System.nanoTime()), TimeUnit.NANOSECONDS);
+    } catch (TimeoutException e) {
+      return Optional.of("the broker does not answer; it may still receive the message");
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("a link answers or does not", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new RemedyException("interrupted", e);
+    }
+  }
+}

@@ -1,0 +1,82 @@
+package io.echofield.swarmkit.app.links;
+
+import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.api.task.TaskChanges;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.machine.Daemons;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Publishes task events to other programs. Looks every half second, on its own thread. */
+public final class TaskEventPublisher implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(TaskEventPublisher.class);
+  private static final long LOOK_MILLIS = 500;
+  private static final long ANSWER_SECONDS_MAX = 2;
+
+  // fixed
+  private final NodeDriver driver;
+  private final Consumer<Bytes> out;
+  private final ScheduledExecutorService thread = Daemons.timer("task-events");
+
+  /** Empty until the node has answered once. Only one thread looks at a time. */
+  private Optional<TaskChanges> changes = Optional.empty();
+
+  private TaskEventPublisher(NodeDriver driver, Consumer<Bytes> out) {
+    this.driver = driver;
+    this.out = out;
+  }
+
+  /**
+   * Publishes events from now on.
+   *
+   * @param out receives a JSON document for each change
+   */
+  public static TaskEventPublisher start(NodeDriver driver, Consumer<Bytes> out) {
+    TaskEventPublisher teller = new TaskEventPublisher(driver, out);
+    ScheduledFuture<?> unused =
+        teller.thread.scheduleWithFixedDelay(teller::look, 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+    return teller;
+  }
+
+  private synchronized void look() {
+    try {
+      if (changes.isEmpty()) {
+        changes = Optional.of(ask(TaskChanges::new));
+      }
+      TaskChanges all = changes.get();
+      do {
+        for (Map<String, Object> each : ask(all::next)) {
+          String json = JSON.std.asString(each);
+          out.accept(Bytes.copyOf(json.getBytes(StandardCharsets.UTF_8)));
+        }
+      } while (!all.isCurrent());
+    } catch (IOException | RuntimeException e) {
+      // The store is down or the node is stopping: the next look continues here.
+      LOG.debug("task-events=wait reason=\"{}\"", e.getMessage());
+    }
+  }
+
+  private <T> T ask(Function<SwarmNode, T> question) {
+    return NodeAnswers.await(
+        driver.query(question).orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS));
+  }
+
+  /** Publishes the last events; links still carry them. */
+  @Override
+  public void close() {
+    thread.shutdown();
+    look();
+  }
+}

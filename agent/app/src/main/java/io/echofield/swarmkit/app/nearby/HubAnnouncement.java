@@ -1,0 +1,83 @@
+package io.echofield.swarmkit.app.nearby;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.security.Ed25519Verifier;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * What a member that is cut off announces on its local networks (N-8). Its own key signs it, not
+ * the swarm's, so that a member which missed a change of that key is still found.
+ *
+ * @param port of its hub
+ * @param brokerPort of its embedded broker; 0 if that is not for other machines
+ * @param pin of the key that both show
+ * @param linked whether its own links lead to any member
+ * @param served whether it reaches an operator in any way; false for an operator
+ */
+public record HubAnnouncement(
+    Author member,
+    long rosterVersion,
+    int port,
+    int brokerPort,
+    Bytes pin,
+    boolean linked,
+    boolean served) {
+  private static final Bytes MARK = Bytes.copyOf("EFN1".getBytes(StandardCharsets.US_ASCII));
+  private static final Bytes PURPOSE =
+      Bytes.copyOf("echofield neighbour v1\0".getBytes(StandardCharsets.US_ASCII));
+  private static final int PIN_BYTES = 32;
+  private static final int SIGNATURE_BYTES = 64;
+  private static final int FIELD_BYTES = 4 + Author.BYTES + PIN_BYTES + 4 + 2 + 2 + 1;
+  private static final int LINKED = 1;
+  private static final int SERVED = 2;
+
+  /** Returns the datagram, which is valid only if it comes from {@code address}. */
+  Bytes signed(Signer signer, SwarmId swarm, Bytes address) {
+    ByteBuffer numbers = ByteBuffer.allocate(4 + 2 + 2 + 1);
+    numbers.putInt((int) rosterVersion).putShort((short) port).putShort((short) brokerPort);
+    numbers.put((byte) ((linked ? LINKED : 0) | (served ? SERVED : 0)));
+    Bytes fields = MARK.concat(member.bytes()).concat(pin).concat(Bytes.copyOf(numbers.array()));
+    return fields.concat(signer.sign(covered(swarm, fields, address)));
+  }
+
+  /** Reads a datagram without checking its signature; empty if it is no notice. */
+  static Optional<HubAnnouncement> read(Bytes datagram) {
+    if (datagram.size() != FIELD_BYTES + SIGNATURE_BYTES || !datagram.startsWith(MARK)) {
+      return Optional.empty();
+    }
+    int pinAt = MARK.size() + Author.BYTES;
+    ByteBuffer numbers = ByteBuffer.wrap(datagram.slice(pinAt + PIN_BYTES, FIELD_BYTES).toArray());
+    long version = Integer.toUnsignedLong(numbers.getInt());
+    int port = Short.toUnsignedInt(numbers.getShort());
+    int brokerPort = Short.toUnsignedInt(numbers.getShort());
+    int flags = numbers.get();
+    Author member = new Author(datagram.slice(MARK.size(), pinAt));
+    Bytes pin = datagram.slice(pinAt, pinAt + PIN_BYTES);
+    return Optional.of(
+            new HubAnnouncement(
+                member,
+                version,
+                port,
+                brokerPort,
+                pin,
+                (flags & LINKED) != 0,
+                (flags & SERVED) != 0))
+        .filter(any -> port != 0);
+  }
+
+  /** Whether this key signed a datagram that {@link #read} accepts, for this swarm and address. */
+  static boolean isSigned(Bytes datagram, Bytes publicKey, SwarmId swarm, Bytes address) {
+    Bytes covered = covered(swarm, datagram.slice(0, FIELD_BYTES), address);
+    return new Ed25519Verifier()
+        .verify(publicKey, covered, datagram.slice(FIELD_BYTES, datagram.size()));
+  }
+
+  private static Bytes covered(SwarmId swarm, Bytes fields, Bytes address) {
+    return PURPOSE.concat(swarm.bytes()).concat(fields).concat(address);
+  }
+}

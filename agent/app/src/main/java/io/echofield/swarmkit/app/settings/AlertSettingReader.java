@@ -1,0 +1,236 @@
+package io.echofield.swarmkit.app.settings;
+
+import io.echofield.swarmkit.app.settings.value.Bounds;
+import io.echofield.swarmkit.app.settings.value.Layer;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
+import io.echofield.swarmkit.app.settings.value.UrlReader;
+import io.echofield.swarmkit.app.settings.yaml.Section;
+import io.echofield.swarmkit.app.settings.yaml.Yaml;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decoding;
+import io.echofield.swarmkit.machine.CommandLine;
+import io.echofield.swarmkit.notice.Address;
+import io.echofield.swarmkit.notice.Destination;
+import io.echofield.swarmkit.notice.Destination.Kind;
+import io.echofield.swarmkit.notice.host.AddressFile;
+import io.echofield.swarmkit.notice.host.Template;
+import io.echofield.swarmkit.setting.ValueReader;
+import io.echofield.swarmkit.setting.Wording;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Reads where notices go. Most addresses are secrets, so no fault line shows one. */
+final class AlertSettingReader {
+  private static final List<String> KINDS =
+      List.of("webhook", "topic", "program", Destination.MAIL);
+  private static final List<String> OF_WEBHOOKS = List.of("template", "method", "headers");
+  private static final List<String> METHODS = List.of("GET", "POST", "PUT", "PATCH");
+  private static final int TEMPLATE_CHARACTERS_MAX = 8_192;
+  private static final int HEADER_CHARACTERS_MAX = 1_024;
+  private static final Pattern HEADER_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
+
+  /** Headers that belong to the connection. */
+  private static final List<String> OWN_HEADERS =
+      List.of("connection", "content-length", "expect", "host", "transfer-encoding", "upgrade");
+
+  private final Section notices;
+  private final Function<String, Decoded<Path>> paths;
+
+  private AlertSettingReader(Section notices, Function<String, Decoded<Path>> paths) {
+    this.notices = notices;
+    this.paths = paths;
+  }
+
+  /** Reads {@code notices.to}, one destination or a list of them, and {@code notices.alive}. */
+  static void read(Section notices, Function<String, Decoded<Path>> paths, Layer layer) {
+    AlertSettingReader reader = new AlertSettingReader(notices, paths);
+    notices
+        .entry("to")
+        .map(Yaml.Entry::value)
+        .ifPresent(value -> layer.put(SettingKey.NOTICES_TO, reader.all(value), value.at()));
+    layer.put(SettingKey.ALIVE, notices.value("alive", notices.tolerant("alive", reader::alive)));
+  }
+
+  private Decoded<String> alive(String text, boolean strict) {
+    boolean isUsable =
+        UrlReader.isWeb(text) && Address.parseTolerant(text) instanceof Decoded.Accepted<Address>;
+    return isUsable && !strict ? new Decoded.Accepted<>(text) : SettingKey.ALIVE.read(text, paths);
+  }
+
+  private List<Destination> all(Yaml value) {
+    List<Destination> all = new ArrayList<>();
+    for (Yaml item : value instanceof Yaml.Items list ? list.items() : List.of(value)) {
+      if (item instanceof Yaml.Mapping) {
+        notices.section(notices.name("to"), item).flatMap(this::mapping).ifPresent(all::addAll);
+      } else {
+        String name = notices.name("to");
+        notices
+            .value(name, item, notices.tolerant(name, item.at(), this::address))
+            .ifPresent(some -> all.addAll(some.value()));
+      }
+      if (all.size() > Bounds.DESTINATIONS_MAX) {
+        notices.fault(
+            item.at(),
+            notices.name("to")
+                + ": more than "
+                + Bounds.DESTINATIONS_MAX
+                + " addresses; remove some");
+        return all;
+      }
+    }
+    return all;
+  }
+
+  private Decoded<List<Destination>> address(String text, boolean strict) {
+    if (text.startsWith(Destination.FILE)) {
+      return ofFile(text);
+    }
+    boolean tolerated = !strict && Template.isUsableUrl(text);
+    return Decoding.flatMap(
+        strict ? Address.parse(text) : Address.parseTolerant(text),
+        good -> {
+          boolean checked = good.service() == Address.Service.WEBHOOK && !tolerated;
+          Decoded<String> url =
+              Decoding.unless(checked ? Template.urlFault(text) : Optional.empty(), text);
+          return Decoding.map(url, usable -> List.of(Destination.of(Kind.URL, usable)));
+        });
+  }
+
+  /** A file that this user cannot read is no fault: others run the node. */
+  private Decoded<List<Destination>> ofFile(String text) {
+    return Decoding.map(
+        UrlReader.file(text, paths),
+        path ->
+            IntStream.rangeClosed(1, Math.max(1, addresses(path)))
+                .mapToObj(i -> Destination.of(Kind.URL, AddressFile.address(path, i)))
+                .toList());
+  }
+
+  private static int addresses(Path file) {
+    try {
+      return Math.min(AddressFile.read(file).size(), Bounds.DESTINATIONS_MAX + 1);
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+
+  private Optional<List<Destination>> mapping(Section one) {
+    List<String> kinds = KINDS.stream().filter(key -> one.entry(key).isPresent()).toList();
+    List<String> rest = OF_WEBHOOKS.stream().filter(key -> one.entry(key).isPresent()).toList();
+    if (kinds.size() != 1) {
+      one.fault(
+          one.at(),
+          one.name()
+              + ": "
+              + (kinds.isEmpty() ? "nowhere to go" : "a destination is one place")
+              + "; give one of "
+              + String.join(", ", KINDS));
+      one.finish();
+      return Optional.empty();
+    }
+    String kind = kinds.get(0);
+    if (!kind.equals("webhook") && !rest.isEmpty()) {
+      one.fault(
+          one.at(), one.name(rest.get(0)) + ": only a webhook has one; remove it or give webhook");
+    }
+    Optional<List<Destination>> found =
+        switch (kind) {
+          case "webhook" -> webhook(one);
+          // The whole settings tell which topics are the swarm's.
+          case "topic" ->
+              one.given(kind, ValueReader::someText)
+                  .map(topic -> List.of(Destination.of(Kind.TOPIC, topic)));
+          default -> program(one, kind);
+        };
+    one.finishWithValues();
+    return found;
+  }
+
+  private static Optional<List<Destination>> program(Section one, String key) {
+    String method = key.equals(Destination.MAIL) ? key : "";
+    return one.given(key, text -> Decoding.map(CommandLine.read(text), line -> text))
+        .map(
+            command ->
+                List.of(new Destination(Kind.PROGRAM, command, method, new TreeMap<>(), "")));
+  }
+
+  private Optional<List<Destination>> webhook(Section one) {
+    Optional<List<Destination>> addresses =
+        one.given("webhook", one.tolerant("webhook", this::webAddress));
+    SortedMap<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+    one.section("headers").ifPresent(section -> headers(section, headers));
+    String type = headers.getOrDefault("Content-Type", "");
+    Section.Versions<String> body = (text, strict) -> template(text, type, strict);
+    String template = one.given("template", one.tolerant("template", body)).orElse("");
+    String method = one.given("method", AlertSettingReader::method).orElse("");
+    if (method.equals("GET") && !template.isEmpty()) {
+      one.fault(one.at(), one.name("template") + ": GET sends no text; write method: POST");
+    }
+    return addresses.map(
+        some ->
+            some.stream()
+                .map(to -> new Destination(Kind.URL, to.address(), method, headers, template))
+                .toList());
+  }
+
+  private Decoded<List<Destination>> webAddress(String text, boolean strict) {
+    return text.startsWith(Destination.FILE) || UrlReader.isWeb(text)
+        ? address(text, strict)
+        : new Decoded.Rejected<>(
+            "must begin with https://, http:// or file:/; give other addresses without `webhook`");
+  }
+
+  private static Decoded<String> template(String text, String contentType, boolean strict) {
+    boolean tolerated = !strict && Template.isUsable(text, contentType);
+    return text.length() > TEMPLATE_CHARACTERS_MAX
+        ? new Decoded.Rejected<>(
+            "must have at most " + TEMPLATE_CHARACTERS_MAX + " characters; shorten it")
+        : Decoding.unless(Template.fault(text, contentType).filter(any -> !tolerated), text);
+  }
+
+  private static Decoded<String> method(String text) {
+    String method = text.toUpperCase(Locale.ROOT);
+    return METHODS.contains(method)
+        ? new Decoded.Accepted<>(method)
+        : new Decoded.Rejected<>(
+            "must be one of " + String.join(", ", METHODS) + "; write one of these words");
+  }
+
+  private void headers(Section section, SortedMap<String, String> headers) {
+    for (Yaml.Entry entry : section.entries()) {
+      String name = entry.key();
+      if (!HEADER_NAME.matcher(name).matches()
+          || OWN_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
+        section.fault(
+            entry.at(),
+            section.name() + ": " + Wording.shown(name) + " is no header to set; remove it");
+      } else {
+        section
+            .value(section.name(name), entry.value(), section.tolerant(name, this::header))
+            .ifPresent(value -> headers.put(name, value.value()));
+      }
+    }
+  }
+
+  private Decoded<String> header(String text, boolean strict) {
+    if (text.startsWith(Destination.FILE)) {
+      return Decoding.map(UrlReader.file(text, paths), path -> AddressFile.address(path, 1));
+    }
+    boolean tolerated = !strict && Template.isUsable(text, "text/plain");
+    return text.length() <= HEADER_CHARACTERS_MAX && text.chars().allMatch(c -> c >= ' ' && c < 127)
+        ? Decoding.unless(Template.headerFault(text).filter(any -> !tolerated), text)
+        : new Decoded.Rejected<>(
+            "must be one line of at most "
+                + HEADER_CHARACTERS_MAX
+                + " ASCII characters; change it");
+  }
+}

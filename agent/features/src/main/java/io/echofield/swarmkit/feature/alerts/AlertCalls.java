@@ -1,0 +1,99 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.node.Overview;
+import io.echofield.swarmkit.api.node.Senders;
+import io.echofield.swarmkit.feature.DashboardAddress;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.notice.Alert;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Tells where alerts go, and tests whether they arrive. */
+final class AlertCalls {
+  private static final String TEST_TEXT =
+      "This is a test. Messages about silent machines arrive here.";
+
+  private final FeatureContext node;
+  private final AlertDispatcher dispatcher;
+  private final Supplier<Optional<HeartbeatService>> heartbeat;
+
+  AlertCalls(
+      FeatureContext node,
+      AlertDispatcher dispatcher,
+      Supplier<Optional<HeartbeatService>> heartbeat) {
+    this.node = node;
+    this.dispatcher = dispatcher;
+    this.heartbeat = heartbeat;
+  }
+
+  /** Answers {@code notices.list}. */
+  Map<String, Object> list(Arguments arguments) {
+    List<Map<String, Object>> rows = dispatcher.rows();
+    rows.forEach(row -> advise(row, "notices.to"));
+    Optional<Map<String, Object>> alive = heartbeat.get().map(HeartbeatService::row);
+    alive.ifPresent(row -> advise(row, "notices.alive"));
+    Senders senders =
+        node.api().overview(false).map(Overview::senders).orElse(new Senders(List.of(), List.of()));
+    return Documents.of("notices.list")
+        .with("node", node.name().text())
+        .with("running", node.isLive())
+        .with("destinations", rows)
+        .with("alive", alive)
+        .with("waiting", AlertReport.waiting(rows))
+        .with(senders)
+        .withSaid("command", node.isLive() ? "" : "echofield agent run")
+        .with("silent_after_s", node.setting(AlertsModule.SILENT_AFTER) / 1_000);
+  }
+
+  private static void advise(Map<String, Object> row, String setting) {
+    if (row.containsKey("fault")) {
+      row.put("next", AlertReport.next(row, setting));
+    }
+  }
+
+  /** Answers {@code notices.test}: sends a message to each destination, and the alive call. */
+  Map<String, Object> test(Arguments arguments) {
+    String name = node.name().text();
+    if (!node.isLive()) {
+      throw new CallRefusal(
+          Exit.UNAVAILABLE, name + " does not run", "start it: echofield agent run");
+    } else if (!dispatcher.hasReceivers() && heartbeat.get().isEmpty()) {
+      throw new CallRefusal(
+          Exit.FAILED, name + " sends no notices", "see how to change that: echofield notices");
+    }
+    List<Map<String, Object>> rows =
+        dispatcher.test(
+            new Alert(
+                name, TEST_TEXT, "", Instant.now(), false, DashboardAddress.link(node, List.of())));
+    Optional<Map<String, Object>> alive = heartbeat.get().map(HeartbeatService::test);
+    return Documents.of("notices.test")
+        .with("node", name)
+        .with(
+            "accepted",
+            Stream.concat(rows.stream(), alive.stream())
+                .allMatch(row -> row.get("accepted").equals(true)))
+        .with("destinations", rows)
+        .with("alive", alive);
+  }
+
+  /** Returns where alerts go, for {@code status} and {@code overview}. */
+  AlertFields destinations(Senders senders) {
+    List<Map<String, Object>> rows = dispatcher.rows();
+    boolean nobody = rows.isEmpty() && senders.nearest().isEmpty();
+    AlertFields.Destinations notices =
+        new AlertFields.Destinations(
+            AlertReport.text(rows, senders.nearest()),
+            Documents.unlessEmpty(nobody ? "echofield notices" : ""),
+            rows.stream().map(row -> row.get("to").toString()).toList(),
+            AlertReport.waiting(rows));
+    return new AlertFields(Optional.of(notices), Optional.empty());
+  }
+}

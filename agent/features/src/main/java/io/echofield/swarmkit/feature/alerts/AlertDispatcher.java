@@ -1,0 +1,415 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.feature.alerts.AlertQueue.Entry;
+import io.echofield.swarmkit.feature.alerts.AlertQueue.Offer;
+import io.echofield.swarmkit.feature.alerts.QueuedAlert.Route;
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.notice.AlertSender;
+import io.echofield.swarmkit.notice.AlertSenders;
+import io.echofield.swarmkit.notice.AlertSink;
+import io.echofield.swarmkit.notice.DeliveryException;
+import io.echofield.swarmkit.notice.Destination;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends alerts to their destinations, and queues on disk those that cannot be delivered yet. Each
+ * call has a thread of its own, so a slow destination blocks nothing else. Any thread.
+ */
+public final class AlertDispatcher implements AlertSink, AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(AlertDispatcher.class);
+
+  /** An alert that was queued longer says when it was written. */
+  private static final Duration SOON = Duration.ofMinutes(2);
+
+  /** How long an action waits for the answer; the call continues without it. */
+  private static final long ACTION_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
+
+  /** The same for a person who tests the destinations. */
+  private static final long TEST_MINUTES_MAX = 2;
+
+  private static final long CLOSE_MILLIS_MAX = 3_000;
+
+  /** One message, and the alerts that it delivers. */
+  private record Message(List<Entry> entries, Alert alert) {}
+
+  // fixed
+  private final AlertSenders senders;
+  private final List<Destination> everybody;
+
+  /** The incidents that no destination has accepted yet. */
+  private final PendingIncidentsFile unreported;
+
+  private final InstantSource clock;
+  private final LongSupplier nanos;
+  private final ExecutorService threads;
+  private final AlertTimes times = new AlertTimes();
+
+  // guarded by this object's monitor, which is never held during a call
+  private final Map<Route, DestinationWorker> outlets = new LinkedHashMap<>();
+  private final AlertQueue queue;
+  private final Set<Route> busy = new HashSet<>();
+
+  /** Messages that may have arrived. They are resent unchanged, so that services recognise them. */
+  private final Map<Route, Message> unanswered = new HashMap<>();
+
+  private volatile Predicate<String> isOver = action -> false;
+  private volatile int ruleAlerts;
+
+  /**
+   * Creates a dispatcher.
+   *
+   * @param everybody the default destinations
+   * @param folder for the queued alerts
+   */
+  public AlertDispatcher(
+      AlertSenders senders, List<Destination> everybody, Path folder, InstantSource clock) {
+    this(
+        senders,
+        everybody,
+        folder,
+        clock,
+        System::nanoTime,
+        Executors.newCachedThreadPool(Daemons.named("notice-call")));
+  }
+
+  AlertDispatcher(
+      AlertSenders senders,
+      List<Destination> everybody,
+      Path folder,
+      InstantSource clock,
+      LongSupplier nanos,
+      ExecutorService threads) {
+    this.nanos = nanos;
+    this.senders = senders;
+    this.everybody = List.copyOf(everybody);
+    this.unreported = new PendingIncidentsFile(folder);
+    this.clock = clock;
+    this.threads = threads;
+    this.queue =
+        new AlertQueue(
+            new JsonListFile(folder.resolve("waiting.json")),
+            // Alerts for an address that was removed since went to the others.
+            letter -> !letter.action().isEmpty() || everybody.contains(letter.to()));
+  }
+
+  /** Whether there is a default destination. */
+  public boolean hasReceivers() {
+    return !everybody.isEmpty();
+  }
+
+  private synchronized DestinationWorker worker(Route route) {
+    return outlets.computeIfAbsent(route, each -> new DestinationWorker(sender(each), nanos));
+  }
+
+  private AlertSender sender(Route route) {
+    AlertSender sender = senders.to(route.to());
+    return route.receiver().isEmpty() ? sender : sender.only(route.receiver());
+  }
+
+  private List<DestinationWorker> everywhere() {
+    return everybody.stream().map(Route::of).map(this::worker).toList();
+  }
+
+  /**
+   * Starts sending to the default destinations. If at least one destination accepts the alert, it
+   * is queued for the others.
+   *
+   * @return whether any destination accepted it, which may take minutes; if not, it is not queued
+   */
+  public Future<Boolean> tell(Alert alert) {
+    return offer(everybody.stream().map(to -> new QueuedAlert(to, alert, "")).toList(), false)
+        .accepted;
+  }
+
+  @Override
+  public Optional<String> send(Destination to, Alert alert, String action, long deadlineNanos)
+      throws DeliveryException {
+    DestinationWorker worker = worker(Route.of(to));
+    worker.endBackoff();
+    Offer offer = offer(List.of(new QueuedAlert(to, alert, action)), true);
+    Optional<Boolean> accepted =
+        result(offer.accepted, Math.min(deadlineNanos - System.nanoTime(), ACTION_NANOS_MAX));
+    if (accepted.isEmpty()) {
+      return Optional.of(worker.name() + " has not answered yet");
+    } else if (accepted.get()) {
+      return Optional.empty();
+    }
+    String why =
+        worker.fault().orElse("more than " + DestinationWorker.HOUR_MAX + " notices in an hour");
+    if (worker.refuses()) {
+      synchronized (this) {
+        queue.withdraw(offer);
+      }
+      throw new DeliveryException(why, true, null);
+    }
+    return Optional.of(why);
+  }
+
+  private Offer offer(List<QueuedAlert> letters, boolean kept) {
+    Offer offer;
+    synchronized (this) {
+      offer = queue.add(letters, kept);
+    }
+    dispatch();
+    return offer;
+  }
+
+  /** Returns the result; empty if it takes longer. */
+  private static <T> Optional<T> result(Future<T> future, long waitNanos) {
+    try {
+      return Optional.of(future.get(waitNanos, TimeUnit.NANOSECONDS));
+    } catch (TimeoutException e) {
+      return Optional.empty();
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("an outlet reports every failure", e.getCause());
+    }
+  }
+
+  /**
+   * Starts sending queued alerts that can be sent now.
+   *
+   * @param isOver whether the problem for which a rule's action wrote an alert is resolved; called
+   *     on any thread
+   */
+  public void deliver(Predicate<String> isOver) {
+    this.isOver = isOver;
+    dispatch();
+  }
+
+  /** Starts a call on each idle route with queued notices. */
+  private void dispatch() {
+    Map<Route, List<Entry>> calls = new LinkedHashMap<>();
+    synchronized (this) {
+      for (Route route : queue.routes()) {
+        DestinationWorker worker = worker(route);
+        for (AlertClass quota : AlertClass.values()) {
+          boolean due = !queue.of(route, quota).isEmpty() && worker.isReady(quota);
+          if (due && !threads.isShutdown() && busy.add(route)) {
+            calls.put(route, next(route, quota, worker));
+          }
+        }
+      }
+      queue.giveUp(busy);
+    }
+    calls.forEach((route, entries) -> start(() -> call(route, entries)));
+  }
+
+  private List<Entry> next(Route route, AlertClass quota, DestinationWorker worker) {
+    Message again = unanswered.get(route);
+    return again != null && queue.of(route, quota).containsAll(again.entries())
+        ? again.entries()
+        : queue.next(route, quota, worker.refuses(), clock.instant());
+  }
+
+  private void start(Runnable work) {
+    try {
+      threads.execute(work);
+    } catch (RejectedExecutionException e) {
+      LOG.debug("notice=waits reason=\"the node stops\"");
+    }
+  }
+
+  private void call(Route route, List<Entry> entries) {
+    try {
+      send(route, message(route, entries));
+    } finally {
+      synchronized (this) {
+        busy.remove(route);
+      }
+    }
+    dispatch();
+  }
+
+  private void send(Route route, Message message) {
+    DestinationWorker worker = worker(route);
+    List<String> deferred = List.of();
+    try {
+      worker.send(message.alert(), DestinationWorker.deadline());
+    } catch (DeliveryException e) {
+      LOG.info("notice=waits to=\"{}\" reason=\"{}\"", worker.name(), e.getMessage());
+      if (!e.isPartial()) {
+        failed(route, message, e);
+        return;
+      }
+      deferred = e.deferred();
+      deferred.forEach(receiver -> worker(new Route(route.to(), receiver)).defer(e.getMessage()));
+    }
+    synchronized (this) {
+      unanswered.remove(route, message);
+      queue.delivered(message.entries(), message.alert(), deferred);
+    }
+  }
+
+  private synchronized void failed(Route route, Message message, DeliveryException e) {
+    if (e.outcome() == DeliveryException.Outcome.UNKNOWN) {
+      unanswered.put(route, message);
+    } else if (e.isLasting()) {
+      unanswered.remove(route);
+    }
+  }
+
+  private Message message(Route route, List<Entry> entries) {
+    synchronized (this) {
+      Message again = unanswered.get(route);
+      if (again != null && again.entries().equals(entries)) {
+        return again;
+      }
+    }
+    Instant now = clock.instant();
+    Entry first = entries.get(0);
+    if (entries.size() > 1) {
+      List<Alert> all = entries.stream().map(each -> each.letter.alert()).toList();
+      return new Message(entries, times.summary(all, now));
+    }
+    return new Message(entries, first.isFresh() ? first.letter.alert() : late(first.letter, now));
+  }
+
+  private Alert late(QueuedAlert letter, Instant now) {
+    Alert alert = letter.alert();
+    boolean over = !letter.action().isEmpty() && isOver.test(letter.action());
+    return alert.time().isAfter(now.minus(SOON)) && !over ? alert : times.late(alert, over, now);
+  }
+
+  /** Starts probing whether the default destinations are reachable. */
+  public void look() {
+    everywhere().stream()
+        .filter(DestinationWorker::isDue)
+        .forEach(worker -> start(() -> worker.look(DestinationWorker.deadline())));
+  }
+
+  /** Returns since when a default destination is reachable; empty if none is, or if unknown. */
+  public OptionalLong openSinceNanos() {
+    return everywhere().stream()
+        .map(DestinationWorker::openNanos)
+        .filter(OptionalLong::isPresent)
+        .mapToLong(OptionalLong::getAsLong)
+        .min();
+  }
+
+  /** Probes whether a default destination would probably accept an alert now. May take a minute. */
+  boolean isHeard() {
+    for (DestinationWorker worker : everywhere()) {
+      worker.look(DestinationWorker.deadline());
+      if (worker.isWorking()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Sets how many rule alerts are pending in the ledger, for {@link #rows}. */
+  void rulesWait(int alerts) {
+    ruleAlerts = alerts;
+  }
+
+  /** Whether alerts about incidents may be sent now, as far as is known. */
+  public boolean isReady() {
+    return everywhere().stream().anyMatch(DestinationWorker::isReady);
+  }
+
+  /**
+   * Sends an alert to each destination at once and returns the answers.
+   *
+   * @return a row for each destination: {@code to}, {@code accepted} and {@code answer}
+   */
+  public List<Map<String, Object>> test(Alert alert) {
+    long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(TEST_MINUTES_MAX);
+    List<DestinationWorker> all = everywhere();
+    List<CompletableFuture<Map<String, Object>>> answers =
+        all.stream()
+            .map(worker -> CompletableFuture.supplyAsync(() -> tested(worker, alert), threads))
+            .toList();
+    List<Map<String, Object>> rows = new ArrayList<>();
+    for (int i = 0; i < all.size(); i++) {
+      String name = all.get(i).name();
+      String slow =
+          name + " has not answered within " + TEST_MINUTES_MAX + " min; the test may still arrive";
+      rows.add(
+          result(answers.get(i), end - System.nanoTime())
+              .orElse(AlertReport.tested(name, false, slow)));
+    }
+    return rows;
+  }
+
+  private static Map<String, Object> tested(DestinationWorker worker, Alert alert) {
+    try {
+      return AlertReport.tested(
+          worker.name(), true, worker.send(alert, DestinationWorker.deadline()));
+    } catch (DeliveryException e) {
+      return AlertReport.tested(worker.name(), false, e.getMessage());
+    }
+  }
+
+  /**
+   * Returns a row for each destination: {@code to}; {@code waiting}, how many are queued; {@code
+   * fault}, why the last one was not accepted; {@code refuses}, whether that lasts until a person
+   * corrects something; {@code needs_you}, whether a person should look now. Never waits for a
+   * destination.
+   */
+  public List<Map<String, Object>> rows() {
+    long incidents = everybody.isEmpty() ? 0 : unreported.unsent() + ruleAlerts;
+    return everybody.stream().map(to -> row(to, incidents)).toList();
+  }
+
+  private Map<String, Object> row(Destination to, long incidents) {
+    DestinationWorker all = worker(Route.of(to));
+    List<DestinationWorker> parts = new ArrayList<>(List.of(all));
+    long waiting = 0;
+    synchronized (this) {
+      for (Route route : queue.routes()) {
+        if (route.to().equals(to) && !route.receiver().isEmpty()) {
+          parts.add(worker(route));
+          waiting = Math.max(waiting, queue.waiting(route));
+        }
+      }
+      waiting += queue.waiting(Route.of(to));
+    }
+    Optional<String> refused = all.fault().isEmpty() ? all.refusedReceiver() : Optional.empty();
+    DestinationWorker worst =
+        parts.stream().filter(each -> each.fault().isPresent()).findFirst().orElse(all);
+    return new Row()
+        .with("to", all.name())
+        .with("waiting", waiting + incidents)
+        .with("fault", refused.or(worst::fault))
+        .with("refuses", refused.isPresent() || worst.refuses())
+        .with("needs_you", refused.isPresent() || worst.needsSomebody());
+  }
+
+  /** Gives calls in flight a moment to end, and aborts the others. */
+  @Override
+  public void close() {
+    threads.shutdown();
+    if (!Daemons.awaitEnd(threads, CLOSE_MILLIS_MAX)) {
+      threads.shutdownNow();
+    }
+  }
+}

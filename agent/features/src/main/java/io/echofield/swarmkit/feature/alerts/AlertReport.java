@@ -1,0 +1,79 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.Texts;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Explains in sentences where notices go, and what blocks them. Pure. */
+public final class AlertReport {
+  /** Typed on the node that sends; the dashboard and {@code status} show it as the next step. */
+  private static final String TEST = ": echofield notices test";
+
+  private AlertReport() {}
+
+  /**
+   * Returns where notices go: {@code notices go to ntfy at ntfy.example.org, 2 wait}.
+   *
+   * @param rows those of {@link AlertDispatcher#rows}
+   * @param senders other nodes that send alerts for this node's swarm
+   */
+  public static String text(List<Map<String, Object>> rows, List<String> senders) {
+    if (!rows.isEmpty()) {
+      long waiting = waiting(rows);
+      return "notices go to "
+          + Texts.joined(rows.stream().map(row -> String.valueOf(row.get("to"))).toList())
+          + (waiting == 0 ? "" : ", " + waiting + (waiting == 1 ? " waits" : " wait"));
+    }
+    return senders.isEmpty()
+        ? "notices go to nobody"
+        : "notices are sent by " + Texts.joined(senders);
+  }
+
+  /** Returns the length of the longest queue of any destination. */
+  public static long waiting(List<Map<String, Object>> rows) {
+    return rows.stream().mapToLong(row -> (Long) row.get("waiting")).max().orElse(0);
+  }
+
+  /** Returns a problem for each destination that needs attention. */
+  public static List<Reason> problems(List<Map<String, Object>> rows) {
+    return rows.stream()
+        .filter(row -> row.get("needs_you").equals(true))
+        .map(AlertReport::problem)
+        .toList();
+  }
+
+  private static Reason problem(Map<String, Object> row) {
+    long waiting = (Long) row.get("waiting");
+    Reason reason =
+        (row.get("refuses").equals(true) ? AlertProblem.NOTICES_REFUSED : AlertProblem.NOTICES_WAIT)
+            .reason()
+            .with("cause", String.valueOf(row.get("fault")));
+    return waiting == 0 ? reason : reason.with("count", waiting);
+  }
+
+  /** Returns the problem of the dead man's switch, if it needs attention. */
+  public static Optional<Reason> aliveProblem(Map<String, Object> row) {
+    AlertProblem code =
+        row.get("refuses").equals(true) ? AlertProblem.ALIVE_REFUSED : AlertProblem.ALIVE_MISSED;
+    return Optional.of(code.reason().with("cause", String.valueOf(row.get("fault"))))
+        .filter(reason -> row.get("needs_you").equals(true));
+  }
+
+  /** Returns a row of {@code notices test}. */
+  static Map<String, Object> tested(String to, boolean accepted, String answer) {
+    return new Row().with("to", to).with("accepted", accepted).with("answer", answer);
+  }
+
+  /** Returns how to fix an error, with the command that shows whether it helped. */
+  public static String next(Map<String, Object> row, String setting) {
+    return row.get("refuses").equals(true)
+        ? "correct "
+            + setting
+            + " in the configuration, reload it (echofield agent reload), then test it"
+            + TEST
+        : "check the service and the network, then test it" + TEST;
+  }
+}

@@ -1,0 +1,70 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.notice.Alert;
+import io.echofield.swarmkit.notice.AlertText;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+
+/** Formats times for display, by this machine's clock: {@code 02:10}, {@code Mon 02:10}. */
+final class AlertTimes {
+  /** A time of last night needs no day. */
+  private static final Duration RECENT = Duration.ofHours(20);
+
+  private static final DateTimeFormatter HOUR =
+      DateTimeFormatter.ofPattern("HH:mm", Locale.ENGLISH);
+
+  /** Leaves room for the number of alerts that do not fit. */
+  private static final int SUMMARY_CHARACTERS_MAX = Alert.TEXT_CHARACTERS_MAX - 14;
+
+  private final ZoneId zone;
+
+  AlertTimes() {
+    this(ZoneId.systemDefault());
+  }
+
+  AlertTimes(ZoneId zone) {
+    this.zone = zone;
+  }
+
+  String of(Instant time, Instant now) {
+    return Duration.between(time, now).compareTo(RECENT) < 0
+        ? time.atZone(zone).format(HOUR)
+        : ReturnTimeFormat.text(time, now, zone);
+  }
+
+  /** Returns a delayed alert, with the time when it was written. */
+  Alert late(Alert alert, boolean over, Instant now) {
+    String when = " (" + of(alert.time(), now) + (over ? ", over now)" : ")");
+    String text = AlertText.fit(alert.text(), Alert.TEXT_CHARACTERS_MAX - when.length()) + when;
+    return with(alert, text, now);
+  }
+
+  /** Returns one alert in place of many. */
+  Alert summary(List<Alert> notices, Instant now) {
+    Alert last = notices.get(notices.size() - 1);
+    StringBuilder text = new StringBuilder();
+    text.append(notices.size())
+        .append(" messages waited since ")
+        .append(of(notices.get(0).time(), now))
+        .append(": ");
+    for (int i = 0; i < notices.size(); i++) {
+      String part = notices.get(i).text();
+      if (i > 0 && text.length() + part.length() > SUMMARY_CHARACTERS_MAX) {
+        text.append("; and ").append(notices.size() - i).append(" more");
+        break;
+      }
+      text.append(i == 0 ? "" : "; ")
+          .append(i == 0 ? AlertText.fit(part, SUMMARY_CHARACTERS_MAX - text.length()) : part);
+    }
+    return with(last, text.toString(), now);
+  }
+
+  private static Alert with(Alert alert, String text, Instant now) {
+    return new Alert(alert.node(), text, alert.incident(), now, alert.urgent(), alert.link());
+  }
+}

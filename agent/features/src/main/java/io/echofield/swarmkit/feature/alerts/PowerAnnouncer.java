@@ -1,0 +1,87 @@
+package io.echofield.swarmkit.feature.alerts;
+
+import io.echofield.swarmkit.core.alert.AlertTasks;
+import io.echofield.swarmkit.core.alert.Announcement;
+import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.ExecutionHook;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.RemediationHandler;
+import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.remedy.host.PowerHandler;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Announces to the swarm that this machine restarts, or that a rule switches it off: its shutdown
+ * notice alone would mean that the shutdown was planned.
+ */
+final class PowerAnnouncer implements ExecutionHook {
+  private static final Logger LOG = LoggerFactory.getLogger(PowerAnnouncer.class);
+
+  /** The machine must not stay on because the ledger cannot be written. */
+  private static final long ANSWER_SECONDS_MAX = 5;
+
+  private final FeatureContext context;
+
+  PowerAnnouncer(FeatureContext context) {
+    this.context = context;
+  }
+
+  /** Returns the handler of an action, with the announcement if it is about power. */
+  @Override
+  public RemediationHandler handler(Action action, RemediationHandler handler) {
+    boolean restarts = action.handler().equals(PowerHandler.REBOOT);
+    if (!restarts && !action.handler().equals(PowerHandler.POWEROFF)) {
+      return handler;
+    }
+    return (parameters, dryRun, deadlineNanos) -> {
+      if (dryRun) {
+        return handler.run(parameters, true, deadlineNanos);
+      }
+      announce(
+          restarts ? Announcement.State.RESTART : Announcement.State.OFF, action.name(), restarts);
+      try {
+        return handler.run(parameters, false, deadlineNanos);
+      } catch (RemedyException e) {
+        announce(Announcement.State.STAYS, action.name(), restarts);
+        throw e;
+      }
+    };
+  }
+
+  private void announce(Announcement.State state, ActionName action, boolean restarts) {
+    NodeDriver driver = context.driver();
+    try {
+      Optional<Long> session =
+          driver
+              .query(node -> session(node, action, restarts))
+              .get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+      if (session.isPresent()) {
+        driver
+            .command(
+                AlertTasks.presence(driver.query(SwarmNode::self).join(), state, 0, session.get()))
+            .get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+      }
+    } catch (ExecutionException | TimeoutException | RuntimeException e) {
+      LOG.info("power=not-announced reason=\"{}\"", e.toString());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns the session if others should know; empty if a person switches this machine off. */
+  private static Optional<Long> session(SwarmNode node, ActionName action, boolean restarts) {
+    boolean byRule =
+        node.healer().episodes().stream()
+            .anyMatch(each -> each.phase() == Phase.ACTS && each.action().equals(action));
+    return restarts || byRule ? Optional.of(node.session()) : Optional.empty();
+  }
+}

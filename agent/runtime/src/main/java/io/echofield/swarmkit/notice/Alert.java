@@ -1,0 +1,30 @@
+package io.echofield.swarmkit.notice;
+
+import java.time.Instant;
+
+/**
+ * An alert or other notification.
+ *
+ * @param node the machine that sends it
+ * @param text one line of at most {@value #TEXT_CHARACTERS_MAX} characters without control
+ *     characters; it may contain words that another machine chose
+ * @param incident the same for all messages about one incident; empty for other messages
+ * @param time when it was written
+ * @param urgent whether somebody should look soon
+ * @param link to the problem on the dashboard; may be empty
+ */
+public record Alert(
+    String node, String text, String incident, Instant time, boolean urgent, String link) {
+  /** The longest text. */
+  public static final int TEXT_CHARACTERS_MAX = 200;
+
+  /** An alert without a link. */
+  public Alert(String node, String text, String incident, Instant time, boolean urgent) {
+    this(node, text, incident, time, urgent, "");
+  }
+
+  /** Returns this alert with another link. */
+  public Alert linkedTo(String address) {
+    return new Alert(node, text, incident, time, urgent, address);
+  }
+}

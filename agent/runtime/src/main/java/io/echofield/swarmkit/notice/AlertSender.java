@@ -1,0 +1,34 @@
+package io.echofield.swarmkit.notice;
+
+/** Sends alerts to one destination. Any thread; one {@link #send} at a time. */
+public interface AlertSender {
+  /**
+   * Returns its display name, without any secret: {@code ntfy at ntfy.example.org}. At most 80
+   * characters.
+   */
+  String name();
+
+  /**
+   * Sends an alert. Returns once the destination has accepted it.
+   *
+   * @param deadlineNanos the {@link System#nanoTime} by which the method must return
+   * @return its response, in a few words without secrets
+   * @throws DeliveryException if it was not accepted, or if that is unknown
+   */
+  String send(Alert alert, long deadlineNanos) throws DeliveryException;
+
+  /**
+   * Returns whether the destination is reachable now, without sending anything. True where only a
+   * alert would show it.
+   *
+   * @param deadlineNanos as for {@link #send}
+   */
+  default boolean isOpen(long deadlineNanos) {
+    return true;
+  }
+
+  /** Returns a sender for one of the recipients that {@link DeliveryException#deferred} named. */
+  default AlertSender only(String receiver) {
+    return this;
+  }
+}

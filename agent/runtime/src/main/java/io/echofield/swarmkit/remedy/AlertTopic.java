@@ -1,0 +1,37 @@
+package io.echofield.swarmkit.remedy;
+
+import java.util.Optional;
+
+/** Checks MQTT topics for notices. Pure. */
+public final class AlertTopic {
+  /** The embedded broker closes connections that use longer topics. */
+  private static final int CHARACTERS_MAX = 128;
+
+  private AlertTopic() {}
+
+  /** Returns why no broker would accept a notice on this topic, as a phrase; empty if one may. */
+  public static Optional<String> fault(String topic) {
+    boolean legal =
+        !topic.isEmpty()
+            && topic.length() <= CHARACTERS_MAX
+            && !topic.startsWith("$")
+            && topic.chars().noneMatch(c -> c == '+' || c == '#' || Character.isISOControl(c));
+    return legal
+        ? Optional.empty()
+        : Optional.of(
+            "must be an MQTT topic like alarms/pump: 1 to "
+                + CHARACTERS_MAX
+                + " characters without +, # and a $ at the beginning");
+  }
+
+  /**
+   * Like {@link #fault(String)}, and also refuses the topics that the swarm uses itself.
+   *
+   * @param root first level of the swarm's topics
+   */
+  public static Optional<String> fault(String topic, String root) {
+    return topic.equals(root) || topic.startsWith(root + "/")
+        ? Optional.of("must not be below " + root + "/, where the nodes exchange their own data")
+        : fault(topic);
+  }
+}

@@ -1,0 +1,72 @@
+package io.echofield.swarmkit.tools.cli.status;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AlertFormatter;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+
+/** Commands about the messages that people get. */
+public final class AlertCommands {
+  /** The agent waits 2 minutes for the destinations, and 1 for the dead man's switch. */
+  private static final AgentRequirement TEST =
+      new AgentRequirement(Duration.ofSeconds(200), false, true);
+
+  private AlertCommands() {}
+
+  /** Also runs if {@code notices} has no subcommand. */
+  @Command(
+      customSynopsis = "echofield notices list [-o json]",
+      description = {
+        "Shows where alerts go, how many wait, and why.",
+        "\"echofield notices\" does the same."
+      },
+      footer = "  echofield notices")
+  public static class Listing extends Subcommand {
+    @Override
+    public Integer call() {
+      return request("notices.list")
+          .print("destinations", (doc, colours, now) -> AlertFormatter.list(doc, colours));
+    }
+  }
+
+  @Command(
+      customSynopsis = "echofield notices [list|test]",
+      description = {
+        "Shows where alerts go, how many wait, and why.",
+        "People get a message when a machine falls silent, needs help or is back."
+      },
+      footer = {"  echofield notices", "  echofield notices test"})
+  public static final class Notices extends Listing {}
+
+  @Command(
+      customSynopsis = "echofield notices test [-o json]",
+      description = {
+        "Sends a message to each destination and shows the answers.",
+        "Also calls notices.alive. Waits up to 2 minutes for a slow destination.",
+        "The running agent sends it, so that its own way to the outside is tested."
+      },
+      footerHeading =
+          "%nExit code 0 if all destinations accepted the message, else 1.%n%nExamples%n",
+      footer = "  echofield notices test")
+  public static final class Test extends Subcommand {
+    @Override
+    public Integer call() {
+      return request("notices.test")
+          .effort(TEST)
+          .intent("send a message to each destination")
+          .doing("sending")
+          .judgedBy(Test::judge)
+          .print("destinations", (doc, colours, now) -> AlertFormatter.tested(doc, colours));
+    }
+
+    private static ApiAnswer judge(ApiAnswer answer) {
+      return answer.exit() == Exit.OK && !new AnswerFields(answer.document()).flag("accepted")
+          ? new ApiAnswer(Exit.FAILED, answer.document())
+          : answer;
+    }
+  }
+}

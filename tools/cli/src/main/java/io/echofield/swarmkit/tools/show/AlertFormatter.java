@@ -1,0 +1,177 @@
+package io.echofield.swarmkit.tools.show;
+
+import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.api.problem.Presence;
+import io.echofield.swarmkit.core.text.ShellWord;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+
+/** Formats where messages to people go, and which machines are expected to be away. */
+public final class AlertFormatter {
+  private static final String SETTING = "  notices: {to: \"ntfy://HOST/TOPIC\"}";
+
+  private AlertFormatter() {}
+
+  /** Lists the destinations, and below them each fault with its next step. */
+  public static List<String> list(AnswerFields answer, Colours colours) {
+    List<AnswerFields> rows = answer.docs("destinations");
+    if (rows.isEmpty()) {
+      return new Lines().all(nobody(answer)).all(alive(answer)).fit(colours);
+    }
+    Table table = new Table(colours, "NOTICES GO TO", ">WAITING", "STATE");
+    for (AnswerFields row : rows) {
+      table.row(row.text("to"), row.number("waiting"), state(row, answer));
+    }
+    Lines lines = new Lines().all(table.lines());
+    rows.forEach(
+        row -> lines.addIf(row.has("fault"), "", row.text("fault"), row.fill("  next: {next}")));
+    lines.all(alive(answer));
+    String stopped = "{node} does not run, so nothing is sent; start it: {command}";
+    return lines.addIf(!answer.flag("running"), "", answer.fill(stopped)).fit(colours);
+  }
+
+  private static List<String> alive(AnswerFields answer) {
+    if (!answer.has("alive")) {
+      return List.of();
+    }
+    AnswerFields alive = answer.doc("alive");
+    if (alive.has("fault")) {
+      return List.of(
+          "", alive.fill("The dead man's switch fails: {fault}"), alive.fill("  next: {next}"));
+    }
+    String state =
+        alive.flag("held_back")
+            ? "gets no calls while this node cannot send alerts"
+            : "is called every 5 min";
+    return List.of("", alive.fill("The dead man's switch, a {to}, " + state + "."));
+  }
+
+  private static String state(AnswerFields row, AnswerFields answer) {
+    if (!answer.flag("running")) {
+      return "stopped";
+    }
+    return !row.has("fault") ? "ok" : row.flag("refuses") ? "refused" : "tries again";
+  }
+
+  private static List<String> nobody(AnswerFields answer) {
+    List<String> reachable = answer.texts("speakers");
+    List<String> speakers = reachable.isEmpty() ? answer.texts("speakers_unreachable") : reachable;
+    String who =
+        speakers.isEmpty()
+            ? "No alert is sent when a machine falls silent. To change that,"
+            : Table.printable(String.join(" and ", speakers))
+                + (speakers.size() == 1 ? " tells" : " tell")
+                + " people when a machine falls silent"
+                + (reachable.isEmpty() ? ", but cannot be reached from here now" : "")
+                + ". To let this one do it too,";
+    return List.of(
+        who + answer.fill(" add a line to the configuration of {node} and restart it:"), SETTING);
+  }
+
+  /** Shows the answer of each destination. */
+  public static List<String> tested(AnswerFields answer, Colours colours) {
+    Lines lines = new Lines();
+    for (AnswerFields row : answer.docs("destinations")) {
+      lines.painted(
+          row.flag("accepted")
+              ? row.fill("sent    {to} {answer}")
+              : colours.red("failed") + row.fill("  {answer}"));
+    }
+    if (answer.has("alive")) {
+      AnswerFields alive = answer.doc("alive");
+      lines.painted(
+          alive.flag("accepted")
+              ? alive.fill("called  dead man's switch: {to} {answer}")
+              : colours.red("failed") + alive.fill("  dead man's switch: {answer}"));
+    }
+    return lines.fit(colours);
+  }
+
+  /** Says until when a machine is away. */
+  public static List<String> away(AnswerFields answer, Colours colours, Instant now) {
+    Optional<Instant> until = time(answer, "until");
+    String time =
+        until
+            .map(
+                end ->
+                    ReturnTimeFormat.exact(end, ZoneId.systemDefault())
+                        + " (in "
+                        + TimeText.seconds(Math.max(0, Duration.between(now, end).toSeconds()))
+                        + ")")
+            .orElse(answer.text("until"));
+    return Paragraph.fit(
+        List.of(
+            answer.has("nodes")
+                ? are(answer) + " away until " + time + "; until then silence raises no alert"
+                : are(answer) + " away until " + time + "; until then its silence raises no alert",
+            answer.has("nodes")
+                ? "when one is back earlier: echofield node back NODE"
+                : "when it is back earlier: echofield node back "
+                    + ShellWord.of(answer.text("node"))),
+        colours);
+  }
+
+  /** Returns {@code van-1 is} or {@code van-1 and van-2 are}. */
+  private static String are(AnswerFields answer) {
+    List<String> nodes = answer.has("nodes") ? answer.texts("nodes") : List.of(answer.text("node"));
+    return Table.printable(MessageCatalog.names(nodes)) + (nodes.size() == 1 ? " is" : " are");
+  }
+
+  /** Says which problems are known now, or are not any more. */
+  public static List<String> known(AnswerFields answer, Colours colours) {
+    Optional<String> until =
+        time(answer, "until").map(end -> ReturnTimeFormat.exact(end, ZoneId.systemDefault()));
+    String title =
+        until
+            .map(end -> "Known until " + end + ", or until it gets worse:")
+            .orElse("Needs a person again:");
+    Lines lines = new Lines().add(title);
+    answer
+        .docs("problems")
+        .forEach(problem -> lines.add("  " + problem.joined(" ", "what", "why")));
+    return lines
+        .labelled("This leaves out: ", String.join(", ", answer.texts("left_out")))
+        .addIf(until.isPresent(), answer.fill("To take it back: {undo}"))
+        .fit(colours);
+  }
+
+  /** Says that a machine is not away any more. */
+  public static List<String> back(AnswerFields answer) {
+    if (answer.has("nodes")) {
+      return List.of(
+          answer.flag("changed") ? are(answer) + " not away any more" : "none of them was away");
+    }
+    String node = Table.printable(answer.text("node"));
+    return List.of(
+        answer.flag("changed")
+            ? node + " is not away any more; its silence raises an alert again"
+            : node + " was not away");
+  }
+
+  /**
+   * Returns a phrase about a machine that is expected to be away at times, such as {@code away
+   * until Mon 18:00}; empty for others.
+   */
+  static String presence(Presence.Absence absence, Instant now) {
+    ZoneId zone = ZoneId.systemDefault();
+    return absence
+        .awayUntil()
+        .map(TimeText::parse)
+        .map(until -> "away until " + ReturnTimeFormat.text(until, now, zone))
+        .or(
+            () ->
+                absence
+                    .lateSince()
+                    .map(TimeText::parse)
+                    .map(since -> "was expected back " + ReturnTimeFormat.text(since, now, zone)))
+        .orElse(absence.comesAndGoes().orElse(false) ? "comes and goes" : "");
+  }
+
+  private static Optional<Instant> time(AnswerFields doc, String field) {
+    return Optional.ofNullable(TimeText.parse(doc.text(field)));
+  }
+}
