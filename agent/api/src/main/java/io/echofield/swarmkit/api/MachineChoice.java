@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.api;
 
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
@@ -100,8 +100,8 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
     List<Author> machines = new ArrayList<>();
     List<String> unknown = new ArrayList<>();
     for (Author machine : found) {
-      Optional<Card> card = node.card(machine);
-      Map<String, String> has = new TreeMap<>(card.orElse(Card.BLANK).labels());
+      Optional<NodeProfile> card = node.card(machine);
+      Map<String, String> has = new TreeMap<>(card.orElse(NodeProfile.BLANK).labels());
       has.putIfAbsent("node", known.get(machine));
       if (has.entrySet().containsAll(labels.entrySet())) {
         machines.add(machine);

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.remedy;
 
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.time.Spans;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  */
 public record Parameter(String name, Kind kind, Optional<String> defaultValue, String help) {
   public Parameter {
-    if (!Card.Parameter.isLegalName(name)) {
+    if (!NodeProfile.Parameter.isLegalName(name)) {
       throw new IllegalArgumentException(
           "parameter name must have 1 to 32 of a-z, 0-9, _ and - but was \"" + name + "\"");
     }

@@ -59,7 +59,7 @@ final class MessageFromProto {
         proto.getGoodbye(),
         version(proto.getVersion()),
         far(proto.getFarList()),
-        proto.hasCard() ? CardWire.fromProto(proto.getCard()) : Optional.empty(),
+        proto.hasCard() ? ProfileWire.fromProto(proto.getCard()) : Optional.empty(),
         manner(proto));
   }
 

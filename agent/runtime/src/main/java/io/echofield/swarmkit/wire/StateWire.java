@@ -77,7 +77,7 @@ final class StateWire {
             .setGoodbye(peer.goodbye())
             .setVersion(peer.version());
     peer.report().ifPresent(report -> proto.setReport(PartsWire.toProto(report)));
-    peer.card().ifPresent(card -> proto.setCard(CardWire.toProto(card)));
+    peer.card().ifPresent(card -> proto.setCard(ProfileWire.toProto(card)));
     return proto.build();
   }
 
@@ -94,6 +94,6 @@ final class StateWire {
         proto.getHeardWallMillis(),
         proto.getGoodbye(),
         proto.getVersion(),
-        proto.hasCard() ? CardWire.fromProto(proto.getCard()) : Optional.empty());
+        proto.hasCard() ? ProfileWire.fromProto(proto.getCard()) : Optional.empty());
   }
 }

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.wire;
 
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
@@ -141,7 +141,7 @@ final class GoldenVectors {
     Message.Stamp stamp = new Message.Stamp(17, 300);
     SortedMap<String, Message> all = new TreeMap<>();
     all.put("frame-beacon", beacon(stamp));
-    all.put("frame-beacon-card", cardBeacon(stamp));
+    all.put("frame-beacon-card", profileBeacon(stamp));
     all.put("frame-beacon-radio", radioBeacon(stamp));
     all.put("frame-heads", allHeads(GoldenLedger.items(), stamp));
     all.put("frame-heads-bounded", boundedHeads(stamp));
@@ -227,8 +227,8 @@ final class GoldenVectors {
     return GoldenLedger.signatures().get(0);
   }
 
-  /** With a card that has all there is. */
-  private static Message cardBeacon(Message.Stamp stamp) {
+  /** With a profile that has all there is. */
+  private static Message profileBeacon(Message.Stamp stamp) {
     Message.Beacon plain = beacon(stamp);
     return new Message.Beacon(
         stamp,
@@ -247,32 +247,33 @@ final class GoldenVectors {
         Message.Beacon.Manner.NONE);
   }
 
-  private static Card card() {
-    Card.Parameter port =
-        new Card.Parameter(
+  private static NodeProfile card() {
+    NodeProfile.Parameter port =
+        new NodeProfile.Parameter(
             "port",
-            Card.Kind.CHOICE,
+            NodeProfile.Kind.CHOICE,
             0,
             0,
             List.of("ttyUSB0", "ttyUSB2"),
             Optional.of("ttyUSB2"),
             "where the modem is");
-    Card.Parameter olderThan =
-        new Card.Parameter(
+    NodeProfile.Parameter olderThan =
+        new NodeProfile.Parameter(
             "older_than",
-            Card.Kind.TIME,
+            NodeProfile.Kind.TIME,
             3_600_000,
             31_622_400_000L,
             List.of(),
             Optional.empty(),
             "");
-    return new Card(
+    return new NodeProfile(
         new TreeMap<>(Map.of("site", "north")),
         "approve",
         "https://192.0.2.7:8443/",
         List.of(
-            new Card.Action(new ActionName("clean-spool"), "", List.of(olderThan), false, false),
-            new Card.Action(
+            new NodeProfile.Action(
+                new ActionName("clean-spool"), "", List.of(olderThan), false, false),
+            new NodeProfile.Action(
                 new ActionName("reset-modem"),
                 "switches it off and on",
                 List.of(port),

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.wire;
 
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -101,14 +101,15 @@ public final class RandomMessages {
             Stream.of(Message.Beacon.Trait.values()).filter(any -> random.nextBoolean()).toList()));
   }
 
-  Card card() {
+  NodeProfile card() {
     SortedMap<String, String> labels = new TreeMap<>();
     list(3, ledger::name).forEach(name -> labels.put(name, ledger.name()));
-    List<Card.Action> actions =
+    List<NodeProfile.Action> actions =
         random.nextBoolean()
             ? List.of()
-            : List.of(new Card.Action(new ActionName("act"), "help", List.of(), true, false));
-    return new Card(labels, version(), "", actions, random.nextBoolean());
+            : List.of(
+                new NodeProfile.Action(new ActionName("act"), "help", List.of(), true, false));
+    return new NodeProfile(labels, version(), "", actions, random.nextBoolean());
   }
 
   private String version() {

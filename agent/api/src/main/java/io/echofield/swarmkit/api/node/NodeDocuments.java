@@ -14,9 +14,9 @@ import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.api.problem.Problems;
 import io.echofield.swarmkit.api.rule.PeerRepairCounts;
 import io.echofield.swarmkit.api.rule.RuleReasons;
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
@@ -290,11 +290,11 @@ final class NodeDocuments {
     return new NodeRow.Reported(report.map(HealthReport::score), ledger, tasksOpen, uptime);
   }
 
-  private static NodeRow.Profile profile(Optional<Card> card) {
+  private static NodeRow.Profile profile(Optional<NodeProfile> card) {
     return new NodeRow.Profile(
-        card.<Map<String, String>>map(Card::labels).filter(labels -> !labels.isEmpty()),
-        card.map(Card::page).flatMap(Documents::unlessEmpty),
-        card.map(Card::remediation).flatMap(Documents::unlessEmpty));
+        card.<Map<String, String>>map(NodeProfile::labels).filter(labels -> !labels.isEmpty()),
+        card.map(NodeProfile::page).flatMap(Documents::unlessEmpty),
+        card.map(NodeProfile::remediation).flatMap(Documents::unlessEmpty));
   }
 
   /** Returns the first {@link #FORKS_MAX} logs in which two entries have the same number. */

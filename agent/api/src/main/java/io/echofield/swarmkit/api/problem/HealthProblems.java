@@ -3,9 +3,9 @@ package io.echofield.swarmkit.api.problem;
 import io.echofield.swarmkit.api.rule.RuleReasons;
 import io.echofield.swarmkit.core.alert.Acknowledgement;
 import io.echofield.swarmkit.core.heal.Turn;
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
@@ -267,7 +267,7 @@ final class HealthProblems {
         .flatMap(card -> card.actions().stream())
         .filter(action -> !action.operators() || mayOrder)
         .filter(action -> action.parameters().stream().allMatch(one -> one.usual().isPresent()))
-        .map(Card.Action::name)
+        .map(NodeProfile.Action::name)
         .filter(name -> name.text().startsWith("clean-"))
         .findFirst()
         .map(

@@ -3,13 +3,13 @@ package io.echofield.swarmkit.api.task;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.remedy.Action;
-import io.echofield.swarmkit.remedy.ActionCards;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.ActionHelp;
+import io.echofield.swarmkit.remedy.ActionProfiles;
 import io.echofield.swarmkit.remedy.KnownActions;
 import io.echofield.swarmkit.remedy.Parameter;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ final class ActionDocuments {
   ActionList of(Author author) {
     boolean self = author.equals(node.self());
     String name = node.nameOf(author);
-    Optional<Card> card = node.card(author);
+    Optional<NodeProfile> card = node.card(author);
     if (!self && node.roster().open()) {
       throw new CallRefusal(
           Exit.FAILED,
@@ -48,7 +48,7 @@ final class ActionDocuments {
           name + " has not reported its actions: it was never reachable, or runs an older version",
           "type on " + name + ": echofield task actions");
     }
-    ActionCatalog catalog = self ? own.catalog() : ActionCards.catalog(card.orElseThrow());
+    ActionCatalog catalog = self ? own.catalog() : ActionProfiles.catalog(card.orElseThrow());
     List<ActionList.ActionRow> actions =
         catalog.actions().stream()
             .filter(action -> !action.ownRulesOnly())
@@ -56,7 +56,10 @@ final class ActionDocuments {
             .toList();
     boolean complete = self ? own.complete() : !card.orElseThrow().partial();
     return new ActionList(
-        name, card.map(Card::remediation).flatMap(Documents::unlessEmpty), complete, actions);
+        name,
+        card.map(NodeProfile::remediation).flatMap(Documents::unlessEmpty),
+        complete,
+        actions);
   }
 
   private static ActionList.ActionRow row(Action action, boolean order, String on) {

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
@@ -13,7 +13,7 @@ import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.text.DidYouMean;
 import io.echofield.swarmkit.remedy.Action;
-import io.echofield.swarmkit.remedy.ActionCards;
+import io.echofield.swarmkit.remedy.ActionProfiles;
 import io.echofield.swarmkit.remedy.KnownActions;
 import io.echofield.swarmkit.remedy.Parameter;
 import io.echofield.swarmkit.remedy.RemedyMode;
@@ -104,7 +104,7 @@ final class TaskCheck {
     } else if (node.roster().open()) {
       return openSwarm(name + " will refuse it");
     }
-    Optional<Card> card = node.card(target);
+    Optional<NodeProfile> card = node.card(target);
     if (card.isEmpty()) {
       return Found.notice(name + " has not reported its actions, so this was not checked");
     }
@@ -136,8 +136,8 @@ final class TaskCheck {
 
   /** Adds a notice if a pause or the target's remediation mode affects the task. */
   private Found withMode(Found found, Command.AddTask task, Author target) {
-    Optional<Card> card = node.card(target);
-    Optional<RemedyMode> mode = card.map(Card::remediation).flatMap(RemedyMode::ofWord);
+    Optional<NodeProfile> card = node.card(target);
+    Optional<RemedyMode> mode = card.map(NodeProfile::remediation).flatMap(RemedyMode::ofWord);
     if (!found.equals(Found.GOOD) || mode.isEmpty()) {
       return found;
     }
@@ -173,10 +173,10 @@ final class TaskCheck {
   }
 
   /**
-   * Returns whether an action changes something. Cards have no risk class, but most actions have
+   * Returns whether an action changes something. Profiles have no risk class, but most actions have
    * the same on all nodes.
    */
-  private boolean changes(ActionName action, Card card) {
+  private boolean changes(ActionName action, NodeProfile card) {
     return own.catalog()
         .action(action)
         .map(known -> known.risk() != RiskClass.R0)
@@ -197,13 +197,13 @@ final class TaskCheck {
     boolean isPartial = false;
     for (Author author : takers()) {
       boolean self = author.equals(node.self());
-      Optional<Card> card = node.card(author);
+      Optional<NodeProfile> card = node.card(author);
       if (!self && card.isEmpty()) {
-        if (has(task, author, Card.BLANK)) {
+        if (has(task, author, NodeProfile.BLANK)) {
           return Found.GOOD;
         }
         isPartial = true;
-      } else if (fits(task, author, card.orElse(Card.BLANK))) {
+      } else if (fits(task, author, card.orElse(NodeProfile.BLANK))) {
         KnownActions known = self ? own : told(card.orElseThrow());
         String name = node.nameOf(author);
         Found found = look(task, name, known, self ? "" : " " + name);
@@ -232,7 +232,7 @@ final class TaskCheck {
         node.board().peers().stream()
             .map(Peer::author)
             .filter(peer -> node.roster().open() && !peer.equals(node.self()))
-            .filter(peer -> has(task, peer, node.card(peer).orElse(Card.BLANK)))
+            .filter(peer -> has(task, peer, node.card(peer).orElse(NodeProfile.BLANK)))
             .map(node::nameOf)
             .findFirst();
     return refusing
@@ -262,14 +262,14 @@ final class TaskCheck {
     return all;
   }
 
-  private boolean fits(Command.AddTask task, Author author, Card card) {
-    // A card without room for its labels may belong to a node with any labels.
+  private boolean fits(Command.AddTask task, Author author, NodeProfile card) {
+    // A profile without room for its labels may belong to a node with any labels.
     boolean cut = card.partial() && card.labels().isEmpty() && !author.equals(node.self());
     return cut || has(task, author, card);
   }
 
   /** Returns whether a node is known to have all labels of the task. */
-  private boolean has(Command.AddTask task, Author author, Card card) {
+  private boolean has(Command.AddTask task, Author author, NodeProfile card) {
     SortedMap<String, String> labels = new TreeMap<>(card.labels());
     labels.putIfAbsent("node", node.nameOf(author));
     return task.labels().stream()
@@ -280,8 +280,8 @@ final class TaskCheck {
             });
   }
 
-  private static KnownActions told(Card card) {
-    return new KnownActions(ActionCards.catalog(card), !card.partial());
+  private static KnownActions told(NodeProfile card) {
+    return new KnownActions(ActionProfiles.catalog(card), !card.partial());
   }
 
   /**

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.problem.PeerPauses;
 import io.echofield.swarmkit.core.alert.AlertIndex;
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
@@ -256,7 +256,7 @@ final class TaskReasons {
 
   /** Returns why a reachable peer does not start a task, in the order in which it decides. */
   private Optional<Reason> heldBack(TaskView task, PeerView peer) {
-    String mode = peer.author().flatMap(node::card).map(Card::remediation).orElse("");
+    String mode = peer.author().flatMap(node::card).map(NodeProfile::remediation).orElse("");
     boolean changes = !ActionCatalog.isHarmless(task.body().action());
     Optional<Reason> pause = pauses.ofMachine(peer);
     if (pause.isPresent()) {

@@ -13,9 +13,9 @@ import io.echofield.swarmkit.core.alert.IncidentSettings;
 import io.echofield.swarmkit.core.heal.Hold;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.Resource;
 import io.echofield.swarmkit.core.id.ActionName;
@@ -228,8 +228,9 @@ class ProblemsTest {
 
   @Test
   void aMachineThatTakesTasksIsAskedToCleanItself() {
-    Card.Action clean = new Card.Action(new ActionName("clean-spool"), "", List.of(), false, false);
-    van.card = Optional.of(new Card(new TreeMap<>(), "auto", "", List.of(clean), false));
+    NodeProfile.Action clean =
+        new NodeProfile.Action(new ActionName("clean-spool"), "", List.of(), false, false);
+    van.card = Optional.of(new NodeProfile(new TreeMap<>(), "auto", "", List.of(clean), false));
     van.restart();
     reads(van, FULL);
     run(2);

@@ -3,9 +3,9 @@ package io.echofield.swarmkit.api.task;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
@@ -15,8 +15,8 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.remedy.Action;
-import io.echofield.swarmkit.remedy.ActionCards;
 import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.ActionProfiles;
 import io.echofield.swarmkit.remedy.FromMembers;
 import io.echofield.swarmkit.remedy.KnownActions;
 import io.echofield.swarmkit.remedy.Orders;
@@ -53,10 +53,10 @@ class TaskCheckTest {
     swarm.run(60_000);
   }
 
-  private Optional<Card> card(String site, ActionCatalog catalog) {
+  private Optional<NodeProfile> card(String site, ActionCatalog catalog) {
     TreeMap<String, String> labels = new TreeMap<>(Map.of("site", site));
-    List<Card.Action> told = ActionCards.told(catalog, FromMembers.HARMLESS);
-    return Optional.of(new Card(labels, remediation, "", told, false));
+    List<NodeProfile.Action> told = ActionProfiles.told(catalog, FromMembers.HARMLESS);
+    return Optional.of(new NodeProfile(labels, remediation, "", told, false));
   }
 
   @ParameterizedTest

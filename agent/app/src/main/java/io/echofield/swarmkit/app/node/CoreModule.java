@@ -20,7 +20,7 @@ import io.echofield.swarmkit.app.settings.links.BrokerSelection;
 import io.echofield.swarmkit.app.settings.links.LinkNames;
 import io.echofield.swarmkit.check.host.ReachTargets;
 import io.echofield.swarmkit.core.heal.Term;
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
@@ -100,19 +100,19 @@ public final class CoreModule extends AbstractModule {
 
   @Provides
   @Singleton
-  CardBuilder ownCard(Settings settings, Identity identity, ActionCatalog catalog) {
-    return new CardBuilder(settings, catalog, identity.closed().isEmpty());
+  ProfileBuilder ownProfile(Settings settings, Identity identity, ActionCatalog catalog) {
+    return new ProfileBuilder(settings, catalog, identity.closed().isEmpty());
   }
 
   @Provides
   @Singleton
-  Card firstCard(CardBuilder card) {
+  NodeProfile firstProfile(ProfileBuilder card) {
     return card.get();
   }
 
   @Provides
   @Singleton
-  NodeSettings nodeSettings(Settings settings, Card card) {
+  NodeSettings nodeSettings(Settings settings, NodeProfile card) {
     return new NodeSettings(
         settings.nodeId(),
         settings.healthIntervalMillis(),
@@ -174,7 +174,7 @@ public final class CoreModule extends AbstractModule {
       SwarmKeys keys,
       PrefetchVerifier verifier,
       ExecutionGate gate,
-      CardBuilder card) {
+      ProfileBuilder card) {
     return (restored, reader, found) -> {
       SwarmNode node =
           new SwarmNode(

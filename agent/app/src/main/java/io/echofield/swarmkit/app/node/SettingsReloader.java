@@ -63,7 +63,7 @@ final class SettingsReloader {
     ActionCatalog catalog = next.getInstance(ActionCatalog.class);
     Identity identity = first.getInstance(Identity.class);
     CoreModule core = new CoreModule();
-    CardBuilder card = core.ownCard(settings, identity, catalog);
+    ProfileBuilder card = core.ownProfile(settings, identity, catalog);
     NodeFactory factory =
         core.nodeFactory(
             core.nodeSettings(settings, card.get()),

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.root;
 
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.node.event.Job;
@@ -69,7 +69,7 @@ record RootRequest(
     SortedMap<String, String> values = new TreeMap<>();
     for (String line : lines.subList(1, lines.size())) {
       int end = line.indexOf('=');
-      boolean isNamed = end > 0 && Card.Parameter.isLegalName(line.substring(0, end));
+      boolean isNamed = end > 0 && NodeProfile.Parameter.isLegalName(line.substring(0, end));
       if (!isNamed || values.put(line.substring(0, end), line.substring(end + 1)) != null) {
         return new Decoded.Rejected<>("the request has a line that gives no new parameter");
       }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsFixture;
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.testing.Shows;
 import java.nio.file.Path;
 import java.util.SortedMap;
@@ -24,7 +24,7 @@ class CoreModuleTest {
 
   private SortedMap<String, String> labels(String yaml) {
     Settings settings = new SettingsFixture(folder).settings(yaml);
-    return new CoreModule().nodeSettings(settings, Card.BLANK).labels();
+    return new CoreModule().nodeSettings(settings, NodeProfile.BLANK).labels();
   }
 
   @Test
@@ -35,6 +35,6 @@ class CoreModuleTest {
 
   private boolean everyDocument(String yaml) {
     Settings settings = new SettingsFixture(folder).settings(yaml);
-    return new CoreModule().nodeSettings(settings, Card.BLANK).sync().everyDocument();
+    return new CoreModule().nodeSettings(settings, NodeProfile.BLANK).sync().everyDocument();
   }
 }

@@ -53,7 +53,7 @@ record KnownPeer(
             news.heardWallMillis() == 0 ? peer.heardWallMillis() : news.heardWallMillis(),
             news.goodbye(),
             news.version().isEmpty() ? peer.version() : news.version(),
-            peer.cardAfter(news));
+            peer.profileAfter(news));
     boolean wasReachable =
         suspectSince.isEmpty() && news.heardWallMillis() - peer.heardWallMillis() <= maxAgeMillis;
     boolean sameState =

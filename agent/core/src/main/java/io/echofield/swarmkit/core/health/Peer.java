@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param heardWallMillis when its newest beacon was sent, by this node's wall clock
  * @param goodbye whether its newest beacon was a shutdown notice
  * @param version of its program, or empty if unknown
- * @param card the newest one that it signed; empty if there is none
+ * @param profile the newest one that it signed; empty if there is none
  */
 public record Peer(
     Author author,
@@ -27,8 +27,8 @@ public record Peer(
     long heardWallMillis,
     boolean goodbye,
     String version,
-    Optional<Card> card) {
-  /** A peer without a version and a card. */
+    Optional<NodeProfile> card) {
+  /** A peer without a version and a profile. */
   public Peer(
       Author author,
       String name,
@@ -57,10 +57,10 @@ public record Peer(
   }
 
   /**
-   * Returns its card after a newer message. The old card is dropped if the program's version
+   * Returns its profile after a newer message. The old profile is dropped if the program's version
    * changed.
    */
-  Optional<Card> cardAfter(Peer news) {
+  Optional<NodeProfile> profileAfter(Peer news) {
     boolean sameProgram = news.version().isEmpty() || news.version().equals(version);
     return news.card().or(() -> sameProgram ? card : Optional.empty());
   }

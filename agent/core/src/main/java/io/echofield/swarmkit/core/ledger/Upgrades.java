@@ -72,7 +72,7 @@ public final class Upgrades {
 
   /** Whether the help of an action {@code upgrade} shows that it is a script of the owner. */
   public static boolean isOwnersScript(String help) {
-    return !help.isEmpty() && !help.startsWith(HELP); // a full card drops the help
+    return !help.isEmpty() && !help.startsWith(HELP); // a full profile drops the help
   }
 
   /** Returns the version that a program of this package reports; empty unless a commit has it. */

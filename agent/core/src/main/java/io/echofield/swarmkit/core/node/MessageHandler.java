@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.core.node;
 
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -161,8 +161,10 @@ final class MessageHandler {
       return null;
     }
 
-    /** Accepts only signed cards, because operators rely on them and open the address in them. */
-    private Optional<Card> card(Author sender, Message.Beacon beacon) {
+    /**
+     * Accepts only signed profiles, because operators rely on them and open the address in them.
+     */
+    private Optional<NodeProfile> card(Author sender, Message.Beacon beacon) {
       return beacon.card().filter(card -> peers.knows(sender, card) || signed(sender));
     }
 

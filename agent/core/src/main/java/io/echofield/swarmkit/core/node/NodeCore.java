@@ -8,9 +8,9 @@ import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.ContinuityFound;
 import io.echofield.swarmkit.core.node.event.Restored;
-import io.echofield.swarmkit.core.node.peer.CardMonitor;
 import io.echofield.swarmkit.core.node.peer.FeedSummary;
 import io.echofield.swarmkit.core.node.peer.PeerTracker;
+import io.echofield.swarmkit.core.node.peer.ProfileMonitor;
 import io.echofield.swarmkit.core.node.peer.RadioGateway;
 import io.echofield.swarmkit.core.node.peer.RelayedNodeMonitor;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class NodeCore {
 
   // fixed
   final NodeContext node;
-  final CardMonitor card;
+  final ProfileMonitor card;
   final LedgerWriter writer;
   final ContinuityMonitor continuity;
   final FloorFollower floors;
@@ -43,7 +43,7 @@ final class NodeCore {
   NodeCore(NodeSettings settings, NodeParts parts, Restored restored, ContinuityFound found) {
     node = new NodeContext(settings, parts, restored, found, new SyncSender(this));
     settings.links().forEach(node.engine::configure);
-    card = new CardMonitor(settings.card(), parts.card(), node.engine);
+    card = new ProfileMonitor(settings.card(), parts.card(), node.engine);
     repairs = new RepairRecorder(node, restored.healing());
     writer = new LedgerWriter(node, repairs, restored);
     floors = new FloorFollower(node, writer, restored.floor());

@@ -3,10 +3,10 @@ package io.echofield.swarmkit.core.node;
 import io.echofield.swarmkit.core.heal.Episode;
 import io.echofield.swarmkit.core.heal.Healer;
 import io.echofield.swarmkit.core.heal.HealingState;
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthBoard;
 import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.ActionName;
@@ -304,11 +304,11 @@ public final class SwarmNode {
   }
 
   /** Returns a node's labels, mode and actions; empty if it has not reported them. */
-  public Optional<Card> card(Author author) {
+  public Optional<NodeProfile> card(Author author) {
     return author.equals(self()) ? core.card.get() : node.board.peer(author).flatMap(Peer::card);
   }
 
-  /** Whether a peer's card shows all labels of a task. */
+  /** Whether a peer's profile shows all labels of a task. */
   public boolean hasLabelsOf(Peer peer, TaskView task) {
     return Labels.of(peer).filter(labels -> labels.lacking(task).isEmpty()).isPresent();
   }

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.core.sync;
 
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
@@ -77,7 +77,7 @@ public sealed interface Message {
       boolean goodbye,
       String version,
       List<Far> far,
-      Optional<Card> card,
+      Optional<NodeProfile> card,
       Manner manner)
       implements Message {
     public static final int VERSION_CHARACTERS_MAX = 32;
@@ -87,8 +87,8 @@ public sealed interface Message {
       far = List.copyOf(far);
     }
 
-    /** Returns this beacon without its card. */
-    public Beacon withoutCard() {
+    /** Returns this beacon without its profile. */
+    public Beacon withoutProfile() {
       return with(health, name, version);
     }
 
@@ -111,7 +111,7 @@ public sealed interface Message {
           newManner);
     }
 
-    /** Returns this beacon without its card and with another health, name and version. */
+    /** Returns this beacon without its profile and with another health, name and version. */
     public Beacon with(Optional<HealthReport> newHealth, String newName, String newVersion) {
       return new Beacon(
           stamp,

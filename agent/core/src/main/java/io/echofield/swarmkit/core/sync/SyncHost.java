@@ -50,9 +50,9 @@ public interface SyncHost {
 
   /** The content of a beacon. */
   enum BeaconForm {
-    /** Everything, with the card, which changes rarely: for a LAN. */
-    WITH_CARD,
-    /** Everything except the card: for a LAN. */
+    /** Everything, with the profile, which changes rarely: for a LAN. */
+    WITH_PROFILE,
+    /** Everything except the profile: for a LAN. */
     WHOLE,
     /** Everything about the others, little about this node: for the feed. */
     FEED,
@@ -63,7 +63,7 @@ public interface SyncHost {
 
     /** Returns whether it is for a LAN. */
     public boolean whole() {
-      return this == WHOLE || this == WITH_CARD;
+      return this == WHOLE || this == WITH_PROFILE;
     }
   }
 }

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.feature.homeassistant;
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
 import io.echofield.swarmkit.broker.LocalClient;
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -198,7 +198,7 @@ final class HomeAssistant implements AutoCloseable {
   private record Swarm(Map<String, Member> known, Set<String> gone) {}
 
   private static Member member(SwarmNode node, Author author) {
-    return new Member(author.toString(), node.card(author).map(Card::page).orElse(""));
+    return new Member(author.toString(), node.card(author).map(NodeProfile::page).orElse(""));
   }
 
   private static boolean isGone(SwarmNode node, String key) {

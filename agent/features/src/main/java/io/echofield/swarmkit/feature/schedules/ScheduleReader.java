@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.feature.schedules;
 
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.remedy.Orders;
@@ -96,7 +96,7 @@ public final class ScheduleReader {
   }
 
   private static Decoded<String> parameterName(String name) {
-    return Card.Parameter.isLegalName(name)
+    return NodeProfile.Parameter.isLegalName(name)
         ? new Decoded.Accepted<>(name)
         : new Decoded.Rejected<>(
             "no parameter can be called " + Wording.shown(name) + "; see echofield task actions");

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.feature.shared;
 
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -37,8 +37,8 @@ record NewestScripts(FeatureContext context) implements ScriptTexts {
     boolean namesOne = label.startsWith(NodeSettings.NODE_LABEL + "=");
     texts.forEach(
         (machine, its) -> {
-          Optional<Card> card = node.card(machine);
-          if (Rollout.isFor(label, node.nameOf(machine), card.orElse(Card.BLANK).labels())) {
+          Optional<NodeProfile> card = node.card(machine);
+          if (Rollout.isFor(label, node.nameOf(machine), card.orElse(NodeProfile.BLANK).labels())) {
             its.clear();
             its.add(text);
           } else if (card.isEmpty() && !namesOne) {

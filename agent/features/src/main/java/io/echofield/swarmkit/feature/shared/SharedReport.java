@@ -3,8 +3,8 @@ package io.echofield.swarmkit.feature.shared;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.record.MemberAnswer;
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
@@ -86,7 +86,7 @@ final class SharedReport {
   }
 
   static boolean has(SwarmNode node, Member member, String label) {
-    Map<String, String> labels = node.card(member.author()).orElse(Card.BLANK).labels();
+    Map<String, String> labels = node.card(member.author()).orElse(NodeProfile.BLANK).labels();
     return Rollout.isFor(label, member.name().text(), labels);
   }
 
@@ -148,7 +148,7 @@ final class SharedReport {
         .with("detail", detail)
         .with("outdated", answer.filter(one -> isOutdated(one, share)).isPresent())
         .with("repairs", answer.filter(RolloutRemarks::repairs).isPresent())
-        .with("mode", node.card(member.author()).map(Card::remediation).orElse(""))
+        .with("mode", node.card(member.author()).map(NodeProfile::remediation).orElse(""))
         .with("version", view.flatMap(PeerView::peer).map(Peer::version));
   }
 

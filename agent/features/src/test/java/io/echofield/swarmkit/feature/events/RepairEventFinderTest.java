@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.tuple;
 import io.echofield.swarmkit.core.heal.Hold;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.node.event.Job;
@@ -91,7 +91,7 @@ class RepairEventFinderTest {
         List.of(
             new Rule(
                 "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("restart"))));
-    van.card = Optional.of(new Card(new TreeMap<>(), mode, "", List.of(), false));
+    van.card = Optional.of(new NodeProfile(new TreeMap<>(), mode, "", List.of(), false));
     van.tells = simulated;
     van.start();
     RepairEventFinder repairs = new RepairEventFinder(null);

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.lab.swarm;
 
 import io.echofield.swarmkit.core.heal.Rule;
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Resource;
 import io.echofield.swarmkit.core.health.Usage;
 import io.echofield.swarmkit.core.id.ActionName;
@@ -97,7 +97,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   public String version = "";
 
   /** The rarely changing facts that it reports to peers; empty: none. */
-  public Optional<Card> card = Optional.empty();
+  public Optional<NodeProfile> card = Optional.empty();
 
   public final SortedMap<String, String> labels = new TreeMap<>();
 

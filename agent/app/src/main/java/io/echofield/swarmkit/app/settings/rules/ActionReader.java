@@ -13,7 +13,7 @@ import io.echofield.swarmkit.remedy.RiskClass;
 import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
-import io.echofield.swarmkit.wire.CardWire;
+import io.echofield.swarmkit.wire.ProfileWire;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class ActionReader {
   private static final String HELP = "help";
 
   /** As long as messages to other nodes allow. */
-  private static final Parameter.Kind LINE = new Parameter.Text(CardWire.HELP_BYTES_MAX);
+  private static final Parameter.Kind LINE = new Parameter.Text(ProfileWire.HELP_BYTES_MAX);
 
   private final Section section;
   private final SortedMap<String, String> fixed = new TreeMap<>();

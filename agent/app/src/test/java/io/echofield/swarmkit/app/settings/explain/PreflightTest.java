@@ -42,16 +42,16 @@ class PreflightTest {
   @Test
   void aFolderWithoutPermissionsIsReportedUnlessThatIsAllowed() {
     SettingsFixture machine = new SettingsFixture(folder);
-    Preflight onCard = new Preflight(machine.work::equals, services(), folder);
+    Preflight onProfile = new Preflight(machine.work::equals, services(), folder);
     SettingsResult.Loaded card = machine.file("data_dir: new/node").loaded(AgentFlags.none());
-    assertThat(lines(onCard, card))
+    assertThat(lines(onProfile, card))
         .containsExactly(
             "echo_config.yaml:1:11: agent run refuses "
                 + machine.work.resolve("new/node")
                 + " on this machine, because its file system has no Unix rights; choose another "
                 + "folder, or see unprotected_data");
     machine.file("data_dir: new/node\nunprotected_data: true");
-    assertThat(lines(onCard, machine.loaded(AgentFlags.none()))).isEmpty();
+    assertThat(lines(onProfile, machine.loaded(AgentFlags.none()))).isEmpty();
   }
 
   /** Those of a machine with two init scripts. */

@@ -132,7 +132,7 @@ final class Candidates {
     return other -> Long.compareUnsigned(hash.rank(id, other), rank) > 0;
   }
 
-  /** Whether a peer may have the labels of a task, as far as its card shows. */
+  /** Whether a peer may have the labels of a task, as far as its profile shows. */
   boolean mayRun(Author other, TaskView task) {
     return task.body().labels().isEmpty()
         || node.board.peer(other).flatMap(Labels::of).flatMap(own -> own.lacking(task)).isEmpty();

@@ -14,7 +14,7 @@ public final class Labels {
     this.own = new TreeMap<>(own);
   }
 
-  /** Returns the labels of a peer; empty if its card does not show them all. */
+  /** Returns the labels of a peer; empty if its profile does not show them all. */
   public static Optional<Labels> of(Peer peer) {
     return peer.card()
         .filter(card -> !card.partial())

@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.core.node.context;
 
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
@@ -18,7 +18,8 @@ import java.util.random.RandomGenerator;
  * @param authorityKey 32 bytes; empty in an open swarm
  * @param random salts, epochs and jitter; seeded in tests and in the simulator, the system's secure
  *     source in an agent
- * @param card returns the node's card as it is now; empty if that of its settings never changes
+ * @param profile returns the node's profile as it is now; empty if that of its settings never
+ *     changes
  */
 public record NodeParts(
     SwarmHash hash,
@@ -30,4 +31,4 @@ public record NodeParts(
     LedgerReader reader,
     ExecutionGate gate,
     RandomGenerator random,
-    Optional<Supplier<Card>> card) {}
+    Optional<Supplier<NodeProfile>> card) {}

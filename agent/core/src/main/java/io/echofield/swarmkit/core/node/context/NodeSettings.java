@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.core.node.context;
 
 import io.echofield.swarmkit.core.heal.Rule;
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Message;
@@ -25,7 +25,7 @@ import java.util.TreeMap;
  *     all nodes of a swarm, and at least {@value #BEACONS_A_LEASE} beacon intervals, so that a few
  *     lost beacons lose no lease
  * @param version the program version that peers see; empty: none
- * @param card labels, mode and actions that peers see; empty: none
+ * @param profile labels, mode and actions that peers see; empty: none
  */
 public record NodeSettings(
     NodeId node,
@@ -39,7 +39,7 @@ public record NodeSettings(
     long leaseMillis,
     String version,
     HealingSettings healing,
-    Optional<Card> card) {
+    Optional<NodeProfile> card) {
   /** The label that contains each node's own name. */
   public static final String NODE_LABEL = "node";
 

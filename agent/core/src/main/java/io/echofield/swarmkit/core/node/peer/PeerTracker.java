@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.core.node.peer;
 
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.EnrolledMember;
 import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -89,7 +89,7 @@ public final class PeerTracker {
    * Takes a beacon's report on its sender.
    *
    * @param goodbye whether it is a signed shutdown notice
-   * @param card a card with a valid signature, if there is one
+   * @param profile a profile with a valid signature, if there is one
    * @param signed whether its sender signed it; called only if the answer matters
    * @param received the frame that brought the beacon
    * @return whether the beacon is newer than all earlier ones of its sender
@@ -98,7 +98,7 @@ public final class PeerTracker {
       Author sender,
       Message.Beacon beacon,
       boolean goodbye,
-      Optional<Card> card,
+      Optional<NodeProfile> card,
       BooleanSupplier signed,
       Event.FrameReceived received) {
     boolean retained = received.retained();
@@ -147,8 +147,8 @@ public final class PeerTracker {
     node.board.confirm(node.now.wallMillis());
   }
 
-  /** Whether a node sent this card before. */
-  public boolean knows(Author author, Card card) {
+  /** Whether a node sent this profile before. */
+  public boolean knows(Author author, NodeProfile card) {
     return node.board.peer(author).flatMap(Peer::card).filter(card::equals).isPresent();
   }
 

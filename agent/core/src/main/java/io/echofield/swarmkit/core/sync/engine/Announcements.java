@@ -3,8 +3,8 @@ package io.echofield.swarmkit.core.sync.engine;
 import io.echofield.swarmkit.core.id.LinkName;
 
 /**
- * Decides how soon each link sends news about the node itself: its health, its card, its end. One
- * thread.
+ * Decides how soon each link sends news about the node itself: its health, its profile, its end.
+ * One thread.
  */
 public final class Announcements {
   /** Several nodes often change together. */
@@ -99,8 +99,8 @@ public final class Announcements {
         .forEach(feed -> feed.beacon.stateChanged(nowMono));
   }
 
-  /** Sends this node's card soon, on the links that carry cards. */
-  public void cardChanged(long nowMono) {
+  /** Sends this node's profile soon, on the links that carry profiles. */
+  public void profileChanged(long nowMono) {
     links.values().forEach(link -> link.beacon.introduce(nowMono));
     beaconSoon(nowMono);
   }

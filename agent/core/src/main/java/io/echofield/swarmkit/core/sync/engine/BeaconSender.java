@@ -58,11 +58,11 @@ final class BeaconSender implements MessageSender {
    */
   private static final int LARGE_GROUP_WAITS = 4;
 
-  /** Usual intervals in which complete beacons have the card after a peer may have missed it. */
-  static final int CARD_INTERVALS = 4;
+  /** Usual intervals in which complete beacons have the profile after a peer may have missed it. */
+  static final int PROFILE_INTERVALS = 4;
 
   /** Otherwise one complete beacon in this many has it. */
-  static final int CARD_EVERY = 20;
+  static final int PROFILE_EVERY = 20;
 
   /** Beacons within the age at which peers take a node for silent. */
   private static final int SIGNS_A_MAX_AGE = 3;
@@ -94,8 +94,8 @@ final class BeaconSender implements MessageSender {
   private int same;
   private long lastMono = -NEVER / 2;
   private Message.Stamp stamp = new Message.Stamp(0, 0);
-  private long cardUntilMono;
-  private int withoutCard;
+  private long profileUntilMono;
+  private int withoutProfile;
 
   /** The newest complete beacon, if every peer received it. */
   private Optional<Message.Beacon> complete = Optional.empty();
@@ -169,9 +169,9 @@ final class BeaconSender implements MessageSender {
     stateDueMono = Math.min(stateDueMono, Math.max(nowMono + STATE_GATHER_MILLIS, allowed));
   }
 
-  /** Adds the card to the next complete beacons: a peer may not have it. */
+  /** Adds the profile to the next complete beacons: a peer may not have it. */
   void introduce(long nowMono) {
-    cardUntilMono = nowMono + CARD_INTERVALS * link.context.settings().beaconMillis();
+    profileUntilMono = nowMono + PROFILE_INTERVALS * link.context.settings().beaconMillis();
   }
 
   /**
@@ -314,10 +314,10 @@ final class BeaconSender implements MessageSender {
     } else if (link.limits.frameBytesMax() < WHOLE_BYTES) {
       return SyncHost.BeaconForm.STATUS;
     }
-    boolean again = withoutCard >= CARD_EVERY - 1 && !link.limits.metered();
-    // A folder may be read so seldom that the beacons with the card are replaced by then.
-    return nowMono < cardUntilMono || again || link.limits.medium() == Medium.FOLDER
-        ? SyncHost.BeaconForm.WITH_CARD
+    boolean again = withoutProfile >= PROFILE_EVERY - 1 && !link.limits.metered();
+    // A folder may be read so seldom that the beacons with the profile are replaced by then.
+    return nowMono < profileUntilMono || again || link.limits.medium() == Medium.FOLDER
+        ? SyncHost.BeaconForm.WITH_PROFILE
         : SyncHost.BeaconForm.WHOLE;
   }
 
@@ -341,7 +341,7 @@ final class BeaconSender implements MessageSender {
     stamp = next;
     complete = Optional.of(beacon);
     completeMono = nowMono;
-    withoutCard = form == SyncHost.BeaconForm.WITH_CARD ? 0 : withoutCard + 1;
+    withoutProfile = form == SyncHost.BeaconForm.WITH_PROFILE ? 0 : withoutProfile + 1;
     link.sendBeacon(beacon, signed(form, beacon), nowMono);
   }
 

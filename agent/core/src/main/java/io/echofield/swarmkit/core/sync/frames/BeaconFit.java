@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Makes a beacon fit a frame. Digests come first, then leases, the state of health, readings, and
- * last the name, the version and the card. Far nodes have room, see {@link LinkLimits#farNodes}.
+ * last the name, the version and the profile. Far nodes have room, see {@link LinkLimits#farNodes}.
  * Pure.
  */
 public final class BeaconFit {
@@ -33,8 +33,8 @@ public final class BeaconFit {
   }
 
   /**
-   * Returns the beacon without the parts that do not fit: card, version, readings from the last on,
-   * name, health.
+   * Returns the beacon without the parts that do not fit: profile, version, readings from the last
+   * on, name, health.
    */
   public static Message.Beacon fit(
       Message.Beacon beacon, boolean signed, FrameCodec codec, int frameBytesMax) {
@@ -55,7 +55,7 @@ public final class BeaconFit {
     String name = beacon.name();
     String version = beacon.version();
     if (beacon.card().isPresent()) {
-      return beacon.withoutCard();
+      return beacon.withoutProfile();
     } else if (!version.isEmpty()) {
       version = "";
     } else if (health.filter(report -> !report.readings().isEmpty()).isPresent()) {

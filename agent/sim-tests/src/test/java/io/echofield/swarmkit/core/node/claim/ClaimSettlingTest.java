@@ -5,7 +5,7 @@ import static io.echofield.swarmkit.core.node.SwarmTasks.addAny;
 import static io.echofield.swarmkit.core.node.SwarmTasks.runs;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.node.SwarmTasks;
@@ -221,12 +221,13 @@ class ClaimSettlingTest {
 
   @Test
   @Shows("C-3")
-  void nodesWhoseCardsLackTheLabelGetNoTurn() {
+  void nodesWhoseProfilesLackTheLabelGetNoTurn() {
     VirtualCell lan = swarm.cell("lan");
     VirtualNode able = swarm.node(lan);
     able.labels.put("site", "north");
     for (int i = 0; i < 5; i++) {
-      swarm.node(lan).card = Optional.of(new Card(new TreeMap<>(), "", "", List.of(), false));
+      swarm.node(lan).card =
+          Optional.of(new NodeProfile(new TreeMap<>(), "", "", List.of(), false));
     }
     start();
     for (int i = 0; i < 5; i++) {

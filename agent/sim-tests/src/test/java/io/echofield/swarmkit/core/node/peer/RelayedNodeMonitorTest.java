@@ -2,10 +2,10 @@ package io.echofield.swarmkit.core.node.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
@@ -204,12 +204,12 @@ class RelayedNodeMonitorTest {
   }
 
   @Test
-  void aReaderThatLooksIntoAFolderSeldomMissesNoReportAndNoCard() {
+  void aReaderThatLooksIntoAFolderSeldomMissesNoReportAndNoProfile() {
     VirtualCell folder =
         swarm.cell("drop", new LinkLimits(49_152, true, 262_144, LinkLimits.Medium.FOLDER, 0));
     VirtualNode gate = swarm.node("gate", folder, farm);
     VirtualNode desk = swarm.node("desk", folder);
-    gate.card = Optional.of(Card.BLANK);
+    gate.card = Optional.of(NodeProfile.BLANK);
     List<Bytes> files = new ArrayList<>();
     swarm.watch(
         new SwarmWatcher() {

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.core.sync.frames;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Digests;
@@ -26,10 +26,10 @@ class BeaconFitTest {
           parts.hash(), Bytes.copyOf(new byte[32]), ToyKeys.of("a").author(), parts.codec());
 
   @Test
-  void theCardIsRemovedFirstAndCompletely() {
-    Card.Action action =
-        new Card.Action(new ActionName("a"), "x".repeat(100), List.of(), false, false);
-    Card card = new Card(new TreeMap<>(), "auto", "", List.of(action), false);
+  void theProfileIsRemovedFirstAndCompletely() {
+    NodeProfile.Action action =
+        new NodeProfile.Action(new ActionName("a"), "x".repeat(100), List.of(), false, false);
+    NodeProfile card = new NodeProfile(new TreeMap<>(), "auto", "", List.of(action), false);
     Message.Beacon beacon =
         new Message.Beacon(
             new Message.Stamp(1, 1),
@@ -49,7 +49,7 @@ class BeaconFitTest {
     int whole = codec.encode(beacon, Optional.empty()).size();
     assertThat(BeaconFit.fit(beacon, false, codec, whole)).isEqualTo(beacon);
     Message.Beacon fitting = BeaconFit.fit(beacon, false, codec, whole - 1);
-    assertThat(fitting).isEqualTo(beacon.withoutCard());
+    assertThat(fitting).isEqualTo(beacon.withoutProfile());
     assertThat(fitting.version()).isEqualTo("1.0");
   }
 }

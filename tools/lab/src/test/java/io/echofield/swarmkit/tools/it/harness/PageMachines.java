@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.tools.it.harness;
 
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
-import io.echofield.swarmkit.core.health.Card;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.Scoring;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -121,7 +121,7 @@ public final class PageMachines {
         false,
         machine.version(),
         List.of(),
-        Optional.of(new Card(new TreeMap<>(machine.labels()), "auto", "", List.of(), false)),
+        Optional.of(new NodeProfile(new TreeMap<>(machine.labels()), "auto", "", List.of(), false)),
         Message.Beacon.Manner.NONE);
   }
 }

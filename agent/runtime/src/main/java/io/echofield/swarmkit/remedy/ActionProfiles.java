@@ -1,34 +1,34 @@
 package io.echofield.swarmkit.remedy;
 
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Converts actions to and from the {@link Card} on which a node describes itself to its peers.
- * Pure.
+ * Converts actions to and from the {@link NodeProfile} on which a node describes itself to its
+ * peers. Pure.
  */
-public final class ActionCards {
+public final class ActionProfiles {
   /** Handler of an action that only the other node can run. */
   private static final String ELSEWHERE = "";
 
-  private ActionCards() {}
+  private ActionProfiles() {}
 
   /**
    * Returns the actions that other members may request from this node. {@link SafetyGate} applies
    * the same rule.
    */
-  public static List<Card.Action> told(ActionCatalog catalog, FromMembers fromMembers) {
-    List<Card.Action> told = new ArrayList<>();
+  public static List<NodeProfile.Action> told(ActionCatalog catalog, FromMembers fromMembers) {
+    List<NodeProfile.Action> told = new ArrayList<>();
     for (Action action : catalog.actions()) {
       if (!action.ownRulesOnly()) {
         told.add(
-            new Card.Action(
+            new NodeProfile.Action(
                 action.name(),
                 ActionHelp.of(action),
-                action.variable().stream().map(ActionCards::told).toList(),
+                action.variable().stream().map(ActionProfiles::told).toList(),
                 !fromMembers.allows(action.risk()),
                 catalog.isOrder(action.name())));
       }
@@ -39,12 +39,12 @@ public final class ActionCards {
   /**
    * Returns a catalog of another node's actions, to check a task for that node before it is sent.
    */
-  public static ActionCatalog catalog(Card card) {
+  public static ActionCatalog catalog(NodeProfile card) {
     List<Action> actions = new ArrayList<>();
     List<Action> orders = new ArrayList<>();
-    for (Card.Action action : card.actions()) {
+    for (NodeProfile.Action action : card.actions()) {
       List<Parameter> parameters =
-          action.parameters().stream().map(ActionCards::parameter).toList();
+          action.parameters().stream().map(ActionProfiles::parameter).toList();
       RiskClass risk = action.operators() ? RiskClass.R2 : RiskClass.R0;
       (action.order() ? orders : actions)
           .add(
@@ -55,36 +55,36 @@ public final class ActionCards {
     return new ActionCatalog(actions, () -> told);
   }
 
-  private static Card.Parameter told(Parameter parameter) {
+  private static NodeProfile.Parameter told(Parameter parameter) {
     Parameter.Kind kind = parameter.kind();
-    Card.Kind word = Card.Kind.OTHER;
+    NodeProfile.Kind word = NodeProfile.Kind.OTHER;
     long min = 0;
     long max = 0;
     List<String> choices = List.of();
     if (kind instanceof Parameter.Text text) {
-      word = Card.Kind.TEXT;
+      word = NodeProfile.Kind.TEXT;
       max = text.bytesMax();
     } else if (kind instanceof Parameter.WholeNumber number) {
-      word = Card.Kind.NUMBER;
+      word = NodeProfile.Kind.NUMBER;
       min = number.min();
       max = number.max();
     } else if (kind instanceof Parameter.Span span) {
-      word = Card.Kind.TIME;
+      word = NodeProfile.Kind.TIME;
       min = span.minMillis();
       max = span.maxMillis();
     } else if (kind instanceof Parameter.Truth) {
-      word = Card.Kind.TRUTH;
+      word = NodeProfile.Kind.TRUTH;
     } else if (kind instanceof Parameter.OneOf one) {
-      word = Card.Kind.CHOICE;
+      word = NodeProfile.Kind.CHOICE;
       choices = one.words();
     } else if (kind instanceof Parameter.Argument argument) {
-      word = Card.Kind.ARGUMENT;
+      word = NodeProfile.Kind.ARGUMENT;
       max = argument.bytesMax();
     } else if (kind instanceof Parameter.Below below) {
-      word = Card.Kind.PATH;
+      word = NodeProfile.Kind.PATH;
       max = below.bytesMax();
     }
-    return new Card.Parameter(
+    return new NodeProfile.Parameter(
         parameter.name(),
         word,
         min,
@@ -94,7 +94,7 @@ public final class ActionCards {
         ActionHelp.of(parameter));
   }
 
-  private static Parameter parameter(Card.Parameter told) {
+  private static Parameter parameter(NodeProfile.Parameter told) {
     Parameter.Kind kind = kind(told);
     // A default that seems illegal here is still legal on the other node, so allow any value then.
     Optional<String> usual = told.usual();
@@ -102,7 +102,7 @@ public final class ActionCards {
     return new Parameter(told.name(), good ? kind : new Parameter.Anything(), usual, told.help());
   }
 
-  private static Parameter.Kind kind(Card.Parameter told) {
+  private static Parameter.Kind kind(NodeProfile.Parameter told) {
     int bytes = (int) Math.max(1, Math.min(Integer.MAX_VALUE, told.max()));
     return switch (told.kind()) {
       case TEXT -> new Parameter.Text(bytes);

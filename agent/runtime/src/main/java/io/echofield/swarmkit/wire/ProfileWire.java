@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.wire;
 
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.ActionName;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,11 +10,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Converts the card in a beacon. Only people read it, so a card that breaks a rule is ignored
+ * Converts the profile in a beacon. Only people read it, so a profile that breaks a rule is ignored
  * without refusing the beacon. Pure.
  */
-public final class CardWire {
-  /** Largest card in a beacon, in bytes. */
+public final class ProfileWire {
+  /** Largest profile in a beacon, in bytes. */
   public static final int BYTES_MAX = 2_048;
 
   /** Longest line of help, in bytes. */
@@ -28,49 +28,51 @@ public final class CardWire {
   /** Browsers follow no other address. */
   private static final Pattern PAGE = Pattern.compile("(https?://[!-~]{1,192})?");
 
-  private CardWire() {}
+  private ProfileWire() {}
 
   /**
-   * Shortens a card to the size for a beacon: removes help texts from the last action on, then
+   * Shortens a profile to the size for a beacon: removes help texts from the last action on, then
    * actions.
    */
-  public static Card fit(Card card) {
-    Card fitting = card;
+  public static NodeProfile fit(NodeProfile card) {
+    NodeProfile fitting = card;
     for (int i = card.actions().size() - 1; i >= 0 && !fits(fitting); i--) {
-      List<Card.Action> actions = new ArrayList<>(fitting.actions());
+      List<NodeProfile.Action> actions = new ArrayList<>(fitting.actions());
       actions.set(i, withoutHelp(actions.get(i)));
       fitting = with(fitting, actions, fitting.partial());
     }
     while (!fitting.actions().isEmpty()
         && (!fits(fitting) || fitting.actions().size() > ACTIONS_MAX)) {
-      List<Card.Action> actions = fitting.actions();
+      List<NodeProfile.Action> actions = fitting.actions();
       fitting = with(fitting, actions.subList(0, actions.size() - 1), true);
     }
     return fits(fitting)
         ? fitting
-        : new Card(new TreeMap<>(), fitting.remediation(), fitting.page(), List.of(), true);
+        : new NodeProfile(new TreeMap<>(), fitting.remediation(), fitting.page(), List.of(), true);
   }
 
-  private static boolean fits(Card card) {
+  private static boolean fits(NodeProfile card) {
     return toProto(card).getSerializedSize() <= BYTES_MAX;
   }
 
-  private static Card with(Card card, List<Card.Action> actions, boolean partial) {
-    return new Card(card.labels(), card.remediation(), card.page(), actions, partial);
+  private static NodeProfile with(
+      NodeProfile card, List<NodeProfile.Action> actions, boolean partial) {
+    return new NodeProfile(card.labels(), card.remediation(), card.page(), actions, partial);
   }
 
-  private static Card.Action withoutHelp(Card.Action action) {
-    List<Card.Parameter> parameters =
+  private static NodeProfile.Action withoutHelp(NodeProfile.Action action) {
+    List<NodeProfile.Parameter> parameters =
         action.parameters().stream()
             .map(
                 p ->
-                    new Card.Parameter(
+                    new NodeProfile.Parameter(
                         p.name(), p.kind(), p.min(), p.max(), p.choices(), p.usual(), ""))
             .toList();
-    return new Card.Action(action.name(), "", parameters, action.operators(), action.order());
+    return new NodeProfile.Action(
+        action.name(), "", parameters, action.operators(), action.order());
   }
 
-  static io.echofield.swarmkit.wire.v1.Card toProto(Card card) {
+  static io.echofield.swarmkit.wire.v1.Card toProto(NodeProfile card) {
     io.echofield.swarmkit.wire.v1.Card.Builder proto =
         io.echofield.swarmkit.wire.v1.Card.newBuilder()
             .setRemediation(card.remediation())
@@ -83,7 +85,7 @@ public final class CardWire {
                     io.echofield.swarmkit.wire.v1.Card.Label.newBuilder()
                         .setName(name)
                         .setValue(value)));
-    for (Card.Action action : card.actions()) {
+    for (NodeProfile.Action action : card.actions()) {
       io.echofield.swarmkit.wire.v1.Card.Action.Builder one =
           io.echofield.swarmkit.wire.v1.Card.Action.newBuilder()
               .setName(action.name().text())
@@ -96,7 +98,8 @@ public final class CardWire {
     return proto.build();
   }
 
-  private static io.echofield.swarmkit.wire.v1.Card.Parameter toProto(Card.Parameter parameter) {
+  private static io.echofield.swarmkit.wire.v1.Card.Parameter toProto(
+      NodeProfile.Parameter parameter) {
     io.echofield.swarmkit.wire.v1.Card.Parameter.Builder proto =
         io.echofield.swarmkit.wire.v1.Card.Parameter.newBuilder()
             .setName(parameter.name())
@@ -109,12 +112,12 @@ public final class CardWire {
     return proto.build();
   }
 
-  /** Returns the card; empty if it breaks a rule of the protocol. */
-  static Optional<Card> fromProto(io.echofield.swarmkit.wire.v1.Card proto) {
+  /** Returns the profile; empty if it breaks a rule of the protocol. */
+  static Optional<NodeProfile> fromProto(io.echofield.swarmkit.wire.v1.Card proto) {
     try {
       Limits.require(proto.getSerializedSize() <= BYTES_MAX, "card too long");
       return Optional.of(
-          new Card(
+          new NodeProfile(
               labels(proto.getLabelsList()),
               word(proto.getRemediation()),
               page(proto.getPage()),
@@ -135,17 +138,17 @@ public final class CardWire {
     return labels;
   }
 
-  private static List<Card.Action> actions(List<io.echofield.swarmkit.wire.v1.Card.Action> protos)
-      throws InvalidBytes {
+  private static List<NodeProfile.Action> actions(
+      List<io.echofield.swarmkit.wire.v1.Card.Action> protos) throws InvalidBytes {
     Limits.count(protos.size(), ACTIONS_MAX, "actions");
-    List<Card.Action> actions = new ArrayList<>(protos.size());
+    List<NodeProfile.Action> actions = new ArrayList<>(protos.size());
     String before = "";
     for (io.echofield.swarmkit.wire.v1.Card.Action proto : protos) {
       Limits.require(ActionName.isLegal(proto.getName()), "action name illegal");
       Limits.require(proto.getName().compareTo(before) > 0, "actions not in order");
       before = proto.getName();
       actions.add(
-          new Card.Action(
+          new NodeProfile.Action(
               new ActionName(proto.getName()),
               line(proto.getHelp()),
               parameters(proto.getParametersList()),
@@ -155,20 +158,20 @@ public final class CardWire {
     return actions;
   }
 
-  private static List<Card.Parameter> parameters(
+  private static List<NodeProfile.Parameter> parameters(
       List<io.echofield.swarmkit.wire.v1.Card.Parameter> protos) throws InvalidBytes {
     Limits.count(protos.size(), PARAMETERS_MAX, "parameters");
-    List<Card.Parameter> parameters = new ArrayList<>(protos.size());
+    List<NodeProfile.Parameter> parameters = new ArrayList<>(protos.size());
     for (io.echofield.swarmkit.wire.v1.Card.Parameter proto : protos) {
-      Limits.require(Card.Parameter.isLegalName(proto.getName()), "parameter name illegal");
+      Limits.require(NodeProfile.Parameter.isLegalName(proto.getName()), "parameter name illegal");
       Limits.require(
           parameters.stream().noneMatch(other -> other.name().equals(proto.getName())),
           "a parameter comes twice");
       parameters.add(
-          new Card.Parameter(
+          new NodeProfile.Parameter(
               proto.getName(),
-              EnumWire.find(proto.getKind(), Card.Kind.values(), CardWire::toProto)
-                  .orElse(Card.Kind.OTHER),
+              EnumWire.find(proto.getKind(), NodeProfile.Kind.values(), ProfileWire::toProto)
+                  .orElse(NodeProfile.Kind.OTHER),
               proto.getMin(),
               proto.getMax(),
               proto.getChoicesList(),
@@ -178,7 +181,7 @@ public final class CardWire {
     return parameters;
   }
 
-  private static io.echofield.swarmkit.wire.v1.Card.Kind toProto(Card.Kind kind) {
+  private static io.echofield.swarmkit.wire.v1.Card.Kind toProto(NodeProfile.Kind kind) {
     return switch (kind) {
       case OTHER -> io.echofield.swarmkit.wire.v1.Card.Kind.KIND_OTHER;
       case TEXT -> io.echofield.swarmkit.wire.v1.Card.Kind.KIND_TEXT;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -26,14 +26,14 @@ import org.junit.jupiter.api.Test;
 
 /** Nodes know each other's labels, mode and actions. */
 @Shows("X-47")
-class CardTest {
+class NodeProfileTest {
   private static final long SECOND = 1_000;
   private static final long MINUTE = 60 * SECOND;
 
   private final VirtualSwarm swarm = VirtualSwarm.open(1);
 
   @Test
-  void everyNodeKnowsTheCardsOfPresentAndFormerPeers() {
+  void everyNodeKnowsTheProfilesOfPresentAndFormerPeers() {
     VirtualCell cell = swarm.cell("lan");
     VirtualNode base = node("base", cell);
     VirtualNode van = node("van", cell);
@@ -62,7 +62,7 @@ class CardTest {
   }
 
   @Test
-  void aNodeThatRestartsWithAnotherCardAnnouncesIt() {
+  void aNodeThatRestartsWithAnotherProfileAnnouncesIt() {
     VirtualCell cell = swarm.cell("lan");
     VirtualNode base = node("base", cell);
     VirtualNode van = node("van", cell);
@@ -75,14 +75,14 @@ class CardTest {
     assertThat(base.core().card(van.author())).isEqualTo(van.card);
     van.crash();
     van.card = Optional.empty();
-    van.version = "0.1.0"; // one that knows no cards
+    van.version = "0.1.0"; // one that knows no profiles
     van.start();
     swarm.run(20 * SECOND);
     assertThat(base.core().card(van.author())).isEmpty();
   }
 
   @Test
-  void fewBeaconsCarryACardAndRadioBeaconsNeverDo() {
+  void fewBeaconsCarryAProfileAndRadioBeaconsNeverDo() {
     VirtualCell lan = swarm.cell("lan", new LinkLimits(49_152, false, 262_144));
     VirtualCell radio = swarm.cell("radio", LinkLimits.radio(200, 60));
     node("base", lan, radio);
@@ -108,7 +108,7 @@ class CardTest {
   }
 
   @Test
-  void aCardIsAcceptedIfItsSenderSignedIt() {
+  void aProfileIsAcceptedIfItsSenderSignedIt() {
     VirtualCell cell = swarm.cell("lan");
     VirtualNode base = node("base", cell);
     VirtualNode van = node("van", cell);
@@ -151,9 +151,10 @@ class CardTest {
     return node;
   }
 
-  private static Optional<Card> card(String site) {
+  private static Optional<NodeProfile> card(String site) {
     TreeMap<String, String> labels = new TreeMap<>();
     labels.put("site", site);
-    return Optional.of(new Card(labels, "auto", "https://" + site + ".example/", List.of(), false));
+    return Optional.of(
+        new NodeProfile(labels, "auto", "https://" + site + ".example/", List.of(), false));
   }
 }

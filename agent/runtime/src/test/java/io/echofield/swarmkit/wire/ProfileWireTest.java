@@ -2,7 +2,7 @@ package io.echofield.swarmkit.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
@@ -16,18 +16,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Cards on the wire: as much as fits, and nothing that could mislead a reader. */
+/** Profiles on the wire: as much as fits, and nothing that could mislead a reader. */
 @Shows("X-47")
-class CardWireTest {
+class ProfileWireTest {
   private static final SortedMap<String, String> LABELS =
       new TreeMap<>(Collections.singletonMap("site", "north"));
 
   @Test
   void everyKindOfParameterIsReadAsItWasWritten() {
-    List<Card.Parameter> parameters = new ArrayList<>();
-    for (Card.Kind kind : Card.Kind.values()) {
+    List<NodeProfile.Parameter> parameters = new ArrayList<>();
+    for (NodeProfile.Kind kind : NodeProfile.Kind.values()) {
       parameters.add(
-          new Card.Parameter(
+          new NodeProfile.Parameter(
               kind.name().toLowerCase(Locale.ROOT),
               kind,
               -5,
@@ -36,23 +36,23 @@ class CardWireTest {
               usual(kind),
               "é"));
     }
-    Card card =
+    NodeProfile card =
         card("https://van-1.example:8443/", List.of(action("restart-web", "x", parameters)));
-    assertThat(CardWire.fromProto(CardWire.toProto(card))).contains(card);
+    assertThat(ProfileWire.fromProto(ProfileWire.toProto(card))).contains(card);
   }
 
-  private static Optional<String> usual(Card.Kind kind) {
-    return kind == Card.Kind.TEXT ? Optional.empty() : Optional.of("");
+  private static Optional<String> usual(NodeProfile.Kind kind) {
+    return kind == NodeProfile.Kind.TEXT ? Optional.empty() : Optional.of("");
   }
 
   @Test
-  void anOversizedCardDropsHelpLinesFirstThenActions() {
-    List<Card.Action> actions = new ArrayList<>();
+  void anOversizedProfileDropsHelpLinesFirstThenActions() {
+    List<NodeProfile.Action> actions = new ArrayList<>();
     for (int i = 10; i < 40; i++) {
       actions.add(action("action-" + i, "h".repeat(80), List.of()));
     }
-    Card fitting = CardWire.fit(card("", actions));
-    assertThat(CardWire.toProto(fitting).getSerializedSize()).isLessThanOrEqualTo(2_048);
+    NodeProfile fitting = ProfileWire.fit(card("", actions));
+    assertThat(ProfileWire.toProto(fitting).getSerializedSize()).isLessThanOrEqualTo(2_048);
     assertThat(fitting.actions()).hasSize(30);
     assertThat(fitting.partial()).isFalse();
     assertThat(fitting.actions().get(0).help()).isNotEmpty();
@@ -61,10 +61,10 @@ class CardWireTest {
     for (int i = 100; i < 300; i++) {
       actions.add(action("b-long-name-of-an-action-" + i, "", List.of()));
     }
-    Card many = CardWire.fit(card("", actions));
+    NodeProfile many = ProfileWire.fit(card("", actions));
     assertThat(many.actions()).hasSizeBetween(31, 64);
     assertThat(many.partial()).isTrue();
-    assertThat(CardWire.fromProto(CardWire.toProto(many))).contains(many);
+    assertThat(ProfileWire.fromProto(ProfileWire.toProto(many))).contains(many);
   }
 
   @ParameterizedTest
@@ -76,25 +76,26 @@ class CardWireTest {
         "https://a b",
         "https://a\u001b[2J"
       })
-  void aCardWhosePageIsNoWebAddressIsIgnored(String page) {
-    assertThat(CardWire.fromProto(CardWire.toProto(card(page, List.of())))).isEmpty();
+  void aProfileWhosePageIsNoWebAddressIsIgnored(String page) {
+    assertThat(ProfileWire.fromProto(ProfileWire.toProto(card(page, List.of())))).isEmpty();
   }
 
   @Test
-  void aCardThatBreaksARuleIsIgnored() {
-    Card.Action one = action("a", "", List.of());
-    Card.Parameter parameter =
-        new Card.Parameter("p", Card.Kind.TRUTH, 0, 0, List.of(), Optional.empty(), "");
-    for (Card bad :
+  void aProfileThatBreaksARuleIsIgnored() {
+    NodeProfile.Action one = action("a", "", List.of());
+    NodeProfile.Parameter parameter =
+        new NodeProfile.Parameter(
+            "p", NodeProfile.Kind.TRUTH, 0, 0, List.of(), Optional.empty(), "");
+    for (NodeProfile bad :
         List.of(
             card("", List.of(one, one)),
             card("", List.of(action("a", "two\nlines", List.of()))),
             card("", List.of(action("a", "", List.of(parameter, parameter)))),
             card("", List.of(action("a", "x".repeat(2_048), List.of()))))) {
-      assertThat(CardWire.fromProto(CardWire.toProto(bad))).as(bad.toString()).isEmpty();
+      assertThat(ProfileWire.fromProto(ProfileWire.toProto(bad))).as(bad.toString()).isEmpty();
     }
     assertThat(
-            CardWire.fromProto(
+            ProfileWire.fromProto(
                 io.echofield.swarmkit.wire.v1.Card.newBuilder()
                     .addActions(
                         io.echofield.swarmkit.wire.v1.Card.Action.newBuilder().setName("No Name"))
@@ -114,18 +115,19 @@ class CardWireTest {
                             .setName("height")
                             .setKindValue(99)))
             .build();
-    assertThat(CardWire.fromProto(later))
+    assertThat(ProfileWire.fromProto(later))
         .hasValueSatisfying(
             card ->
                 assertThat(card.actions().get(0).parameters().get(0).kind())
-                    .isEqualTo(Card.Kind.OTHER));
+                    .isEqualTo(NodeProfile.Kind.OTHER));
   }
 
-  private static Card card(String page, List<Card.Action> actions) {
-    return new Card(LABELS, "approve", page, actions, false);
+  private static NodeProfile card(String page, List<NodeProfile.Action> actions) {
+    return new NodeProfile(LABELS, "approve", page, actions, false);
   }
 
-  private static Card.Action action(String name, String help, List<Card.Parameter> parameters) {
-    return new Card.Action(new ActionName(name), help, parameters, true, false);
+  private static NodeProfile.Action action(
+      String name, String help, List<NodeProfile.Parameter> parameters) {
+    return new NodeProfile.Action(new ActionName(name), help, parameters, true, false);
   }
 }

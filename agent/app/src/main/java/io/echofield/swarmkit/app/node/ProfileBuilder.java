@@ -3,11 +3,11 @@ package io.echofield.swarmkit.app.node;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.links.OwnAddresses;
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.remedy.Action;
-import io.echofield.swarmkit.remedy.ActionCards;
 import io.echofield.swarmkit.remedy.ActionCatalog;
-import io.echofield.swarmkit.wire.CardWire;
+import io.echofield.swarmkit.remedy.ActionProfiles;
+import io.echofield.swarmkit.wire.ProfileWire;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** Describes this node to others: facts that rarely change. */
-final class CardBuilder implements Supplier<Card> {
+final class ProfileBuilder implements Supplier<NodeProfile> {
   private static final List<String> WILDCARDS = List.of("0.0.0.0", "::");
 
   private final Settings settings;
@@ -24,12 +24,13 @@ final class CardBuilder implements Supplier<Card> {
 
   // guarded by this
   private List<Action> orders;
-  private Card card;
+  private NodeProfile card;
 
   /**
-   * {@code open}: the swarm is. Anybody can read the card, and nobody else may ask for an action.
+   * {@code open}: the swarm is. Anybody can read the profile, and nobody else may ask for an
+   * action.
    */
-  CardBuilder(Settings settings, ActionCatalog catalog, boolean open) {
+  ProfileBuilder(Settings settings, ActionCatalog catalog, boolean open) {
     this.settings = settings;
     this.catalog = catalog;
     this.open = open;
@@ -37,7 +38,7 @@ final class CardBuilder implements Supplier<Card> {
 
   /** Returns as much as a beacon may have. Only the orders change while a node runs. */
   @Override
-  public synchronized Card get() {
+  public synchronized NodeProfile get() {
     List<Action> now = catalog.orders().actions();
     if (!now.equals(orders)) {
       orders = now;
@@ -46,15 +47,15 @@ final class CardBuilder implements Supplier<Card> {
     return card;
   }
 
-  private Card make() {
+  private NodeProfile make() {
     SortedMap<String, String> labels = new TreeMap<>(settings.labels());
     labels.remove(Settings.NODE_LABEL, settings.nodeId().text());
-    return CardWire.fit(
-        new Card(
+    return ProfileWire.fit(
+        new NodeProfile(
             labels,
             settings.remediation().mode().word(),
-            settings.tools().page().map(CardBuilder::page).orElse(""),
-            open ? List.of() : ActionCards.told(catalog, settings.remediation().fromMembers()),
+            settings.tools().page().map(ProfileBuilder::page).orElse(""),
+            open ? List.of() : ActionProfiles.told(catalog, settings.remediation().fromMembers()),
             open));
   }
 

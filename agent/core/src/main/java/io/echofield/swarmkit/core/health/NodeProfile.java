@@ -17,16 +17,16 @@ import java.util.regex.Pattern;
  * @param actions the actions that tasks of others may name, in the order of names
  * @param partial whether there are further actions
  */
-public record Card(
+public record NodeProfile(
     SortedMap<String, String> labels,
     String remediation,
     String page,
     List<Action> actions,
     boolean partial) {
-  /** A card without any details. */
-  public static final Card BLANK = new Card(new TreeMap<>(), "", "", List.of(), true);
+  /** A profile without any details. */
+  public static final NodeProfile BLANK = new NodeProfile(new TreeMap<>(), "", "", List.of(), true);
 
-  public Card {
+  public NodeProfile {
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     actions = List.copyOf(actions);
   }

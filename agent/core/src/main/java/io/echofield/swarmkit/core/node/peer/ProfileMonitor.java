@@ -1,40 +1,41 @@
 package io.echofield.swarmkit.core.node.peer;
 
-import io.echofield.swarmkit.core.health.Card;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.sync.engine.SyncEngine;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Keeps this node's card current, and sends a changed one to the peers. One thread. */
-public final class CardMonitor {
+/** Keeps this node's profile current, and sends a changed one to the peers. One thread. */
+public final class ProfileMonitor {
   /** Shortest time between two looks. The node never wakes for one. */
   private static final long LOOK_MILLIS = 2_000;
 
   // fixed
-  private final Optional<Supplier<Card>> source;
+  private final Optional<Supplier<NodeProfile>> source;
   private final SyncEngine engine;
   // while the process runs
-  private Optional<Card> card;
+  private Optional<NodeProfile> card;
   private long lookMono = Long.MIN_VALUE;
 
-  public CardMonitor(Optional<Card> first, Optional<Supplier<Card>> source, SyncEngine engine) {
+  public ProfileMonitor(
+      Optional<NodeProfile> first, Optional<Supplier<NodeProfile>> source, SyncEngine engine) {
     this.card = first;
     this.source = source;
     this.engine = engine;
   }
 
-  public Optional<Card> get() {
+  public Optional<NodeProfile> get() {
     return card;
   }
 
   public void timePassed(Now now) {
     if (source.isPresent() && now.monoMillis() >= lookMono) {
       lookMono = now.monoMillis() + LOOK_MILLIS;
-      Optional<Card> newer = source.map(Supplier::get);
+      Optional<NodeProfile> newer = source.map(Supplier::get);
       if (!newer.equals(card)) {
         card = newer;
-        engine.announce().cardChanged(now.monoMillis());
+        engine.announce().profileChanged(now.monoMillis());
       }
     }
   }
