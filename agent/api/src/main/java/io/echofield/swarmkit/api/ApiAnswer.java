@@ -18,7 +18,8 @@ public record ApiAnswer(int exit, Map<String, Object> document) {
 
   public static ApiAnswer error(int exit, String error, String next) {
     return new ApiAnswer(
-        exit, new Row().with("schema", ERROR_SCHEMA).with("error", error).withSaid("next", next));
+        exit,
+        new Row().with("schema", ERROR_SCHEMA).with("error", error).withNonEmpty("next", next));
   }
 
   /**

@@ -28,7 +28,7 @@ public final class Row extends LinkedHashMap<String, Object> {
   }
 
   /** Adds a text unless it is empty. */
-  public Row withSaid(String name, String text) {
+  public Row withNonEmpty(String name, String text) {
     return text.isEmpty() ? this : with(name, text);
   }
 

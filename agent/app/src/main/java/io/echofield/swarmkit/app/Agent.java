@@ -515,7 +515,7 @@ public final class Agent implements NodeHost, AutoCloseable {
   }
 
   /** Returns the HTTP server for commands and browsers; empty if this is no running agent. */
-  public Optional<HttpServers> doors() {
+  public Optional<HttpServers> httpServers() {
     return servers;
   }
 }

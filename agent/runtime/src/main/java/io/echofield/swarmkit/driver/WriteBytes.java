@@ -80,8 +80,8 @@ final class WriteBytes implements Write.Visitor<Long> {
     for (EpisodeState episode : healing.state().episodes()) {
       bytes += PEER_BYTES + 3L * (episode.rule().length() + episode.text().length());
     }
-    for (ActionRun deed : healing.state().deeds()) {
-      bytes += READING_BYTES + 3L * deed.rule().length();
+    for (ActionRun past : healing.state().actionRuns()) {
+      bytes += READING_BYTES + 3L * past.rule().length();
     }
     return bytes;
   }

@@ -58,7 +58,7 @@ public final class Traffic {
   private static final long NEVER = Long.MIN_VALUE / 2;
 
   /** The messages of one direction, as the side that acknowledges them treats them. */
-  private static final class Way {
+  private static final class Direction {
     /** When the last message went this way; NEVER if it was answered. */
     long openMillis = NEVER;
 
@@ -90,8 +90,8 @@ public final class Traffic {
   // guarded by this
   private long bytes;
   private boolean secure;
-  private Way out = new Way();
-  private Way in = new Way();
+  private Direction out = new Direction();
+  private Direction in = new Direction();
   private long readMillis = NEVER;
 
   /** The fastest answer on this connection: the way to the peer and back. */
@@ -116,8 +116,8 @@ public final class Traffic {
     bytes += CONNECTION_BYTES + (tls ? HANDSHAKE_BYTES : 0);
     secure = tls;
     returnMillis = RETURN_MILLIS_MAX;
-    out = new Way();
-    in = new Way();
+    out = new Direction();
+    in = new Direction();
     readMillis = NEVER;
   }
 

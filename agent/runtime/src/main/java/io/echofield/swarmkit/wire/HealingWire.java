@@ -20,13 +20,13 @@ final class HealingWire {
     for (EpisodeState episode : state.episodes()) {
       proto.addEpisodes(toProto(episode));
     }
-    for (ActionRun deed : state.deeds()) {
+    for (ActionRun past : state.actionRuns()) {
       proto.addDeeds(
           Healing.Deed.newBuilder()
-              .setRule(deed.rule())
-              .setAction(deed.action().text())
-              .setRun(deed.run())
-              .setCured(deed.cured()));
+              .setRule(past.rule())
+              .setAction(past.action().text())
+              .setRun(past.run())
+              .setCured(past.cured()));
     }
     return proto.build();
   }
@@ -63,13 +63,13 @@ final class HealingWire {
     for (Healing.Episode episode : proto.getEpisodesList()) {
       episodes.add(fromProto(episode));
     }
-    List<ActionRun> deeds = new ArrayList<>();
-    for (Healing.Deed deed : proto.getDeedsList()) {
-      Limits.require(ActionName.isLegal(deed.getAction()), "action name illegal");
-      ActionName action = new ActionName(deed.getAction());
-      deeds.add(new ActionRun(deed.getRule(), action, deed.getRun(), deed.getCured()));
+    List<ActionRun> actionRuns = new ArrayList<>();
+    for (Healing.Deed past : proto.getDeedsList()) {
+      Limits.require(ActionName.isLegal(past.getAction()), "action name illegal");
+      ActionName action = new ActionName(past.getAction());
+      actionRuns.add(new ActionRun(past.getRule(), action, past.getRun(), past.getCured()));
     }
-    return new HealingState(proto.getRun(), proto.getWallMillis(), episodes, deeds);
+    return new HealingState(proto.getRun(), proto.getWallMillis(), episodes, actionRuns);
   }
 
   private static EpisodeState fromProto(Healing.Episode proto) throws InvalidBytes {

@@ -46,51 +46,57 @@ class MisbehavingMemberTest {
   private static final long ANSWERS_BYTES_MAX = 500_000;
 
   /** One misdeed, with what must hold beside {@link #allIsWell}. */
-  private record Way(String name, Consumer<GuardedSwarm> misdeed) {
+  private record Misconduct(String name, Consumer<GuardedSwarm> misdeed) {
     @Override
     public String toString() {
       return name;
     }
   }
 
-  private static Way way(String name, Consumer<GuardedSwarm> misdeed) {
-    return new Way(name, misdeed);
+  private static Misconduct misconduct(String name, Consumer<GuardedSwarm> misdeed) {
+    return new Misconduct(name, misdeed);
   }
 
-  static Stream<Way> ways() {
+  static Stream<Misconduct> misconducts() {
     return Stream.of(
-        way("asks for a task in the operator's name", MisbehavingMemberTest::forgesTask),
-        way("asks for an action that the node does not have", s -> isRefused(s, "levitate")),
-        way("asks for a repair that only operators may request", s -> isRefused(s, REPAIR)),
-        way("reports another node's task as done", MisbehavingMemberTest::reportsForeignTask),
-        way("reports a status in another node's name", MisbehavingMemberTest::forgesStatus),
-        way("cancels another's task", MisbehavingMemberTest::cancels),
-        way("reopens another's task 255 times", MisbehavingMemberTest::reopens),
-        way("changes the parameters of another's task", MisbehavingMemberTest::edits),
-        way("claims a task in the last possible term", MisbehavingMemberTest::claimsForEver),
-        way("renews the lease of a node that is gone", MisbehavingMemberTest::renewsForeignLease),
-        way("hides that a node still runs a task", MisbehavingMemberTest::hidesRenewals),
-        way("removes the operator from the roster", MisbehavingMemberTest::changesRoster),
-        way("dates its entries eighty years ahead", MisbehavingMemberTest::writesInTheFuture),
-        way("signs two entries with one sequence number", MisbehavingMemberTest::forksItsLog),
-        way("repeats all frames that it received", MisbehavingMemberTest::replays),
-        way("sends a shutdown notice for another node", MisbehavingMemberTest::forgesGoodbye),
-        way("reports another node's health", MisbehavingMemberTest::forgesHealth),
-        way("opens 1,000 logs", MisbehavingMemberTest::opensManyLogs),
-        way("requests everything 1,000 times", MisbehavingMemberTest::wantsEverything),
-        way("announces entries that do not exist", MisbehavingMemberTest::inventsHeads),
-        way("sends false fingerprints", MisbehavingMemberTest::inventsFingerprints),
-        way("begins entries and never completes them", MisbehavingMemberTest::beginsFragments));
+        misconduct("asks for a task in the operator's name", MisbehavingMemberTest::forgesTask),
+        misconduct("asks for an action that the node does not have", s -> isRefused(s, "levitate")),
+        misconduct("asks for a repair that only operators may request", s -> isRefused(s, REPAIR)),
+        misconduct(
+            "reports another node's task as done", MisbehavingMemberTest::reportsForeignTask),
+        misconduct("reports a status in another node's name", MisbehavingMemberTest::forgesStatus),
+        misconduct("cancels another's task", MisbehavingMemberTest::cancels),
+        misconduct("reopens another's task 255 times", MisbehavingMemberTest::reopens),
+        misconduct("changes the parameters of another's task", MisbehavingMemberTest::edits),
+        misconduct("claims a task in the last possible term", MisbehavingMemberTest::claimsForEver),
+        misconduct(
+            "renews the lease of a node that is gone", MisbehavingMemberTest::renewsForeignLease),
+        misconduct("hides that a node still runs a task", MisbehavingMemberTest::hidesRenewals),
+        misconduct("removes the operator from the roster", MisbehavingMemberTest::changesRoster),
+        misconduct(
+            "dates its entries eighty years ahead", MisbehavingMemberTest::writesInTheFuture),
+        misconduct(
+            "signs two entries with one sequence number", MisbehavingMemberTest::forksItsLog),
+        misconduct("repeats all frames that it received", MisbehavingMemberTest::replays),
+        misconduct(
+            "sends a shutdown notice for another node", MisbehavingMemberTest::forgesGoodbye),
+        misconduct("reports another node's health", MisbehavingMemberTest::forgesHealth),
+        misconduct("opens 1,000 logs", MisbehavingMemberTest::opensManyLogs),
+        misconduct("requests everything 1,000 times", MisbehavingMemberTest::wantsEverything),
+        misconduct("announces entries that do not exist", MisbehavingMemberTest::inventsHeads),
+        misconduct("sends false fingerprints", MisbehavingMemberTest::inventsFingerprints),
+        misconduct(
+            "begins entries and never completes them", MisbehavingMemberTest::beginsFragments));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("ways")
-  void theOtherNodesStayHealthyWhenAMemberMisbehaves(Way way) {
+  void theOtherNodesStayHealthyWhenAMemberMisbehaves(Misconduct misconduct) {
     GuardedSwarm swarm = new GuardedSwarm();
     TaskId before = swarm.operator.add(swarm.target, REPAIR).orElseThrow();
     swarm.run(MINUTE);
     long bytes = swarm.cell.bytes;
-    way.misdeed().accept(swarm);
+    misconduct.misdeed().accept(swarm);
     swarm.run(5 * MINUTE);
     TaskId after = swarm.operator.add(swarm.target, REPAIR).orElseThrow();
     swarm.run(MINUTE);

@@ -205,8 +205,8 @@ public final class RandomWrites {
             arrivals + 5,
             arrivals + 6,
             -arrivals);
-    ActionRun deed = new ActionRun("hot", new ActionName("notify"), arrivals, true);
-    return new HealingState(arrivals, -arrivals, List.of(episode), List.of(deed));
+    ActionRun past = new ActionRun("hot", new ActionName("notify"), arrivals, true);
+    return new HealingState(arrivals, -arrivals, List.of(episode), List.of(past));
   }
 
   private Peer peer() {

@@ -83,7 +83,7 @@ public final class CheckedCall {
     ApiAnswer answer = answerer.answer(call.used, call.dryRun);
     Row notes = call.notes();
     if (answer.isError() && !answer.document().containsKey("next")) {
-      notes.withSaid("next", call.advice(answer));
+      notes.withNonEmpty("next", call.advice(answer));
     }
     if (call.dryRun && !answer.isError()) {
       notes.put(DRY_RUN, true);
@@ -142,7 +142,7 @@ public final class CheckedCall {
     if (!ignored.isEmpty()) {
       notes.put("ignored_arguments", List.copyOf(ignored));
     }
-    return notes.withSaid("warning", String.join(" ", warnings));
+    return notes.withNonEmpty("warning", String.join(" ", warnings));
   }
 
   private void read(NodeId self) {

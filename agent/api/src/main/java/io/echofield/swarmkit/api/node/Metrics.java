@@ -210,12 +210,14 @@ final class Metrics {
 
   private void repairs(SwarmNode node) {
     HealingState state = node.healingState();
-    List<ActionRun> deeds =
-        state.deeds().stream().filter(deed -> state.run() - deed.run() <= REPAIRS_MILLIS).toList();
-    long helped = deeds.stream().filter(ActionRun::cured).count();
+    List<ActionRun> actionRuns =
+        state.actionRuns().stream()
+            .filter(past -> state.run() - past.run() <= REPAIRS_MILLIS)
+            .toList();
+    long helped = actionRuns.stream().filter(ActionRun::cured).count();
     out.begin("echofield_recent_repairs", "Actions that this node's rules ran in the last 7 days.");
     out.sample(helped, "helped", "yes");
-    out.sample(deeds.size() - helped, "helped", "no");
+    out.sample(actionRuns.size() - helped, "helped", "no");
     out.single(
         "echofield_running_repairs",
         "Rules whose action is running or has not proved yet that it helps.",

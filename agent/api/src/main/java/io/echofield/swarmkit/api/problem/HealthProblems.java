@@ -17,8 +17,8 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.BlockingJobs;
 import io.echofield.swarmkit.core.node.DueRepairs;
+import io.echofield.swarmkit.core.node.RepairInProgress;
 import io.echofield.swarmkit.core.node.RepairNote;
-import io.echofield.swarmkit.core.node.RepairUnderWay;
 import io.echofield.swarmkit.core.node.ScheduleNote;
 import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -36,7 +36,7 @@ final class HealthProblems {
   private final NodeSnapshot snapshot;
   private final SwarmNode node;
   private final BlockingJobs jobs;
-  private final Map<Author, List<RepairUnderWay>> repairs;
+  private final Map<Author, List<RepairInProgress>> repairs;
   private final List<StalledTask> stalledTasks = new ArrayList<>();
   private final List<Problem> found = new ArrayList<>();
 
@@ -45,7 +45,7 @@ final class HealthProblems {
     this.snapshot = snapshot;
     this.node = snapshot.node();
     boolean listed = node.ledger().index().recentNext();
-    this.repairs = listed ? RepairUnderWay.all(node) : Map.of();
+    this.repairs = listed ? RepairInProgress.all(node) : Map.of();
     this.jobs = new BlockingJobs(node, snapshot.nowMillis());
     if (listed) {
       stalledTasks.addAll(jobs.stalled(snapshot.info().incidents().silentAfterMillis()));
@@ -157,7 +157,7 @@ final class HealthProblems {
       return Optional.empty(); // the problem of that job names the schedules
     }
     // Another repair does not end the worst trouble.
-    Optional<RepairUnderWay> repair =
+    Optional<RepairInProgress> repair =
         repairs.getOrDefault(machine.id(), List.of()).stream()
             .filter(each -> bad.isEmpty() || each.reading().equals(bad.get(0).name()))
             .findFirst();
@@ -251,7 +251,7 @@ final class HealthProblems {
         .map(Usage::detail);
   }
 
-  private static Reason underWay(RepairUnderWay repair) {
+  private static Reason underWay(RepairInProgress repair) {
     return (repair.runs() ? Phrase.REPAIR_RUNS : Phrase.REPAIR_IS_NEXT)
         .reason()
         .with("action", repair.action())

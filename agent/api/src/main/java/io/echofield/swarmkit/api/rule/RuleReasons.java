@@ -177,41 +177,42 @@ public final class RuleReasons {
   /** Returns how often each action of the rule helped in the last week. */
   public List<Reason> tried(Episode episode) {
     List<Reason> tried = new ArrayList<>();
-    deeds().stream()
-        .filter(deed -> deed.rule().equals(episode.rule().name()))
+    actionRuns().stream()
+        .filter(past -> past.rule().equals(episode.rule().name()))
         .collect(
-            Collectors.groupingBy(deed -> deed.action().text(), TreeMap::new, Collectors.toList()))
+            Collectors.groupingBy(past -> past.action().text(), TreeMap::new, Collectors.toList()))
         .forEach(
-            (action, deeds) -> tried.add(last(helped(action, cured(deeds), deeds.size()), deeds)));
+            (action, actionRuns) ->
+                tried.add(last(helped(action, cured(actionRuns), actionRuns.size()), actionRuns)));
     return tried;
   }
 
   /** Counts all repairs of the last week. */
   public Reason week() {
-    List<ActionRun> deeds = deeds();
-    Reason week = RuleCode.WEEK_WITH_REPAIRS.reason().with("tried", deeds.size());
-    return deeds.isEmpty()
+    List<ActionRun> actionRuns = actionRuns();
+    Reason week = RuleCode.WEEK_WITH_REPAIRS.reason().with("tried", actionRuns.size());
+    return actionRuns.isEmpty()
         ? RuleCode.WEEK_WITHOUT_REPAIRS.reason()
-        : last(week.with("helped", cured(deeds)), deeds);
+        : last(week.with("helped", cured(actionRuns)), actionRuns);
   }
 
   /** Returns the repairs of the last week whose outcome is known. */
-  private List<ActionRun> deeds() {
-    List<ActionRun> deeds = new ArrayList<>(state.deeds());
+  private List<ActionRun> actionRuns() {
+    List<ActionRun> actionRuns = new ArrayList<>(state.actionRuns());
     for (Episode episode : healer.episodes()) {
       if (episode.phase() == Phase.ACTS || episode.phase() == Phase.VERIFIES) {
-        state.deeds().stream()
-            .filter(deed -> deed.rule().equals(episode.rule().name()))
+        state.actionRuns().stream()
+            .filter(past -> past.rule().equals(episode.rule().name()))
             .max(Comparator.comparingLong(ActionRun::run))
-            .ifPresent(deeds::remove);
+            .ifPresent(actionRuns::remove);
       }
     }
-    deeds.removeIf(deed -> state.run() - deed.run() > WEEK_MILLIS);
-    return deeds;
+    actionRuns.removeIf(past -> state.run() - past.run() > WEEK_MILLIS);
+    return actionRuns;
   }
 
-  private static long cured(List<ActionRun> deeds) {
-    return deeds.stream().filter(ActionRun::cured).count();
+  private static long cured(List<ActionRun> actionRuns) {
+    return actionRuns.stream().filter(ActionRun::cured).count();
   }
 
   static Reason helped(String action, long helped, long tried) {
@@ -220,8 +221,8 @@ public final class RuleReasons {
     return code.reason().with("action", action).with("helped", helped).with("tried", tried);
   }
 
-  private Reason last(Reason reason, List<ActionRun> deeds) {
-    long ago = state.run() - deeds.get(deeds.size() - 1).run();
+  private Reason last(Reason reason, List<ActionRun> actionRuns) {
+    long ago = state.run() - actionRuns.get(actionRuns.size() - 1).run();
     return last(reason, state.wallMillis() - ago, nowMillis);
   }
 

@@ -192,7 +192,7 @@ public final class TaskCalls {
             .check(new Command.AddTask(task.action(), target, task.spec(), task.exclusive()));
     return found.bad()
         ? ApiAnswer.error(found.exit(), found.fault(), found.next())
-        : Documents.of("task.check").withSaid("notice", found.notice()).ok();
+        : Documents.of("task.check").withNonEmpty("notice", found.notice()).ok();
   }
 
   private ActionList actions(Arguments arguments) {

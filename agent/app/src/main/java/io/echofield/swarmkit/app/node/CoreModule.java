@@ -224,11 +224,11 @@ public final class CoreModule extends AbstractModule {
     }
     Ed25519Verifier verifier = new Ed25519Verifier();
     KeyRequests requests = new KeyRequests(identity.swarm().swarmId(), identity.signer(), verifier);
-    RosterResender courier =
+    RosterResender router =
         new RosterResender(requests, verifier.author(authority.get()), entries, new SecureRandom());
-    enrolment.handleKeys(courier::received);
-    enrolment.awaitWhile(courier::awaitsAnswer);
-    return Optional.of(new RosterWatch(identity.keys(), courier));
+    enrolment.handleKeys(router::received);
+    enrolment.awaitWhile(router::awaitsAnswer);
+    return Optional.of(new RosterWatch(identity.keys(), router));
   }
 
   @ProvidesIntoSet

@@ -12,7 +12,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.RollStop;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.node.BlockingJobs;
-import io.echofield.swarmkit.core.node.RepairUnderWay;
+import io.echofield.swarmkit.core.node.RepairInProgress;
 import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
@@ -127,9 +127,9 @@ public final class AlertWatch {
    */
   private static AlertConditionFinder.Repairing repairing(
       SwarmNode node, List<PeerView> views, Now now) {
-    SortedMap<Author, List<RepairUnderWay>> repairs =
+    SortedMap<Author, List<RepairInProgress>> repairs =
         views.stream().anyMatch(view -> view.state() == PeerState.CRITICAL)
-            ? RepairUnderWay.all(node)
+            ? RepairInProgress.all(node)
             : new TreeMap<>();
     return (machine, reading) ->
         repairs.getOrDefault(machine, List.of()).stream()

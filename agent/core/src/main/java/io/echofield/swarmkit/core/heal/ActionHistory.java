@@ -29,7 +29,7 @@ public final class ActionHistory {
   /** Names the limit of all rules together, in place of an action. */
   public static final String ALL = "all repairs of this node";
 
-  private final List<ActionRun> deeds;
+  private final List<ActionRun> actionRuns;
 
   /**
    * Limit of all rules together. A rule that had no repair in that time may still have one, and
@@ -37,28 +37,30 @@ public final class ActionHistory {
    */
   private final Allowance all;
 
-  ActionHistory(List<ActionRun> deeds, Allowance all) {
-    this.deeds = new ArrayList<>(deeds);
+  ActionHistory(List<ActionRun> actionRuns, Allowance all) {
+    this.actionRuns = new ArrayList<>(actionRuns);
     this.all = all;
   }
 
   List<ActionRun> all() {
-    return List.copyOf(deeds);
+    return List.copyOf(actionRuns);
   }
 
-  void add(ActionRun deed) {
-    deeds.removeIf(old -> deed.run() - old.run() > KEPT_MILLIS);
-    if (deeds.size() >= KEPT_MAX) {
-      deeds.remove(oldestOfMost());
+  void add(ActionRun past) {
+    actionRuns.removeIf(old -> past.run() - old.run() > KEPT_MILLIS);
+    if (actionRuns.size() >= KEPT_MAX) {
+      actionRuns.remove(oldestOfMost());
     }
-    deeds.add(deed);
+    actionRuns.add(past);
   }
 
   /** Returns the oldest deed of the most frequent action, so that rare ones keep their limits. */
   private ActionRun oldestOfMost() {
     SortedMap<ActionName, Integer> times = new TreeMap<>();
-    deeds.forEach(deed -> times.merge(deed.action(), 1, Integer::sum));
-    return deeds.stream().max(Comparator.comparing(deed -> times.get(deed.action()))).orElseThrow();
+    actionRuns.forEach(past -> times.merge(past.action(), 1, Integer::sum));
+    return actionRuns.stream()
+        .max(Comparator.comparing(past -> times.get(past.action())))
+        .orElseThrow();
   }
 
   /** Marks the newest action of a rule as successful. */
@@ -72,10 +74,10 @@ public final class ActionHistory {
   }
 
   private void mark(String rule, boolean cured) {
-    for (int i = deeds.size() - 1; i >= 0; i--) {
-      ActionRun deed = deeds.get(i);
-      if (deed.rule().equals(rule)) {
-        deeds.set(i, new ActionRun(rule, deed.action(), deed.run(), cured));
+    for (int i = actionRuns.size() - 1; i >= 0; i--) {
+      ActionRun past = actionRuns.get(i);
+      if (past.rule().equals(rule)) {
+        actionRuns.set(i, new ActionRun(rule, past.action(), past.run(), cured));
         return;
       }
     }
@@ -84,9 +86,9 @@ public final class ActionHistory {
   /** Returns how often a rule's actions helped within the last week. */
   int cures(String rule, long run) {
     return (int)
-        deeds.stream()
-            .filter(deed -> deed.rule().equals(rule) && deed.cured())
-            .filter(deed -> run - deed.run() <= KEPT_MILLIS)
+        actionRuns.stream()
+            .filter(past -> past.rule().equals(rule) && past.cured())
+            .filter(past -> run - past.run() <= KEPT_MILLIS)
             .count();
   }
 
@@ -102,14 +104,14 @@ public final class ActionHistory {
     List<Long> same = new ArrayList<>();
     List<Long> counted = new ArrayList<>();
     boolean itsFirst = all.times() > 0;
-    for (ActionRun deed : deeds) {
-      boolean own = deed.rule().equals(rule);
-      if (own || deed.cured()) {
-        counted.add(deed.run());
+    for (ActionRun past : actionRuns) {
+      boolean own = past.rule().equals(rule);
+      if (own || past.cured()) {
+        counted.add(past.run());
       }
-      itsFirst &= !own || run - deed.run() >= all.millis();
-      if (deed.action().equals(action)) {
-        same.add(deed.run());
+      itsFirst &= !own || run - past.run() >= all.millis();
+      if (past.action().equals(action)) {
+        same.add(past.run());
       }
     }
     Optional<Held> held = over(same, ALONE, alone && precautions.restarts(), action.text(), run);

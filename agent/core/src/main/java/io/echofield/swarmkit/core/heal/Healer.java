@@ -62,7 +62,7 @@ public final class Healer {
       long cycleMillis,
       Allowance all,
       RandomGenerator random) {
-    this.history = new ActionHistory(restored.deeds(), all);
+    this.history = new ActionHistory(restored.actionRuns(), all);
     this.precautions = precautions;
     this.verifyMillis = verifyMillis;
     this.random = random;

@@ -7,14 +7,14 @@ import java.util.List;
  *
  * @param run when it was written, in running time (see {@link RunningTime}), in milliseconds
  * @param wallMillis the same by the wall clock
- * @param deeds oldest first
+ * @param actionRuns oldest first
  */
 public record HealingState(
-    long run, long wallMillis, List<EpisodeState> episodes, List<ActionRun> deeds) {
+    long run, long wallMillis, List<EpisodeState> episodes, List<ActionRun> actionRuns) {
   public static final HealingState NOTHING = new HealingState(0, 0, List.of(), List.of());
 
   public HealingState {
     episodes = List.copyOf(episodes);
-    deeds = List.copyOf(deeds);
+    actionRuns = List.copyOf(actionRuns);
   }
 }

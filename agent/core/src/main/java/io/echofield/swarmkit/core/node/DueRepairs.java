@@ -34,7 +34,7 @@ public final class DueRepairs {
    * @param ageMillis of the report
    */
   public static boolean covers(HealthReport report, Reading reading, long ageMillis) {
-    return ageMillis < RepairUnderWay.PATIENCE_MILLIS
+    return ageMillis < RepairInProgress.PATIENCE_MILLIS
         && reading.state() == report.state()
         && report.reading(READING).isPresent();
   }
@@ -82,6 +82,6 @@ public final class DueRepairs {
     long waitMillis =
         Math.max(
             episode.missing() * unitMillis, Math.max(barredRun, episode.state().notBefore()) - run);
-    return waitMillis <= RepairUnderWay.PATIENCE_MILLIS - episode.troubleMillis(now.monoMillis());
+    return waitMillis <= RepairInProgress.PATIENCE_MILLIS - episode.troubleMillis(now.monoMillis());
   }
 }

@@ -16,14 +16,14 @@ class ActionHistoryTest {
   private static final Precautions RARE =
       new Precautions(true, true, Optional.empty(), true, List.of(new Allowance(2, 24 * HOUR)));
 
-  private ActionHistory deeds = new ActionHistory(List.of(), ActionHistory.NODE);
+  private ActionHistory actionRuns = new ActionHistory(List.of(), ActionHistory.NODE);
 
   private void done(String rule, String action, long run, boolean helped) {
-    deeds.add(new ActionRun(rule, new ActionName(action), run, helped));
+    actionRuns.add(new ActionRun(rule, new ActionName(action), run, helped));
   }
 
   private Optional<String> held(String rule, String action, Precautions precautions, long run) {
-    return deeds
+    return actionRuns
         .held(rule, new ActionName(action), precautions, false, run)
         .map(ActionHistory.Held::what);
   }
@@ -51,10 +51,10 @@ class ActionHistoryTest {
 
   @Test
   void theOwnerSetsTheLimitOfAllRules() {
-    deeds = new ActionHistory(List.of(), new Allowance(1, HOUR));
+    actionRuns = new ActionHistory(List.of(), new Allowance(1, HOUR));
     done("leak", "restart-leak", 0, true);
     assertThat(held("leak", "restart-leak", OFTEN, MINUTE)).isPresent();
-    deeds = new ActionHistory(List.of(), new Allowance(0, HOUR));
+    actionRuns = new ActionHistory(List.of(), new Allowance(0, HOUR));
     assertThat(held("leak", "restart-leak", OFTEN, MINUTE)).isPresent();
   }
 
@@ -65,7 +65,7 @@ class ActionHistoryTest {
     for (int i = 0; i < 2 * ActionHistory.KEPT_MAX; i++) {
       done("web", "restart-web", 2 + i, false);
     }
-    assertThat(deeds.all()).hasSize(ActionHistory.KEPT_MAX);
+    assertThat(actionRuns.all()).hasSize(ActionHistory.KEPT_MAX);
     assertThat(held("wan", "reboot", RARE, HOUR)).contains("reboot");
   }
 }

@@ -49,7 +49,7 @@ final class AlertCalls {
         .with("alive", alive)
         .with("waiting", AlertReport.waiting(rows))
         .with(senders)
-        .withSaid("command", node.isLive() ? "" : "echofield agent run")
+        .withNonEmpty("command", node.isLive() ? "" : "echofield agent run")
         .with("silent_after_s", node.setting(AlertsModule.SILENT_AFTER) / 1_000);
   }
 

@@ -53,9 +53,9 @@ record QueuedAlert(Destination to, Alert alert, String action, String receiver) 
         .with("incident", alert.incident())
         .with("time", alert.time().toString())
         .with("urgent", alert.urgent())
-        .withSaid("link", alert.link())
+        .withNonEmpty("link", alert.link())
         .with("action", action)
-        .withSaid("receiver", receiver);
+        .withNonEmpty("receiver", receiver);
   }
 
   /** Reads a document; empty if it is none. */

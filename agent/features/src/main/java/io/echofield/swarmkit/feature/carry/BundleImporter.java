@@ -240,7 +240,7 @@ public final class BundleImporter {
       Row arguments =
           new Row()
               .with("maker", head.manifest().maker().toString())
-              .withSaid("maker_name", head.manifest().name())
+              .withNonEmpty("maker_name", head.manifest().name())
               .with("record", Base64.getEncoder().encodeToString(payload.toArray()));
       flag.ifPresent(name -> arguments.put(name, true));
       head.keyId().ifPresent(id -> arguments.put("key_id", id.hex()));

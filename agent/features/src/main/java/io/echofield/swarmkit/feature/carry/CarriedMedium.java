@@ -40,7 +40,7 @@ final class CarriedMedium {
 
   // fixed
   private final Path place;
-  private final BundleDirectory shelf;
+  private final BundleDirectory bundles;
   private final NodeDriver driver;
   private final LinkStatusRecorder recorder;
 
@@ -52,9 +52,10 @@ final class CarriedMedium {
   private int failures;
   private long pausedUntilMono = Long.MIN_VALUE;
 
-  CarriedMedium(Path place, BundleDirectory shelf, NodeDriver driver, LinkStatusRecorder recorder) {
+  CarriedMedium(
+      Path place, BundleDirectory bundles, NodeDriver driver, LinkStatusRecorder recorder) {
     this.place = place;
-    this.shelf = shelf;
+    this.bundles = bundles;
     this.driver = driver;
     this.recorder = recorder;
     this.standing = new Standing(State.CONNECTING, "reading the files at " + place, STAY);
@@ -85,7 +86,7 @@ final class CarriedMedium {
       failures = 0;
     } catch (IOException | RuntimeException e) {
       standing = failed(place, e);
-      shelf.files().forget();
+      bundles.files().forget();
       failures++;
       pausedUntilMono =
           LinkThread.monoMillis() + Backoff.delayMillis(failures, FAILED_MILLIS, FAILED_MILLIS_MAX);
@@ -97,14 +98,14 @@ final class CarriedMedium {
     if (standing.state() != State.UP) {
       standing.show(recorder);
     }
-    long read = shelf.files().take(there.folder());
+    long read = bundles.files().take(there.folder());
     if (read > 0) {
       recorder.received(read);
     }
     Held held =
         RunningLedgerSource.answer(
             driver.query(n -> new Held(n.ledger().arrivals(), n.headsHash())));
-    if (!shelf.lacks(held.arrivals(), held.heads())) {
+    if (!bundles.lacks(held.arrivals(), held.heads())) {
       lackingSinceMono = Long.MAX_VALUE;
       return complete();
     } else if (there.readOnly()) {
@@ -120,7 +121,7 @@ final class CarriedMedium {
     if (!isSettled(held.heads(), unsettledMillisMax)) {
       return writing;
     }
-    recorder.sent(shelf.leave(there, held.arrivals(), held.heads()));
+    recorder.sent(bundles.leave(there, held.arrivals(), held.heads()));
     lackingSinceMono = Long.MAX_VALUE;
     return complete();
   }
@@ -139,7 +140,7 @@ final class CarriedMedium {
   }
 
   private Standing complete() {
-    List<BundleIndex.Fault> faults = shelf.files().faults();
+    List<BundleIndex.Fault> faults = bundles.files().faults();
     if (faults.isEmpty()) {
       return new Standing(State.UP, "", "");
     }

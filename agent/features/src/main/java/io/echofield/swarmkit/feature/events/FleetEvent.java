@@ -51,7 +51,7 @@ record FleetEvent(
         .with("state", state)
         .with("nodes", nodes)
         .with("text", text)
-        .withSaid("rule", rule)
+        .withNonEmpty("rule", rule)
         .with("over", over);
   }
 

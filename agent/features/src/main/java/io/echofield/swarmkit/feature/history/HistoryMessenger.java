@@ -65,7 +65,7 @@ final class HistoryMessenger {
   private final TokenBucket free = new TokenBucket(FREE_BYTES_MAX, FREE_BYTES_MAX / 3_600);
   private final TokenBucket metered =
       new TokenBucket(METERED_BYTES_MAX, METERED_BYTES_MAX / 86_400);
-  private final TokenBucket excuses = new TokenBucket(4_096, 1);
+  private final TokenBucket refusalBudget = new TokenBucket(4_096, 1);
 
   private final Map<Author, Bytes> incomplete = BoundedMap.fifo(INCOMPLETE_MAX);
   private final Map<LinkName, Answered> answered = new LinkedHashMap<>();
@@ -190,7 +190,8 @@ final class HistoryMessenger {
     if (route.refusal(request.paid()).isEmpty()) {
       Hop hop = route.hop().orElseThrow();
       Bytes refusal = wire.sign(request.reply(why, asker, request.fromMillis(), Bytes.EMPTY));
-      boolean unused = send(refusal, hop, 0, why == Kind.LIMIT ? excuses : budget(hop), nowMono);
+      boolean unused =
+          send(refusal, hop, 0, why == Kind.LIMIT ? refusalBudget : budget(hop), nowMono);
     }
   }
 

@@ -68,7 +68,7 @@ final class Period {
       document.put("state", state.word());
       document.put("value", new BigDecimal(Reading.decimal(milli)));
     }
-    return document.withSaid("why", why);
+    return document.withNonEmpty("why", why);
   }
 
   static void putTime(Map<String, Object> document, String name, long millis) {

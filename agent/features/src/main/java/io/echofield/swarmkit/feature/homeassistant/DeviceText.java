@@ -67,7 +67,7 @@ final class DeviceText {
             .with(
                 "configuration_url",
                 Optional.of(device.member().page()).filter(DeviceText::isAddress))
-            .withSaid("sw_version", device.version());
+            .withNonEmpty("sw_version", device.version());
     return of(about, device.healthTopic(), components(device));
   }
 

@@ -64,7 +64,7 @@ final class ReadingSensor {
       sensor.put("state_class", "measurement");
       for (Unit unit : UNITS) {
         if (reading.endsWith(unit.ending())) {
-          sensor.with(UNIT, unit.text()).withSaid(DEVICE_CLASS, unit.deviceClass());
+          sensor.with(UNIT, unit.text()).withNonEmpty(DEVICE_CLASS, unit.deviceClass());
           break;
         }
       }

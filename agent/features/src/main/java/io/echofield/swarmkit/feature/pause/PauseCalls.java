@@ -66,7 +66,9 @@ final class PauseCalls {
   }
 
   private static void put(Row document, Pause pause) {
-    document.with("until", pause.until().map(Instant::toString)).withSaid("reason", pause.reason());
+    document
+        .with("until", pause.until().map(Instant::toString))
+        .withNonEmpty("reason", pause.reason());
   }
 
   private Pause pause(Arguments arguments) {

@@ -89,6 +89,6 @@ final class PauseSender {
     return new Row()
         .with("node", core.nameOf(machine))
         .with("state", answer.map(one -> one.state().word()).orElse(isThere ? SENT : "away"))
-        .withSaid("detail", answer.map(MemberAnswer::detail).orElse(""));
+        .withNonEmpty("detail", answer.map(MemberAnswer::detail).orElse(""));
   }
 }

@@ -90,7 +90,7 @@ final class RetentionFeature implements Feature {
         .ask(
             core ->
                 state(core, Documents.of(CALL)).with("tasks", core.ledger().index().taskCount()))
-        .withSaid("archive", volumes.isEmpty() ? "" : volumes.get(0).getParent().toString())
+        .withNonEmpty("archive", volumes.isEmpty() ? "" : volumes.get(0).getParent().toString())
         .with("archive_bytes", volumes.stream().mapToLong(file -> file.toFile().length()).sum())
         .with("archive_missing", port.authority().isPresent() ? missingVolumes() : List.of())
         .with(

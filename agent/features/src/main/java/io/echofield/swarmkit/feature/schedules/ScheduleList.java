@@ -118,7 +118,7 @@ record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
         .with("shared", schedule.shared())
         .with("parallel", schedule.parallel())
         .with("dropped", status.leftOut().orElse(0))
-        .withSaid("result", status.result())
+        .withNonEmpty("result", status.result())
         .with("reason", status.waits().map(MessageCatalog::of));
   }
 

@@ -4,8 +4,8 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.text.Texts;
-import io.echofield.swarmkit.feature.transfer.Courier.Way;
 import io.echofield.swarmkit.feature.transfer.StoredPuts.Stamp;
+import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
 import io.echofield.swarmkit.wire.TransferMessage.Offer;
@@ -50,7 +50,7 @@ final class Download {
   private final Transfer transfer;
   private final TaskKey key;
   private final Stamp stamp;
-  private final Courier courier;
+  private final TransferRouter router;
   private final Destinations destinations;
   private final StoredPuts stored;
   private final Predicate<Offer> isSigned;
@@ -81,14 +81,14 @@ final class Download {
   Download(
       Transfer transfer,
       Stamp stamp,
-      Courier courier,
+      TransferRouter router,
       Destinations destinations,
       StoredPuts stored,
       Predicate<Offer> isSigned) {
     this.transfer = transfer;
     this.key = transfer.key();
     this.stamp = stamp;
-    this.courier = courier;
+    this.router = router;
     this.destinations = destinations;
     this.stored = stored;
     this.isSigned = isSigned;
@@ -327,11 +327,12 @@ final class Download {
   }
 
   /** Whether a node on the way, or this one, does not let its bytes pass now. */
-  boolean isRefused(Way way, long nowMillis) {
+  boolean isRefused(NextHop nextHop, long nowMillis) {
     Optional<Refusal> before = ownRefusal;
-    ownRefusal = courier.cost(way, request(id.isEmpty() ? 0 : 1, way));
+    ownRefusal = router.cost(nextHop, request(id.isEmpty() ? 0 : 1, nextHop));
     if (ownRefusal.isPresent() && !ownRefusal.equals(before)) {
-      courier.send(Optional.of(way), transfer.toSource(ownRefusal.get())); // so that people see it
+      router.send(
+          Optional.of(nextHop), transfer.toSource(ownRefusal.get())); // so that people see it
     }
     return ownRefusal.isPresent() || (refusal.isPresent() && nowMillis < againMillis);
   }
@@ -340,7 +341,7 @@ final class Download {
    * Requests what the window has room for; returns whether that was anything. The content of all
    * but tiny files is requested only when the hashes have shown what is there already.
    */
-  boolean request(Way way, RequestWindow window, RequestWindow.Limit link, long nowMillis) {
+  boolean request(NextHop nextHop, RequestWindow window, RequestWindow.Limit link, long nowMillis) {
     if (needsFile()) {
       movedMillis = nowMillis;
       guarded(this::open);
@@ -354,7 +355,7 @@ final class Download {
     boolean any = false;
     while ((id.isEmpty() ? !asked : requested < streamEnd) && window.next(link) > 0) {
       int length = (int) Math.min(window.next(link), streamEnd - requested);
-      courier.send(Optional.of(way), transfer.toSource(request(length, way)));
+      router.send(Optional.of(nextHop), transfer.toSource(request(length, nextHop)));
       window.requested(link, key, round, requested, length, nowMillis);
       requested += length;
       asked = true;
@@ -365,13 +366,13 @@ final class Download {
     return any;
   }
 
-  private Request request(int length, Way way) {
+  private Request request(int length, NextHop nextHop) {
     return new Request(
         id.slice(0, Math.min(id.size(), TransferMessage.FILE_PREFIX_BYTES)),
         round,
         requested,
         length,
-        way.partBytesMax(),
+        nextHop.partBytesMax(),
         size - written(),
         transfer.isPaid() || size <= Transfer.UNASKED_BYTES_MAX);
   }
@@ -379,7 +380,7 @@ final class Download {
   /** Tells the source of a fetch how it ended, which then ends the task. */
   void sendReceipt() {
     Receipt receipt = new Receipt(end.orElseThrow().done() ? "" : end.get().text());
-    courier.send(courier.to(transfer.source()), transfer.toSource(receipt));
+    router.send(router.to(transfer.source()), transfer.toSource(receipt));
   }
 
   private interface Work {

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.feature.transfer.Courier.Way;
+import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ final class Downloads {
   private static final long LOOK_MILLIS = 500;
 
   // fixed
-  private final Function<Author, Optional<Way>> ways;
+  private final Function<Author, Optional<NextHop>> nextHops;
   private final Consumer<Download> changed;
 
   private Map<TaskKey, Download> all = Map.of();
@@ -48,8 +48,8 @@ final class Downloads {
   private record Source(Author author, RequestWindow window, List<Download> queue) {}
 
   /** {@code changed} is told each download that may have moved or ended. */
-  Downloads(Function<Author, Optional<Way>> ways, Consumer<Download> changed) {
-    this.ways = ways;
+  Downloads(Function<Author, Optional<NextHop>> nextHops, Consumer<Download> changed) {
+    this.nextHops = nextHops;
     this.changed = changed;
   }
 
@@ -98,7 +98,7 @@ final class Downloads {
    */
   private Download choose(Collection<Download> puts) {
     List<Download> reachable =
-        puts.stream().filter(one -> ways.apply(one.transfer().source()).isPresent()).toList();
+        puts.stream().filter(one -> nextHops.apply(one.transfer().source()).isPresent()).toList();
     Download last =
         (reachable.isEmpty() ? puts : reachable)
             .stream().reduce((one, other) -> one.isAfter(other) ? one : other).orElseThrow();
@@ -139,9 +139,10 @@ final class Downloads {
         all.get(lost.task).lost(lost.round);
       }
       source.queue().removeIf(one -> one.end().isPresent());
-      Optional<Way> way = source.queue().isEmpty() ? Optional.empty() : ways.apply(source.author());
-      if (way.isPresent()) {
-        request(source, way.get(), nowMillis);
+      Optional<NextHop> nextHop =
+          source.queue().isEmpty() ? Optional.empty() : nextHops.apply(source.author());
+      if (nextHop.isPresent()) {
+        request(source, nextHop.get(), nowMillis);
       } else {
         source.window().expect(nowMillis);
         source.queue().forEach(Download::forgetRefusal);
@@ -154,8 +155,9 @@ final class Downloads {
     return waits ? nowMillis + LOOK_MILLIS : Long.MAX_VALUE;
   }
 
-  private void request(Source source, Way way, long nowMillis) {
-    RequestWindow.Limit link = links.computeIfAbsent(way.link(), any -> new RequestWindow.Limit());
+  private void request(Source source, NextHop nextHop, long nowMillis) {
+    RequestWindow.Limit link =
+        links.computeIfAbsent(nextHop.link(), any -> new RequestWindow.Limit());
     if (source.window().next(link) == 0) {
       return;
     }
@@ -163,10 +165,10 @@ final class Downloads {
     for (Download download : source.queue()) {
       if (source.window().next(link) == 0) {
         break;
-      } else if (!download.isRefused(way, nowMillis)) {
+      } else if (!download.isRefused(nextHop, nowMillis)) {
         if (download.needsFile() && !makeRoom(download, nowMillis)) {
           break;
-        } else if (download.request(way, source.window(), link, nowMillis)) {
+        } else if (download.request(nextHop, source.window(), link, nowMillis)) {
           sources.put(source.author(), sources.remove(source.author()));
         }
       }

@@ -176,7 +176,7 @@ record FileCalls(FeatureContext node, TransferParts parts) {
   }
 
   private boolean answers(Optional<Author> machine, SwarmNode core) {
-    return machine.flatMap(one -> parts.courier().hop(one, core)).isPresent();
+    return machine.flatMap(one -> parts.router().hop(one, core)).isPresent();
   }
 
   /** Whether a remark may be about an action that wrote a report on its machine. */

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.transfer.Courier.Way;
+import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.wire.HistoryWire;
@@ -38,7 +38,7 @@ final class Sender implements AutoCloseable {
 
   private static final long ROOM_LOOK_MILLIS = 2;
 
-  private final Courier courier;
+  private final TransferRouter router;
   private final Offers offers;
   private final ProgressBoard board;
   private final ExecutorService thread = Daemons.onDemand("transfer-sender");
@@ -49,8 +49,8 @@ final class Sender implements AutoCloseable {
    */
   private final Map<Author, Long> stuck = new HashMap<>();
 
-  Sender(Courier courier, Offers offers, ProgressBoard board) {
-    this.courier = courier;
+  Sender(TransferRouter router, Offers offers, ProgressBoard board) {
+    this.router = router;
     this.offers = offers;
     this.board = board;
   }
@@ -69,7 +69,7 @@ final class Sender implements AutoCloseable {
 
   private void handle(TransferMessage message) {
     try {
-      if (courier.isOwn(message)) {
+      if (router.isOwn(message)) {
         serve(message, (Request) message.content());
       } else if (message.hops() < HistoryWire.HOPS_MAX) {
         pass(message);
@@ -82,31 +82,32 @@ final class Sender implements AutoCloseable {
   }
 
   private void serve(TransferMessage message, Request request) throws InterruptedException {
-    Optional<Way> back = courier.back(message.from());
+    Optional<NextHop> back = router.back(message.from());
     try {
       Optional<Offers.Source> source = offers.of(message);
       if (source.isEmpty() || back.isEmpty()) {
         return;
       } else if (request.file().isEmpty() || !source.get().id().startsWith(request.file())) {
-        courier.send(back, offers.offer(source.get()));
+        router.send(back, offers.offer(source.get()));
         return;
       }
       long size = source.get().manifest().size();
-      Optional<Refusal> refusal = courier.cost(back.get(), request);
+      Optional<Refusal> refusal = router.cost(back.get(), request);
       board.update(message.task().key(), size - Math.min(size, request.missing()), size, refusal);
       if (refusal.isPresent()) {
-        courier.send(back, message.reply(refusal.get()));
+        router.send(back, message.reply(refusal.get()));
       } else {
         sendParts(message, request.within(back.get().partBytesMax()), source.get(), back.get());
       }
     } catch (IOException e) {
       if (!Thread.currentThread().isInterrupted()) {
-        courier.send(back, message.reply(Refusal.GONE));
+        router.send(back, message.reply(Refusal.GONE));
       }
     }
   }
 
-  private void sendParts(TransferMessage message, Request request, Offers.Source source, Way back)
+  private void sendParts(
+      TransferMessage message, Request request, Offers.Source source, NextHop back)
       throws IOException, InterruptedException {
     Bytes bytes = range(source, request.offset(), request.length());
     boolean sent = true;
@@ -133,18 +134,18 @@ final class Sender implements AutoCloseable {
   private void pass(TransferMessage message) throws InterruptedException {
     TransferMessage.Content content = message.content();
     boolean answers = content instanceof Part || content instanceof Refusal;
-    Optional<Way> way = answers ? courier.back(message.to()) : courier.to(message.to());
+    Optional<NextHop> nextHop = answers ? router.back(message.to()) : router.to(message.to());
     if (content instanceof Request request) {
-      Optional<Way> back = courier.back(message.from());
+      Optional<NextHop> back = router.back(message.from());
       Optional<Refusal> refusal =
-          way.isEmpty() || back.isEmpty()
+          nextHop.isEmpty() || back.isEmpty()
               ? Optional.of(Refusal.UNREACHABLE)
-              : courier.cost(way.get(), request).or(() -> courier.cost(back.get(), request));
+              : router.cost(nextHop.get(), request).or(() -> router.cost(back.get(), request));
       if (refusal.isPresent()) {
-        courier.send(back, message.reply(refusal.get()));
+        router.send(back, message.reply(refusal.get()));
         return;
       }
-      content = request.within(Math.min(way.get().partBytesMax(), back.get().partBytesMax()));
+      content = request.within(Math.min(nextHop.get().partBytesMax(), back.get().partBytesMax()));
     }
     TransferMessage passed =
         new TransferMessage(
@@ -154,14 +155,14 @@ final class Sender implements AutoCloseable {
             message.task(),
             message.attempt(),
             content);
-    boolean unused = way.isPresent() && send(way.get(), passed);
+    boolean unused = nextHop.isPresent() && send(nextHop.get(), passed);
   }
 
-  private boolean send(Way way, TransferMessage message) throws InterruptedException {
+  private boolean send(NextHop nextHop, TransferMessage message) throws InterruptedException {
     long start = LinkThread.monoMillis();
     stuck.values().removeIf(until -> until < start);
     long end = stuck.containsKey(message.to()) ? start : start + ROOM_MILLIS_MAX;
-    BooleanSupplier attempt = courier.sending(way, message);
+    BooleanSupplier attempt = router.sending(nextHop, message);
     while (!attempt.getAsBoolean()) {
       if (LinkThread.monoMillis() >= end) {
         stuck.putIfAbsent(message.to(), end + ROOM_MILLIS_MAX);

@@ -67,7 +67,7 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
             "leaves_out_self",
             machines.size() < matched.machines().size() ? node.name().text() : Optional.empty())
         .with("same", same)
-        .withSaid("notice", matched.notice().orElse(""));
+        .withNonEmpty("notice", matched.notice().orElse(""));
   }
 
   private Row machine(Author machine, SwarmNode core) {
@@ -77,11 +77,11 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
     return new Row()
         .with("node", core.nameOf(machine))
         .with("earlier_release", isEarlier)
-        .with("way", way(machine, core, parts.courier()));
+        .with("way", nextHop(machine, core, parts.router()));
   }
 
   /** Returns {@code free}, {@code metered}, {@code narrow} (no broker or HTTP) or {@code away}. */
-  static String way(Author machine, SwarmNode core, Courier courier) {
+  static String nextHop(Author machine, SwarmNode core, TransferRouter router) {
     if (machine.equals(core.self())) {
       return "free";
     }
@@ -89,7 +89,7 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
     boolean heard =
         view.filter(core::needsNoReport).isPresent()
             || Hops.first(machine, core, member -> core.hopTo(member, any -> true)).isPresent();
-    return courier
+    return router
         .hop(machine, core)
         .map(hop -> hop.cost() == Hop.Cost.NONE ? "free" : "metered")
         .orElse(heard ? "narrow" : "away");

@@ -76,7 +76,7 @@ final class TransferFeature implements Feature, TransferProgress {
   /** Takes what a link received, if it is a packet. Never blocks. */
   void coming(LinkName link, Incoming incoming) {
     if (FrameCipher.isTransfer(incoming.payload()) && node.swarmTitle().isPresent()) {
-      parts().courier().received(link, incoming);
+      parts().router().received(link, incoming);
     }
   }
 

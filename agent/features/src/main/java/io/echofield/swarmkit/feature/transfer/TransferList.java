@@ -62,7 +62,7 @@ record TransferList(FeatureContext node, TransferParts parts) {
             .with("creator", core.nameOf(task.creator()))
             .with("created", Documents.time(task.create().hlc().wallMillis()))
             .with("status", expired ? "expired" : task.status().word())
-            .withSaid("reason", task.reason())
+            .withNonEmpty("reason", task.reason())
             .with("size", size)
             .with("bytes", progress.map(ProgressBoard.Progress::bytes))
             .with("seconds_left", progress.flatMap(ProgressBoard.Progress::secondsLeft))
@@ -75,9 +75,9 @@ record TransferList(FeatureContext node, TransferParts parts) {
   private Optional<String> waits(Transfer transfer, SwarmNode core) {
     Author other =
         transfer.target().equals(core.self()) ? transfer.task().creator() : transfer.target();
-    String way = TransferCheck.way(other, core, parts.courier());
-    if (way.equals("away") || way.equals("narrow")) {
-      return Optional.of(way);
+    String nextHop = TransferCheck.nextHop(other, core, parts.router());
+    if (nextHop.equals("away") || nextHop.equals("narrow")) {
+      return Optional.of(nextHop);
     }
     // A metered reader says so only once, and this process may be newer than that.
     boolean unpaid =
@@ -89,7 +89,7 @@ record TransferList(FeatureContext node, TransferParts parts) {
         .of(transfer.key())
         .flatMap(ProgressBoard.Progress::refusal)
         .map(why -> why == Refusal.UNREACHABLE ? "narrow" : why.name().toLowerCase(Locale.ROOT))
-        .or(() -> Optional.of(way).filter(word -> unpaid && word.equals("metered")));
+        .or(() -> Optional.of(nextHop).filter(word -> unpaid && word.equals("metered")));
   }
 
   /** Returns the state in a few words. {@code step}: to which the percentage is rounded down. */

@@ -15,7 +15,7 @@ record TransferParts(
     Spool spool,
     OutputTexts texts,
     ProgressBoard board,
-    Courier courier,
+    TransferRouter router,
     Sender sender,
     TransferRunner runner) {
   static TransferParts of(
@@ -33,14 +33,14 @@ record TransferParts(
     Spool spool = new Spool(node.dataDir());
     OutputTexts texts = new OutputTexts(node, logs, folders);
     ProgressBoard board = new ProgressBoard();
-    Courier courier = new Courier(node, wire, dataUse);
+    TransferRouter router = new TransferRouter(node, wire, dataUse);
     Offers offers = new Offers(node, folders, spool, texts);
-    Sender sender = new Sender(courier, offers, board);
+    Sender sender = new Sender(router, offers, board);
     TransferRunner runner =
         new TransferRunner(
-            node, courier, offers, new Destinations(folders, spool, texts), spool, board);
-    courier.deliverTo(sender::take, runner::take);
-    return new TransferParts(folders, spool, texts, board, courier, sender, runner);
+            node, router, offers, new Destinations(folders, spool, texts), spool, board);
+    router.deliverTo(sender::take, runner::take);
+    return new TransferParts(folders, spool, texts, board, router, sender, runner);
   }
 
   /** Whether this process has taken part in a transfer. */

@@ -67,7 +67,7 @@ final class TransferRunner implements AutoCloseable {
   // fixed
   private final FeatureContext node;
   private final Author self;
-  private final Courier courier;
+  private final TransferRouter router;
   private final Offers offers;
   private final Destinations destinations;
   private final Spool spool;
@@ -96,19 +96,19 @@ final class TransferRunner implements AutoCloseable {
 
   TransferRunner(
       FeatureContext node,
-      Courier courier,
+      TransferRouter router,
       Offers offers,
       Destinations destinations,
       Spool spool,
       ProgressBoard board) {
     this.node = node;
     this.self = node.signer().author();
-    this.courier = courier;
+    this.router = router;
     this.offers = offers;
     this.destinations = destinations;
     this.spool = spool;
     this.board = board;
-    this.downloads = new Downloads(courier::to, this::moved);
+    this.downloads = new Downloads(router::to, this::moved);
     this.stored = new StoredPuts(node.dataDir());
   }
 
@@ -279,7 +279,7 @@ final class TransferRunner implements AutoCloseable {
   /** Saves the reader, whose first request came too early, the wait for its next one. */
   private void announce(Offers.Source source) {
     try {
-      courier.send(courier.back(source.transfer().reader()), offers.offer(source));
+      router.send(router.back(source.transfer().reader()), offers.offer(source));
     } catch (RuntimeException e) {
       LOG.debug("transfer=not-offered reason=\"{}\"", e.toString()); // the node stops
     }
@@ -304,7 +304,7 @@ final class TransferRunner implements AutoCloseable {
             .flatMap(any -> client().ask(core -> GroupTasks.head(task, core.ledger()::task)))
             .orElse(task);
     StoredPuts.Stamp stamp = StoredPuts.Stamp.of(first.create(), first.id().key().brief());
-    return new Download(transfer, stamp, courier, destinations, stored, isSigned);
+    return new Download(transfer, stamp, router, destinations, stored, isSigned);
   }
 
   private void deliver(TransferMessage message) {
@@ -362,7 +362,7 @@ final class TransferRunner implements AutoCloseable {
     if (transfer.kind() == TransferKind.PUT) {
       receipts.put(transfer.key(), 1);
       end(transfer, download.end().orElseThrow());
-    } else if (courier.to(transfer.source()).isEmpty()) {
+    } else if (router.to(transfer.source()).isEmpty()) {
       receipts.put(transfer.key(), 0);
     } else {
       // Ever more rarely, because each receipt may cost money.

@@ -50,7 +50,7 @@ class DownloadTest {
   @TempDir Path folder;
   private Path maps;
   private TestNode node;
-  private Courier courier;
+  private TransferRouter router;
   private Destinations destinations;
   private StoredPuts stored;
   private Downloads downloads;
@@ -86,10 +86,10 @@ class DownloadTest {
     destinations =
         new Destinations(folders, new Spool(node.dataDir()), new OutputTexts(node, null, folders));
     stored = new StoredPuts(node.dataDir());
-    courier = node.courier();
-    courier.deliverTo(this::answer, message -> {});
-    Optional<Courier.Way> way = courier.to(node.signer().author());
-    downloads = new Downloads(source -> way.filter(any -> !away.contains(source)), any -> {});
+    router = node.router();
+    router.deliverTo(this::answer, message -> {});
+    Optional<TransferRouter.NextHop> nextHop = router.to(node.signer().author());
+    downloads = new Downloads(source -> nextHop.filter(any -> !away.contains(source)), any -> {});
   }
 
   @AfterEach
@@ -126,7 +126,7 @@ class DownloadTest {
     Transfer put = node.put(number, source, maps.resolve(name), manifest.id(), content.size());
     streams.put(put.key(), manifest.hashes().concat(content));
     StoredPuts.Stamp stamp = StoredPuts.Stamp.of(put.task().create(), "n" + number);
-    Download download = new Download(put, stamp, courier, destinations, stored, offer -> false);
+    Download download = new Download(put, stamp, router, destinations, stored, offer -> false);
     running.add(download);
     return download;
   }

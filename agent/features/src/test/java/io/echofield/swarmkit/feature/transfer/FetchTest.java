@@ -41,7 +41,7 @@ class FetchTest {
   private Path file;
   private AcceptedFolders folders;
   private Spool spool;
-  private Courier courier;
+  private TransferRouter router;
   private Transfer fetch;
 
   // the source
@@ -61,7 +61,7 @@ class FetchTest {
     node = new TestNode(Files.createDirectory(folder.resolve("data")));
     folders = new AcceptedFolders(List.of(logs.toString()), List.of());
     spool = new Spool(node.dataDir());
-    courier = node.courier();
+    router = node.router();
     fetch = fetch(1);
     startSource();
     startReader();
@@ -80,8 +80,8 @@ class FetchTest {
 
   private void startSource() throws IOException {
     offers = new Offers(node, folders, spool, new OutputTexts(node, null, folders));
-    sender = new Sender(courier, offers, new ProgressBoard());
-    courier.deliverTo(sender::take, message -> answers.add(message.content()));
+    sender = new Sender(router, offers, new ProgressBoard());
+    router.deliverTo(sender::take, message -> answers.add(message.content()));
     offers.keep(List.of(fetch));
     offers.prepare(fetch, source -> {});
     await().until(() -> offers.fetched(fetch.key()).isPresent());
@@ -97,11 +97,11 @@ class FetchTest {
         new Download(
             fetch,
             StoredPuts.Stamp.of(fetch.task().create(), "fetch"),
-            courier,
+            router,
             new Destinations(folders, spool, new OutputTexts(node, null, folders)),
             new StoredPuts(node.dataDir()),
             this::isSigned);
-    downloads = new Downloads(courier::to, any -> {});
+    downloads = new Downloads(router::to, any -> {});
     List<Download> unused = downloads.keep(List.of(download), now);
   }
 

@@ -41,9 +41,9 @@ class SenderTest {
     spool = new Spool(folder);
     AcceptedFolders folders = new AcceptedFolders(List.of(), List.of());
     offers = new Offers(node, folders, spool, new OutputTexts(node, null, folders));
-    Courier courier = node.courier();
-    sender = new Sender(courier, offers, board);
-    courier.deliverTo(sender::take, message -> answers.add(message.content()));
+    TransferRouter router = node.router();
+    sender = new Sender(router, offers, board);
+    router.deliverTo(sender::take, message -> answers.add(message.content()));
     file = spool.upload("a", CONTENT.size(), 0, CONTENT, Set.of()).orElseThrow();
     put = put(1);
     offers.keep(List.of(put));

@@ -85,8 +85,8 @@ record TestNode(Path dataDir, Signer signer) implements FeatureContext {
     return new Transfer(task, TransferKind.PUT);
   }
 
-  Courier courier() {
-    return new Courier(this, null, link -> Optional.empty());
+  TransferRouter router() {
+    return new TransferRouter(this, null, link -> Optional.empty());
   }
 
   @Override

@@ -34,7 +34,7 @@ final class BestRoute {
   /**
    * Checks that packets to a host would leave through this interface.
    *
-   * @throws WrongWayException if they would leave through another one
+   * @throws WrongInterfaceException if they would leave through another one
    */
   void require(String wanted, String host, long deadlineNanos)
       throws IOException, InterruptedException {
@@ -48,7 +48,7 @@ final class BestRoute {
       askedNanos = System.nanoTime();
     }
     if (device.isPresent() && !device.get().equals(wanted)) {
-      throw new WrongWayException(host, device.get(), wanted);
+      throw new WrongInterfaceException(host, device.get(), wanted);
     }
   }
 
@@ -65,10 +65,10 @@ final class BestRoute {
   }
 
   /** The check cannot judge an interface that is not used. */
-  static final class WrongWayException extends IOException {
+  static final class WrongInterfaceException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    WrongWayException(String host, String used, String wanted) {
+    WrongInterfaceException(String host, String used, String wanted) {
       super("packets to " + host + " leave by " + used + ", not " + wanted + "; add a route");
     }
   }

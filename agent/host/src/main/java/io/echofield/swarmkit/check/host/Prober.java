@@ -33,24 +33,24 @@ final class Prober {
       Pattern.compile("not permitted|permission denied", Pattern.CASE_INSENSITIVE);
 
   private final Target target;
-  private final Way way;
+  private final Probe probe;
 
   /** Checked first: a connection can only be bound to an address, not to an interface. */
   private final Optional<BestRoute> route;
 
   private final AtomicBoolean busy = new AtomicBoolean();
 
-  private Prober(Target target, Way way, Optional<BestRoute> route) {
+  private Prober(Target target, Probe probe, Optional<BestRoute> route) {
     this.target = target;
-    this.way = way;
+    this.probe = probe;
     this.route = route;
   }
 
-  private Prober(Target target, Way way) {
-    this(target, way, target.via().map(device -> new BestRoute()));
+  private Prober(Target target, Probe probe) {
+    this(target, probe, target.via().map(device -> new BestRoute()));
   }
 
-  private interface Way {
+  private interface Probe {
     /** Returns normally if the target answered. */
     void ask(long deadlineNanos) throws IOException, InterruptedException;
   }
@@ -171,9 +171,9 @@ final class Prober {
       if (route.isPresent()) {
         route.get().require(target.via().orElseThrow(), target.host(), deadlineNanos);
       }
-      way.ask(deadlineNanos);
+      probe.ask(deadlineNanos);
       return new Answer(this, "", Attempt.ASKED);
-    } catch (BestRoute.WrongWayException e) {
+    } catch (BestRoute.WrongInterfaceException e) {
       return new Answer(this, e.getMessage(), Attempt.NOT_ASKED);
     } catch (BlindException e) {
       return new Answer(this, e.getMessage(), Attempt.BLIND);

@@ -44,7 +44,7 @@ public final class HostSenders implements AlertSenders {
   @Override
   public AlertSender to(Destination destination) {
     String name = destination.name();
-    return new CleanWay(
+    return new CleaningSender(
         switch (destination.kind()) {
           case TOPIC -> new TopicSender(name, destination.address(), publisher);
           case PROGRAM ->
@@ -70,7 +70,7 @@ public final class HostSenders implements AlertSenders {
   }
 
   /** Whatever wrote the alert, services get clean texts. */
-  private record CleanWay(AlertSender sender) implements AlertSender {
+  private record CleaningSender(AlertSender sender) implements AlertSender {
     @Override
     public String name() {
       return sender.name();
@@ -91,7 +91,7 @@ public final class HostSenders implements AlertSenders {
 
     @Override
     public AlertSender only(String receiver) {
-      return new CleanWay(sender.only(receiver));
+      return new CleaningSender(sender.only(receiver));
     }
 
     @Override

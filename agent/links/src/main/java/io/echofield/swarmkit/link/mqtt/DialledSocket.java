@@ -31,10 +31,10 @@ import javax.net.ssl.SSLSocket;
  * A socket that is connected before Paho gets it.
  *
  * <p>Paho opens a connection with three threads and cannot undo that: if the stream ends before all
- * three run, one of them loops for ever (rule 4 of the eight). So the link connects the socket
- * itself, where a refused port is a plain exception and costs no thread. Paho gets a socket whose
- * {@code connect} does nothing and whose reads wait until CONNECT has been sent. That is safe
- * because an MQTT server never sends first, and Paho writes CONNECT only when all its threads run.
+ * three run, one of them loops for ever. So the link connects the socket itself, where a refused
+ * port is a plain exception and costs no thread. Paho gets a socket whose {@code connect} does
+ * nothing and whose reads wait until CONNECT has been sent. That is safe because an MQTT server
+ * never sends first, and Paho writes CONNECT only when all its threads run.
  */
 final class DialledSocket extends Socket {
   /** Wait for a server that does not answer a SYN. */
@@ -65,11 +65,11 @@ final class DialledSocket extends Socket {
    * @param tls for use behind a proxy
    * @param webSocket host and path to request; empty without WebSocket
    */
-  record Way(
+  record Endpoint(
       Address server,
       Optional<ProxyServer> proxy,
       Optional<Tls> tls,
-      Optional<WebSocketStreams.Way> webSocket) {}
+      Optional<WebSocketStreams.Resource> webSocket) {}
 
   /**
    * Connects and completes the handshakes of the proxy, TLS and WebSocket, if used.
@@ -82,14 +82,14 @@ final class DialledSocket extends Socket {
    * @throws ProxyException if the proxy does not connect this node to the server
    */
   static DialledSocket dial(
-      Socket raw, InetSocketAddress address, int millisMax, Way way, Traffic traffic)
+      Socket raw, InetSocketAddress address, int millisMax, Endpoint endpoint, Traffic traffic)
       throws IOException {
     // Rule 4: without it each small packet waits for the acknowledgement of the one before (9.4 s
     // instead of 1.2 s for 10,000 retained).
     raw.setTcpNoDelay(true);
     Socket socket = raw;
-    if (way.proxy().isPresent()) {
-      socket = throughProxy(raw, address, millisMax, way);
+    if (endpoint.proxy().isPresent()) {
+      socket = throughProxy(raw, address, millisMax, endpoint);
     } else {
       raw.connect(address, millisMax);
     }
@@ -104,26 +104,28 @@ final class DialledSocket extends Socket {
     ConnectionActivity line = new ConnectionActivity(traffic, LinkThread.monoMillis());
     InputStream input = line.counting(socket.getInputStream());
     OutputStream output = line.counting(socket.getOutputStream());
-    if (way.webSocket().isEmpty()) {
+    if (endpoint.webSocket().isEmpty()) {
       return new DialledSocket(socket, input, output, line);
     }
     socket.setSoTimeout(millisMax);
-    WebSocketStreams streams = WebSocketStreams.open(input, output, way.webSocket().get());
+    WebSocketStreams streams = WebSocketStreams.open(input, output, endpoint.webSocket().get());
     return new DialledSocket(socket, streams.input(), streams.output(), line);
   }
 
   /** Returns the connection to the server, with TLS before its handshake if that is used. */
-  private static Socket throughProxy(Socket raw, InetSocketAddress address, int millisMax, Way way)
-      throws IOException {
-    ProxyServer proxy = way.proxy().orElseThrow();
-    Address server = way.server();
+  private static Socket throughProxy(
+      Socket raw, InetSocketAddress address, int millisMax, Endpoint endpoint) throws IOException {
+    ProxyServer proxy = endpoint.proxy().orElseThrow();
+    Address server = endpoint.server();
     try {
       raw.connect(address, millisMax);
     } catch (IOException e) {
       throw ProxyException.unreached(proxy, e);
     }
     Tunnel.open(raw, proxy, server.host(), server.port(), millisMax);
-    return way.tls().isEmpty() ? raw : way.tls().get().over(raw, server.host(), server.port());
+    return endpoint.tls().isEmpty()
+        ? raw
+        : endpoint.tls().get().over(raw, server.host(), server.port());
   }
 
   /** Returns the broker's answer to CONNECT, once it has arrived. */

@@ -187,12 +187,14 @@ final class Dialler {
     int count = Math.min(all.size(), ADDRESSES_OF_NAME_MAX);
     boolean single = count == 1 && broker.addresses().size() == 1;
     int millisMax = single || patient ? DialledSocket.DIAL_MILLIS_MAX : ONE_OF_MANY_MILLIS_MAX;
-    DialledSocket.Way way =
-        new DialledSocket.Way(
+    DialledSocket.Endpoint endpoint =
+        new DialledSocket.Endpoint(
             address,
             proxy,
             broker.tls(),
-            broker.webSocketPath().map(path -> new WebSocketStreams.Way(address.text(), path)));
+            broker
+                .webSocketPath()
+                .map(path -> new WebSocketStreams.Resource(address.text(), path)));
     IOException reason = null;
     for (int i = 0; i < count && !aborted; i++) {
       Socket raw = proxy.isPresent() ? new Socket() : broker.socket();
@@ -201,7 +203,7 @@ final class Dialler {
         if (!aborted) { // abort() closes either this socket or the one before
           DialledSocket dialled =
               DialledSocket.dial(
-                  raw, new InetSocketAddress(all.get(i), port), millisMax, way, traffic);
+                  raw, new InetSocketAddress(all.get(i), port), millisMax, endpoint, traffic);
           answering = all.get(i);
           return dialled;
         }

@@ -56,7 +56,7 @@ final class WebSocketStreams {
    * @param host with its port, as in an address
    * @param path starts with a slash
    */
-  record Way(String host, String path) {}
+  record Resource(String host, String path) {}
 
   /** The server offers no WebSocket at this path; it may not speak HTTP at all. */
   static final class NoWebSocketException extends IOException {
@@ -88,15 +88,16 @@ final class WebSocketStreams {
   }
 
   /** Completes the handshake. The time limits of the streams apply. */
-  static WebSocketStreams open(InputStream raw, OutputStream output, Way way) throws IOException {
+  static WebSocketStreams open(InputStream raw, OutputStream output, Resource resource)
+      throws IOException {
     byte[] nonce = new byte[16];
     new SecureRandom().nextBytes(nonce);
     String key = Base64.getEncoder().encodeToString(nonce);
     output.write(
         ("GET "
-                + way.path()
+                + resource.path()
                 + " HTTP/1.1\r\nHost: "
-                + way.host()
+                + resource.host()
                 + "\r\nUpgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Key: "
                 + key
                 + "\r\nSec-WebSocket-Version: 13\r\nSec-WebSocket-Protocol: mqtt\r\n\r\n")
@@ -111,7 +112,7 @@ final class WebSocketStreams {
     }
     String first = answer.lines().findFirst().orElse("").strip();
     if (!first.matches("HTTP/1\\.1 101( .*)?")) {
-      throw refused(first, answer, way);
+      throw refused(first, answer, resource);
     }
     if (header(answer, "sec-websocket-accept").filter(proof(key)::equals).isEmpty()) {
       throw new NoWebSocketException("its answer does not fit the question");
@@ -119,12 +120,14 @@ final class WebSocketStreams {
     return new WebSocketStreams(input, output);
   }
 
-  private static NoWebSocketException refused(String first, String answer, Way way) {
+  private static NoWebSocketException refused(String first, String answer, Resource resource) {
     Matcher status = STATUS.matcher(first);
     Optional<LoginPage> login =
         status.lookingAt()
             ? LoginPage.of(
-                Integer.parseInt(status.group(1)), header(answer, "location"), "ws://" + way.host())
+                Integer.parseInt(status.group(1)),
+                header(answer, "location"),
+                "ws://" + resource.host())
             : Optional.empty();
     String said = first.replaceAll("[^ -~]", "?");
     return new NoWebSocketException(

@@ -115,7 +115,7 @@ class PahoThreadsTest {
             socket,
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 1),
             1_000,
-            new DialledSocket.Way(null, Optional.empty(), Optional.empty(), Optional.empty()),
+            new DialledSocket.Endpoint(null, Optional.empty(), Optional.empty(), Optional.empty()),
             new Traffic()),
         new BrokerConnection.Hello(
             "node-a", Optional.empty(), Optional.empty(), 60, true, Optional.empty()),

@@ -11,8 +11,8 @@ import java.util.Optional;
 public final class DryRun {
   private DryRun() {}
 
-  public static int say(Globals globals, String deed) {
-    return say(globals, deed, List.of());
+  public static int say(Globals globals, String change) {
+    return say(globals, change, List.of());
   }
 
   /** Returns {@code 3 machines}. */
@@ -21,16 +21,16 @@ public final class DryRun {
   }
 
   /** Also lists the machines, one on each line. */
-  public static int say(Globals globals, String deed, List<String> machines) {
+  public static int say(Globals globals, String change, List<String> machines) {
     PrintStream out = globals.terminal().out();
     if (globals.format() == Format.TABLE) {
-      out.println("would " + deed + "; nothing was changed");
+      out.println("would " + change + "; nothing was changed");
       machines.forEach(machine -> out.println("  " + Table.printable(machine)));
     } else {
       out.println(
           JsonText.of(
               AnswerPrinter.document("dry-run")
-                  .with("would", deed)
+                  .with("would", change)
                   .with("nodes", Optional.of(machines).filter(any -> !any.isEmpty()))));
     }
     return Exit.OK;

@@ -249,8 +249,8 @@ final class SimRunCommand implements Callable<Integer> {
         : "echofield sim replay " + ShellWord.of(name) + " --seed " + seed;
   }
 
-  /** Runs a story with its own rules; {@code deeds}: what it counts. */
-  private int story(String deeds, LongFunction<ScenarioCampaign.Result> story)
+  /** Runs a story with its own rules; {@code actions}: what it counts. */
+  private int story(String actions, LongFunction<ScenarioCampaign.Result> story)
       throws InterruptedException {
     if (report != null) {
       throw usage(name + " has no report");
@@ -260,7 +260,7 @@ final class SimRunCommand implements Callable<Integer> {
       StoryAnswer answer =
           new StoryAnswer(
               name,
-              deeds,
+              actions,
               ScenarioCampaign.run(story, span.first(), span.last(), atATime(), progress));
       return AnswerPrinter.print(
           globals, answer.document(), "failures", (doc, colours, now) -> answer.lines());

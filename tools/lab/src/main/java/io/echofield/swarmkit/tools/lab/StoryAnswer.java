@@ -13,14 +13,14 @@ import java.util.Map;
  * Formats the result of {@code sim run healing} and the other stories.
  *
  * @param name of the story
- * @param deeds what {@link ScenarioCampaign.Summary#deeds} counts, in words
+ * @param actions what {@link ScenarioCampaign.Summary#actions} counts, in words
  */
-record StoryAnswer(String name, String deeds, ScenarioCampaign.Summary summary) {
+record StoryAnswer(String name, String actions, ScenarioCampaign.Summary summary) {
   ApiAnswer document() {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("schema", "echofield.sim." + name + "/1");
     document.put("schedules", summary.schedules());
-    document.put(deeds.replace(' ', '_'), summary.deeds());
+    document.put(actions.replace(' ', '_'), summary.actions());
     document.put("failed", summary.failed());
     document.put(
         "failures",
@@ -35,7 +35,7 @@ record StoryAnswer(String name, String deeds, ScenarioCampaign.Summary summary) 
     lines.add(
         Texts.format(
             "%d schedules, %d %s, %d failed",
-            summary.schedules(), summary.deeds(), deeds, summary.failed()));
+            summary.schedules(), summary.actions(), actions, summary.failed()));
     for (ScenarioCampaign.Result failure : summary.failures()) {
       lines.add("seed " + failure.seed() + ": " + String.join("; ", failure.violations()));
     }

@@ -99,7 +99,7 @@ public final class AlertSchedule {
     this.bridge = swarm.bridge(cells.get(0), cells.get(1));
   }
 
-  /** Runs one seed; its deeds are the messages to people. */
+  /** Runs one seed; its actions are the messages to people. */
   public static ScenarioCampaign.Result run(long seed) {
     return new AlertSchedule(seed).run();
   }

@@ -67,7 +67,7 @@ public final class ClaimSchedule implements SwarmWatcher {
     this.fleet = new ClaimFleet(swarm, random);
   }
 
-  /** Runs one seed; its deeds are the tasks that ran. */
+  /** Runs one seed; its actions are the tasks that ran. */
   public static ScenarioCampaign.Result run(long seed) {
     return new ClaimSchedule(seed).run();
   }

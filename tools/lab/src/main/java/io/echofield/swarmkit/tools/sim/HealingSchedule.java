@@ -78,7 +78,7 @@ public final class HealingSchedule {
     this.cell = swarm.cell("lan");
   }
 
-  /** Runs one seed; its deeds are the disruptive actions that started. */
+  /** Runs one seed; its actions are the disruptive actions that started. */
   public static ScenarioCampaign.Result run(long seed) {
     return new HealingSchedule(seed).run();
   }
@@ -102,7 +102,7 @@ public final class HealingSchedule {
     long wellMillis;
 
     /** When each action was taken, as far as its clock lets the node know. */
-    final Map<String, List<Long>> deeds = new TreeMap<>();
+    final Map<String, List<Long>> actions = new TreeMap<>();
 
     Station(VirtualNode node) {
       this.node = node;
@@ -139,7 +139,7 @@ public final class HealingSchedule {
 
     /** Counts an action; returns the limit that it exceeds. */
     Optional<Allowance> exceeds(String action, long now) {
-      List<Long> times = deeds.computeIfAbsent(action, any -> new ArrayList<>());
+      List<Long> times = actions.computeIfAbsent(action, any -> new ArrayList<>());
       times.add(now);
       List<Allowance> limits = action.equals("reboot") ? Precautions.RESTART : Precautions.USUAL;
       return limits.stream()
@@ -153,7 +153,7 @@ public final class HealingSchedule {
     /** Whether its rule leaves a dead service alone because of the other rule's attempts. */
     boolean isStarved(long now) {
       long own =
-          deeds.entrySet().stream()
+          actions.entrySet().stream()
               .filter(each -> !each.getKey().equals(IN_VAIN.text()))
               .flatMap(each -> each.getValue().stream())
               .filter(time -> now - time < ActionHistory.NODE.millis())
@@ -291,7 +291,7 @@ public final class HealingSchedule {
       case 10 -> {
         any.node.clock.skewMillis = CLOCKS.get(random.nextInt(CLOCKS.size()));
         // A node that starts again takes the jump for time in which it did not run.
-        any.deeds.clear();
+        any.actions.clear();
       }
       default -> {}
     }

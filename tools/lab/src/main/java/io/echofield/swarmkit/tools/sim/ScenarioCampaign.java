@@ -20,10 +20,10 @@ public final class ScenarioCampaign {
   /**
    * The result of one seed.
    *
-   * @param deeds how often the nodes did what the story is about
+   * @param actions how often the nodes did what the story is about
    * @param violations forbidden events, one line each
    */
-  public record Result(long seed, int nodes, int deeds, List<String> violations) {
+  public record Result(long seed, int nodes, int actions, List<String> violations) {
     public Result {
       violations = List.copyOf(violations);
     }
@@ -32,10 +32,10 @@ public final class ScenarioCampaign {
   /**
    * The result of all seeds.
    *
-   * @param deeds of all seeds
+   * @param actions of all seeds
    * @param failures the first {@value #REPORTED_MAX} stories with a violation
    */
-  public record Summary(long schedules, long deeds, long failed, List<Result> failures) {
+  public record Summary(long schedules, long actions, long failed, List<Result> failures) {
     public Summary {
       failures = List.copyOf(failures);
     }
@@ -54,18 +54,18 @@ public final class ScenarioCampaign {
     Callable<Summary> worker =
         () -> {
           long schedules = 0;
-          long deeds = 0;
+          long actions = 0;
           List<Result> failures = new ArrayList<>();
           for (long seed = next.getAndIncrement(); seed <= last; seed = next.getAndIncrement()) {
             Result result = story.apply(seed);
             schedules++;
-            deeds += result.deeds();
+            actions += result.actions();
             if (!result.violations().isEmpty()) {
               failures.add(result);
             }
             listener.done(seed, result.violations().isEmpty());
           }
-          return new Summary(schedules, deeds, failures.size(), failures);
+          return new Summary(schedules, actions, failures.size(), failures);
         };
     ExecutorService workers = Executors.newFixedThreadPool(atATime);
     try {
@@ -81,12 +81,12 @@ public final class ScenarioCampaign {
 
   private static Summary sum(List<Future<Summary>> parts) throws InterruptedException {
     long schedules = 0;
-    long deeds = 0;
+    long actions = 0;
     List<Result> failures = new ArrayList<>();
     for (Future<Summary> part : parts) {
       try {
         schedules += part.get().schedules();
-        deeds += part.get().deeds();
+        actions += part.get().actions();
         failures.addAll(part.get().failures());
       } catch (ExecutionException e) {
         throw new IllegalStateException("a schedule failed", e.getCause());
@@ -94,6 +94,6 @@ public final class ScenarioCampaign {
     }
     failures.sort((one, other) -> Long.compare(one.seed(), other.seed()));
     List<Result> reported = failures.subList(0, Math.min(REPORTED_MAX, failures.size()));
-    return new Summary(schedules, deeds, failures.size(), reported);
+    return new Summary(schedules, actions, failures.size(), reported);
   }
 }

@@ -31,7 +31,7 @@ class ScenarioCampaignTest {
     assertThat(summary.failures()).isEmpty();
     assertThat(summary.schedules()).isEqualTo(schedules);
     // Otherwise nothing was checked.
-    assertThat(summary.deeds()).isGreaterThan(schedules);
+    assertThat(summary.actions()).isGreaterThan(schedules);
   }
 
   @Test
@@ -47,7 +47,7 @@ class ScenarioCampaignTest {
     assertThat(summary.failures()).isEmpty();
     assertThat(summary.schedules()).isEqualTo(schedules);
     // Otherwise nothing was checked.
-    assertThat(summary.deeds()).isGreaterThan(4L * schedules);
+    assertThat(summary.actions()).isGreaterThan(4L * schedules);
   }
 
   @Test
@@ -62,7 +62,7 @@ class ScenarioCampaignTest {
             Runtime.getRuntime().availableProcessors(),
             (seed, passed) -> {});
     assertThat(summary.failures()).isEmpty();
-    assertThat(summary.deeds()).isGreaterThan(4L * schedules);
+    assertThat(summary.actions()).isGreaterThan(4L * schedules);
   }
 
   /** The restored base writes a version with a new key again, which is not the newest one. */
@@ -97,7 +97,7 @@ class ScenarioCampaignTest {
             Runtime.getRuntime().availableProcessors(),
             (seed, passed) -> {});
     assertThat(summary.failures()).isEmpty();
-    assertThat(summary.deeds()).isGreaterThan(50L * schedules);
+    assertThat(summary.actions()).isGreaterThan(50L * schedules);
   }
 
   /** Five seeds in a row have all five attacks. */
@@ -116,7 +116,7 @@ class ScenarioCampaignTest {
             (seed, passed) -> {});
 
     assertThat(summary.failures()).isEmpty();
-    assertThat(summary.deeds()).isGreaterThan(5L * schedules);
+    assertThat(summary.actions()).isGreaterThan(5L * schedules);
   }
 
   /** With a wrong clock, a peer confirms a fork just before a floor swallows it (61). */

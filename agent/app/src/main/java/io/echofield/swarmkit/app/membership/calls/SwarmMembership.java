@@ -86,7 +86,7 @@ public final class SwarmMembership {
       view.flatMap(PeerView::peer)
           .ifPresent(peer -> row.put("heard_ms", Math.max(0, now - peer.heardWallMillis())));
       String version = new PeerAbilities(node, member.author()).version();
-      rows.add(row.withSaid("version", version).with("self", self));
+      rows.add(row.withNonEmpty("version", version).with("self", self));
     }
     return rows;
   }

@@ -21,16 +21,16 @@ import java.util.stream.Collectors;
 public final class RosterWatch implements AfterCommitHook {
   // fixed
   private final SwarmKeys keys;
-  private final RosterResender courier;
+  private final RosterResender router;
 
   // at the last call
   private int items = -1;
   private Optional<Boolean> encrypted = Optional.empty();
   private List<Member> members = List.of();
 
-  public RosterWatch(SwarmKeys keys, RosterResender courier) {
+  public RosterWatch(SwarmKeys keys, RosterResender router) {
     this.keys = keys;
-    this.courier = courier;
+    this.router = router;
   }
 
   @Override
@@ -45,17 +45,17 @@ public final class RosterWatch implements AfterCommitHook {
       follow(port, node.roster(), now.monoMillis());
     }
     if (keys.switchIfDue(now.monoMillis())) {
-      courier.keyChanged(now.monoMillis());
+      router.keyChanged(now.monoMillis());
       port.introduceAgain();
     } else if (encrypted.filter(before -> before != keys.get().encrypted()).isPresent()) {
       port.introduceAgain();
     }
     encrypted = Optional.of(keys.get().encrypted());
-    return Math.min(keys.switchMono(), courier.attend(port, node, now));
+    return Math.min(keys.switchMono(), router.attend(port, node, now));
   }
 
   private void follow(RosterPort port, RosterState roster, long nowMono) {
-    if (keys.follow(roster, nowMono) && courier.isLate()) {
+    if (keys.follow(roster, nowMono) && router.isLate()) {
       keys.switchAtOnce();
     }
     gone(roster).forEach(port::clear);

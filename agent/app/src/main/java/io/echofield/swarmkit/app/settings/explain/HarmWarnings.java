@@ -98,14 +98,14 @@ final class HarmWarnings {
   private static String needless(Rule rule, Action action) {
     String condition = rule.terms().stream().map(Term::text).collect(Collectors.joining(" and "));
     return "this rule would "
-        + deed(action)
+        + effect(action)
         + " while all is well, because `"
         + condition
         + "` is then true"
         + opposite(rule.trouble()).map(text -> "; did you mean `" + text + "`?").orElse("");
   }
 
-  private static String deed(Action action) {
+  private static String effect(Action action) {
     return action.handler().equals(ActionCatalog.CLEAN_DIRECTORY)
         ? "delete files"
         : ActionText.of(action);
@@ -149,7 +149,7 @@ final class HarmWarnings {
             && !action.handler().equals(ActionCatalog.CLEAN_DIRECTORY)
         ? Optional.of(
             "one bad moment is enough to "
-                + deed(action)
+                + effect(action)
                 + "; write `"
                 + trouble.text()
                 + " for "
@@ -167,9 +167,9 @@ final class HarmWarnings {
         .map(
             milder ->
                 "another rule would "
-                    + deed(milder)
+                    + effect(milder)
                     + " for the same fault, but this one may "
-                    + deed(action)
+                    + effect(action)
                     + " first; write one rule with both actions, this one last");
   }
 

@@ -55,11 +55,11 @@ class HarmWarningsTest {
             + " | reboot | web up and wan up | web down"
       })
   void warnsOfARuleThatIsTrueOnAHealthyMachine(
-      String rule, String deed, String when, String meant) {
+      String rule, String effect, String when, String meant) {
     assertThat(danger(rule))
         .isEqualTo(
             "this rule would %s while all is well, because `%s` is then true; did you mean `%s`?"
-                .formatted(deed, when, meant));
+                .formatted(effect, when, meant));
   }
 
   @ParameterizedTest(name = "{0}")

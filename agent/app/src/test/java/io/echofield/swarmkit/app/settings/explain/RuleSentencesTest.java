@@ -146,13 +146,14 @@ class RuleSentencesTest {
   private Optional<Reason> held(String rules, int own, int others) {
     Settings settings = new SettingsFixture(folder).settings(CHECKS.formatted(rules));
     String first = settings.remediation().rules().get(0).name();
-    List<ActionRun> deeds = new ArrayList<>();
-    deeds.addAll(Collections.nCopies(own, new ActionRun(first, new ActionName("a"), 1, true)));
-    deeds.addAll(Collections.nCopies(others, new ActionRun("other", new ActionName("b"), 1, true)));
+    List<ActionRun> actionRuns = new ArrayList<>();
+    actionRuns.addAll(Collections.nCopies(own, new ActionRun(first, new ActionName("a"), 1, true)));
+    actionRuns.addAll(
+        Collections.nCopies(others, new ActionRun("other", new ActionName("b"), 1, true)));
     Healer healer =
         new Healer(
             settings.remediation().rules(),
-            new HealingState(0, 0, List.of(), deeds),
+            new HealingState(0, 0, List.of(), actionRuns),
             action -> Precautions.REPAIR,
             Healer.VERIFY_MILLIS,
             30_000,

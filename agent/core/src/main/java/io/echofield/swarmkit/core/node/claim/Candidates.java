@@ -108,7 +108,7 @@ final class Candidates {
     boolean atHome = isAtHome(task);
     Predicate<Author> outranks = outranks(task, node.self);
     return other -> {
-      if (distances.way(other).isEmpty()) {
+      if (distances.route(other).isEmpty()) {
         return outranks.test(other);
       }
       return switch (distances.of(other).reach()) {

@@ -159,7 +159,7 @@ public final class ClaimPlanner {
 
   /** Takes a peer's live beacon that is newer than all before. */
   public void heard(ClaimLink link, Author sender, Message.Beacon beacon) {
-    if (distances.way(sender).isEmpty() || !candidates.wasPresent(sender)) {
+    if (distances.route(sender).isEmpty() || !candidates.wasPresent(sender)) {
       candidates.refresh();
     }
     distances.heard(link, sender, beacon);
@@ -354,7 +354,7 @@ public final class ClaimPlanner {
     }
     boolean near =
         distances.isLocal(holder)
-            && distances.way(holder).filter(way -> way.next().equals(holder)).isPresent();
+            && distances.route(holder).filter(route -> route.next().equals(holder)).isPresent();
     long untilMono = leases.respectedUntilMono(near, heardMono);
     if (near || node.now.monoMillis() < untilMono) {
       return untilMono;
@@ -366,7 +366,8 @@ public final class ClaimPlanner {
 
   /** Returns for how long a holder keeps its task whose renewals do not arrive here. */
   private long longestMillis(Author holder) {
-    boolean reported = distances.way(holder).filter(way -> !way.next().equals(holder)).isPresent();
+    boolean reported =
+        distances.route(holder).filter(route -> !route.next().equals(holder)).isPresent();
     if (candidates.present().contains(holder) || (reported && distances.mayBeOnAir(holder))) {
       return PRESENT_MILLIS_MAX;
     }

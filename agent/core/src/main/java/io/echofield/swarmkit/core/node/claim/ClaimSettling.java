@@ -143,8 +143,8 @@ final class ClaimSettling {
   /** Whether a peer may not know yet that this node takes part again, and so not wait for it. */
   private boolean isNewcomer(Author peer, long sentMono) {
     return distances
-        .way(peer)
-        .flatMap(way -> node.engine.claimLink(way.link()))
+        .route(peer)
+        .flatMap(route -> node.engine.claimLink(route.link()))
         .map(ClaimLink::catchUp)
         .filter(
             up -> up.unsure() || sentMono < up.endedMono() + distances.of(peer).roundTripMillis())
@@ -190,7 +190,7 @@ final class ClaimSettling {
   }
 
   private boolean isKnown(Author peer) {
-    return distances.way(peer).isPresent() && candidates.present().contains(peer);
+    return distances.route(peer).isPresent() && candidates.present().contains(peer);
   }
 
   /** On a busy radio, a claim and the steps of others wait in queues before they travel. */

@@ -24,10 +24,10 @@ public final class Distances {
    * @param link the link of this node on which it begins
    * @param next the peer itself, or the gateway that reported it
    */
-  record Way(LinkName link, Author next, Distance distance, long heardMono) {}
+  record Route(LinkName link, Author next, Distance distance, long heardMono) {}
 
   private final NodeContext node;
-  private final SortedMap<Author, Way> ways = new TreeMap<>();
+  private final SortedMap<Author, Route> routes = new TreeMap<>();
 
   /** The peers that last said that they have only slow links. By radio only a status says so. */
   private final SortedSet<Author> remote = new TreeSet<>();
@@ -37,7 +37,7 @@ public final class Distances {
   }
 
   void resume(Distances earlier) {
-    ways.putAll(earlier.ways);
+    routes.putAll(earlier.routes);
     remote.addAll(earlier.remote);
   }
 
@@ -49,14 +49,14 @@ public final class Distances {
     } else if (mayTell && isSlow(link, beacon)) {
       remote.add(sender);
     }
-    offer(sender, new Way(link.name(), sender, hop(link, sender, beacon), node.now.monoMillis()));
+    offer(sender, new Route(link.name(), sender, hop(link, sender, beacon), node.now.monoMillis()));
   }
 
   /** Takes a gateway's report on a node behind it. */
   public void reported(
       ClaimLink link, Author gateway, Message.Beacon beacon, Message.Beacon.Far far) {
     Distance whole = hop(link, gateway, beacon).then(far.distance());
-    offer(far.author(), new Way(link.name(), gateway, whole, node.now.monoMillis()));
+    offer(far.author(), new Route(link.name(), gateway, whole, node.now.monoMillis()));
   }
 
   private static boolean isSlow(ClaimLink link, Message.Beacon beacon) {
@@ -74,31 +74,31 @@ public final class Distances {
   }
 
   /** Keeps the shortest way that still works. */
-  private void offer(Author peer, Way way) {
-    Way before = ways.get(peer);
+  private void offer(Author peer, Route route) {
+    Route before = routes.get(peer);
     if (before == null
         ? node.board.peer(peer).isPresent()
-        : way.distance().compareTo(before.distance()) < 0
-            || (way.link().equals(before.link()) && way.next().equals(before.next()))
+        : route.distance().compareTo(before.distance()) < 0
+            || (route.link().equals(before.link()) && route.next().equals(before.next()))
             || !works(peer, before)) {
-      ways.put(peer, way);
+      routes.put(peer, route);
     }
   }
 
-  private boolean works(Author peer, Way way) {
+  private boolean works(Author peer, Route route) {
     long mono = node.now.monoMillis();
-    return node.engine.reach().hears(way.link(), way.next(), mono)
-        && (way.next().equals(peer)
-            || mono - way.heardMono() <= node.settings.healthMaxAgeMillis());
+    return node.engine.reach().hears(route.link(), route.next(), mono)
+        && (route.next().equals(peer)
+            || mono - route.heardMono() <= node.settings.healthMaxAgeMillis());
   }
 
   /** Returns the way to a peer; empty if nothing live has come from or about it. */
-  Optional<Way> way(Author peer) {
-    return Optional.ofNullable(ways.get(peer));
+  Optional<Route> route(Author peer) {
+    return Optional.ofNullable(routes.get(peer));
   }
 
   public Distance of(Author peer) {
-    return way(peer).map(Way::distance).orElse(Distance.UNKNOWN);
+    return route(peer).map(Route::distance).orElse(Distance.UNKNOWN);
   }
 
   /** Whether fast links alone lead to a node, or last did. */
@@ -108,9 +108,9 @@ public final class Distances {
 
   /** Returns the fast link on which a peer's own messages arrive. */
   Optional<ClaimLink> fastLinkTo(Author peer) {
-    return way(peer)
-        .filter(way -> way.next().equals(peer) && isLocal(peer))
-        .flatMap(way -> node.engine.claimLink(way.link()))
+    return route(peer)
+        .filter(route -> route.next().equals(peer) && isLocal(peer))
+        .flatMap(route -> node.engine.claimLink(route.link()))
         .filter(ClaimLink::up);
   }
 
@@ -129,7 +129,7 @@ public final class Distances {
 
   /** Returns the nodes of other sites that {@link #mayBeOnAir}. */
   List<Author> sitesOnAir() {
-    return ways.keySet().stream()
+    return routes.keySet().stream()
         .filter(peer -> of(peer).reach() == Distance.Reach.OTHER_SITE && mayBeOnAir(peer))
         .toList();
   }

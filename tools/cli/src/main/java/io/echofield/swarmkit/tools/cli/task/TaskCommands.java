@@ -208,12 +208,12 @@ public final class TaskCommands {
     /**
      * Changes the task.
      *
-     * @param deed word for {@code --dry-run}: {@code cancel}
+     * @param change word for {@code --dry-run}: {@code cancel}
      * @param done text for the result, which precedes the ID
      */
-    final int change(AgentRequest request, String deed, String done) {
+    final int change(AgentRequest request, String change, String done) {
       return request
-          .intent(deed + " task " + id)
+          .intent(change + " task " + id)
           .print((doc, colours, now) -> TaskFormatter.changed(done, doc.as(TaskChanged.class), id));
     }
   }

@@ -114,7 +114,7 @@ record LocalFile(Globals globals, Path file) {
             .with("id", id)
             .with("file", file.toString())
             .with("size", size[0])
-            .withSaid("notice", remark.replaceFirst("^; ", ""));
+            .withNonEmpty("notice", remark.replaceFirst("^; ", ""));
     String line = "Saved " + file + " (" + Texts.size(size[0]) + ")" + remark + ".";
     return AnswerPrinter.print(
         globals, document.ok(), "", (doc, colours, now) -> List.of(Table.printable(line)));

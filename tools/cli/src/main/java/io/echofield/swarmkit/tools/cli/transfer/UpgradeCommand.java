@@ -109,8 +109,8 @@ public final class UpgradeCommand extends Subcommand {
       }
       plan(agent, names);
       if (globals.isDryRun()) {
-        String deed = "upgrade " + DryRun.counted(names) + " to " + packages.get(0).version();
-        return DryRun.say(globals, deed, names);
+        String change = "upgrade " + DryRun.counted(names) + " to " + packages.get(0).version();
+        return DryRun.say(globals, change, names);
       }
       String id = add(agent, names);
       if (returns) {

@@ -93,7 +93,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
     swarm.watch(this);
   }
 
-  /** Runs one seed; its deeds are the different encrypted frames. */
+  /** Runs one seed; its actions are the different encrypted frames. */
   public static ScenarioCampaign.Result run(long seed) {
     return new EncryptionSchedule(seed).run();
   }

@@ -50,7 +50,7 @@ public final class KeyedNode implements RosterPort {
 
   // of the running process
   private SwarmKeys keys;
-  private RosterResender courier;
+  private RosterResender router;
   private RosterWatch watch;
   private long wakeMono;
 
@@ -80,13 +80,13 @@ public final class KeyedNode implements RosterPort {
       keys.encrypt();
     }
     keys.onEncryption(() -> marked = true);
-    courier =
+    router =
         new RosterResender(
             new KeyRequests(joined.swarmId(), self, parts.keys().verifier()),
             parts.authority().author(),
             parts.codec(),
             swarm.random().split());
-    watch = new RosterWatch(keys, courier);
+    watch = new RosterWatch(keys, router);
     wakeMono = Long.MAX_VALUE;
     FrameCodec codec = new FrameWire(parts.hash(), keys, node.author(), parts.codec());
     return earlier
@@ -156,7 +156,7 @@ public final class KeyedNode implements RosterPort {
                     peer.soon(
                         5,
                         () -> {
-                          peer.courier.received(link, read);
+                          peer.router.received(link, read);
                           peer.attend();
                         }));
       }

@@ -95,7 +95,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
     swarm.watch(this);
   }
 
-  /** Runs one seed, whose remainder by 3 chooses the story; its deeds are the calls. */
+  /** Runs one seed, whose remainder by 3 chooses the story; its actions are the calls. */
   public static ScenarioCampaign.Result run(long seed, int vansMin, int vansMax) {
     NearbySchedule story = new NearbySchedule(seed, vansMin, vansMax);
     switch (Math.floorMod(seed, 3)) {

@@ -71,7 +71,7 @@ public final class RetentionSchedule implements Tamper {
     }
   }
 
-  /** Runs one seed; its deeds are the floors. */
+  /** Runs one seed; its actions are the floors. */
   public static ScenarioCampaign.Result run(long seed) {
     return new RetentionSchedule(seed).run();
   }

@@ -46,7 +46,7 @@ final class AlertReceiver implements AutoCloseable {
   private volatile Consumer<Message> beforeAnswer = message -> {};
 
   /** How people get a message. */
-  enum Way {
+  enum Channel {
     MAIL,
     PHONE
   }
@@ -56,7 +56,7 @@ final class AlertReceiver implements AutoCloseable {
    *
    * @param sender the node that sent it
    */
-  record Message(Way way, String sender, String text, long wallMillis) {
+  record Message(Channel channel, String sender, String text, long wallMillis) {
     private static final Pattern PARTS =
         Pattern.compile(
             "(?:The link \\S+ is down: )?(.+?) (?:has been|have been|is|are|was|were|should) .*"
@@ -115,7 +115,7 @@ final class AlertReceiver implements AutoCloseable {
       Map<String, Object> sent = JSON.std.mapFrom(exchange.getRequestBody());
       Message message =
           new Message(
-              Way.PHONE,
+              Channel.PHONE,
               String.valueOf(sent.get("title")),
               String.valueOf(sent.get("message")),
               System.currentTimeMillis());
@@ -163,7 +163,7 @@ final class AlertReceiver implements AutoCloseable {
     Matcher matcher = MAIL.matcher(Files.readString(file).replace("\r\n", "\n"));
     long wallMillis = Files.getLastModifiedTime(file).toMillis();
     return matcher.find()
-        ? Optional.of(new Message(Way.MAIL, matcher.group(2), matcher.group(1), wallMillis))
+        ? Optional.of(new Message(Channel.MAIL, matcher.group(2), matcher.group(1), wallMillis))
         : Optional.empty();
   }
 

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.it.alerts;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.tools.it.alerts.AlertReceiver.Channel;
 import io.echofield.swarmkit.tools.it.alerts.AlertReceiver.Message;
-import io.echofield.swarmkit.tools.it.alerts.AlertReceiver.Way;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -79,7 +79,8 @@ final class StagedIncident {
     for (Message each : messages) {
       lines.add(
           Texts.format(
-              "  %6.0f s  %-5s  %-4s  %s", seconds(each), each.way(), each.sender(), each.text()));
+              "  %6.0f s  %-5s  %-4s  %s",
+              seconds(each), each.channel(), each.sender(), each.text()));
     }
     return lines;
   }
@@ -92,10 +93,10 @@ final class StagedIncident {
     List<String> faults = new ArrayList<>();
     boolean repeated = false;
     for (Expected each : expected) {
-      for (Way way : Way.values()) {
+      for (Channel channel : Channel.values()) {
         List<Message> about =
-            messages.stream().filter(m -> m.way() == way && each.about().test(m)).toList();
-        String where = " by " + way + " about " + each.name();
+            messages.stream().filter(m -> m.channel() == channel && each.about().test(m)).toList();
+        String where = " by " + channel + " about " + each.name();
         repeated |= count(about, Message::begins, each.begins(), "silence" + where, faults);
         repeated |= count(about, Message::ends, each.ends(), "return" + where, faults);
       }

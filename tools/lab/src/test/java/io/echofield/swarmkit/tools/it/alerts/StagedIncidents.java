@@ -3,8 +3,8 @@ package io.echofield.swarmkit.tools.it.alerts;
 import static io.echofield.swarmkit.testing.Waits.await;
 
 import io.echofield.swarmkit.machine.network.TcpProxy;
+import io.echofield.swarmkit.tools.it.alerts.AlertReceiver.Channel;
 import io.echofield.swarmkit.tools.it.alerts.AlertReceiver.Message;
-import io.echofield.swarmkit.tools.it.alerts.AlertReceiver.Way;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -225,7 +225,7 @@ final class StagedIncidents {
     swarm.start("mast-5");
     back("mast-5");
     swarm.kill("mast-5");
-    until(() -> messages("mast-5", Message::begins).size() == 2 * Way.values().length);
+    until(() -> messages("mast-5", Message::begins).size() == 2 * Channel.values().length);
     swarm.start("mast-5");
   }
 
@@ -259,15 +259,15 @@ final class StagedIncidents {
   private void told(String machine) {
     until(
         () ->
-            messages(machine, Message::begins).stream().map(Message::way).distinct().count()
-                == Way.values().length);
+            messages(machine, Message::begins).stream().map(Message::channel).distinct().count()
+                == Channel.values().length);
   }
 
   private void back(String machine) {
     until(
         () ->
-            messages(machine, Message::ends).stream().map(Message::way).distinct().count()
-                == Way.values().length);
+            messages(machine, Message::ends).stream().map(Message::channel).distinct().count()
+                == Channel.values().length);
   }
 
   /** Waits; what was in vain shows in the table. */

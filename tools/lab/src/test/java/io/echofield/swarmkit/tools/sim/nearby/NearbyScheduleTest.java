@@ -15,6 +15,6 @@ class NearbyScheduleTest {
     ScenarioCampaign.Result result = NearbySchedule.run(seed, 2, 5);
 
     assertThat(result.violations()).isEmpty();
-    assertThat(result.deeds()).isPositive();
+    assertThat(result.actions()).isPositive();
   }
 }

@@ -29,9 +29,9 @@ import java.util.function.Consumer;
  * hears the addressee; an answer goes back the way by which the request came. Any thread but the
  * node's.
  */
-final class Courier {
+final class TransferRouter {
   /** So long a way is used before the node is asked again. */
-  private static final long WAY_MILLIS = 500;
+  private static final long HOP_MILLIS = 500;
 
   /** A link on which a part would be smaller carries no transfers. */
   private static final int PART_BYTES_MIN = 128;
@@ -54,20 +54,20 @@ final class Courier {
   private Consumer<TransferMessage> sender = message -> {};
   private Consumer<TransferMessage> runner = message -> {};
 
-  private final Map<Author, Found> ways = new ConcurrentHashMap<>();
-  private final Map<Author, Way> waysBack = new ConcurrentHashMap<>();
+  private final Map<Author, Found> nextHops = new ConcurrentHashMap<>();
+  private final Map<Author, NextHop> waysBack = new ConcurrentHashMap<>();
 
   /** The next step of a message; no link means this node itself. */
-  record Way(Optional<Link> link, NodeId next) {
+  record NextHop(Optional<Link> link, NodeId next) {
     int partBytesMax() {
-      int room = link.map(Courier::partBytes).orElse(Integer.MAX_VALUE);
+      int room = link.map(TransferRouter::partBytes).orElse(Integer.MAX_VALUE);
       return Math.min(TransferMessage.PART_BYTES_MAX, Math.max(1, room));
     }
   }
 
-  private record Found(Optional<Way> way, long monoMillis) {}
+  private record Found(Optional<NextHop> nextHop, long monoMillis) {}
 
-  Courier(FeatureContext node, TransferWire wire, DataUseSource dataUse) {
+  TransferRouter(FeatureContext node, TransferWire wire, DataUseSource dataUse) {
     this.node = node;
     this.self = node.signer().author();
     this.wire = wire;
@@ -98,7 +98,10 @@ final class Courier {
       link(link)
           .ifPresent(
               from ->
-                  put(waysBack, message.from(), new Way(Optional.of(from), packet.writer().get())));
+                  put(
+                      waysBack,
+                      message.from(),
+                      new NextHop(Optional.of(from), packet.writer().get())));
       deliver(message);
     }
   }
@@ -129,27 +132,27 @@ final class Courier {
   }
 
   /** Returns the way to a member; empty if no broker or HTTP link leads there. */
-  Optional<Way> to(Author member) {
+  Optional<NextHop> to(Author member) {
     if (member.equals(self)) {
-      return Optional.of(new Way(Optional.empty(), node.name()));
+      return Optional.of(new NextHop(Optional.empty(), node.name()));
     }
     long now = LinkThread.monoMillis();
-    Found known = ways.get(member);
-    if (known == null || now - known.monoMillis() > WAY_MILLIS) {
-      known = new Found(new NodeClient(node.driver()).ask(core -> way(member, core)), now);
-      put(ways, member, known);
+    Found known = nextHops.get(member);
+    if (known == null || now - known.monoMillis() > HOP_MILLIS) {
+      known = new Found(new NodeClient(node.driver()).ask(core -> nextHop(member, core)), now);
+      put(nextHops, member, known);
     }
-    return known.way();
+    return known.nextHop();
   }
 
-  private Optional<Way> way(Author member, SwarmNode core) {
+  private Optional<NextHop> nextHop(Author member, SwarmNode core) {
     return hop(member, core)
         .filter(hop -> link(hop.link()).isPresent() && NodeId.isLegal(core.nameOf(hop.next())))
-        .map(hop -> new Way(link(hop.link()), new NodeId(core.nameOf(hop.next()))));
+        .map(hop -> new NextHop(link(hop.link()), new NodeId(core.nameOf(hop.next()))));
   }
 
   /** Returns the way for an answer to a member. */
-  Optional<Way> back(Author member) {
+  Optional<NextHop> back(Author member) {
     return Optional.ofNullable(waysBack.get(member))
         .filter(any -> !member.equals(self))
         .or(() -> to(member));
@@ -163,15 +166,15 @@ final class Courier {
   }
 
   /** Returns why this node does not let the answer to a request use one of its links. */
-  Optional<Refusal> cost(Way way, Request request) {
-    if (request.length() == 0 || way.link().filter(link -> link.limits().metered()).isEmpty()) {
+  Optional<Refusal> cost(NextHop nextHop, Request request) {
+    if (request.length() == 0 || nextHop.link().filter(link -> link.limits().metered()).isEmpty()) {
       return Optional.empty();
     } else if (!request.paid()) {
       return Optional.of(Refusal.METERED);
     }
     long needed = request.missing() + request.missing() / OVERHEAD_PARTS;
     return dataUse
-        .use(way.link().get().name())
+        .use(nextHop.link().get().name())
         .filter(use -> use.leftBytes().isPresent())
         .filter(
             use ->
@@ -181,19 +184,19 @@ final class Courier {
   }
 
   /** Returns an attempt to send a message: false means that the link has no room now. */
-  BooleanSupplier sending(Way way, TransferMessage message) {
-    if (way.link().isEmpty()) {
+  BooleanSupplier sending(NextHop nextHop, TransferMessage message) {
+    if (nextHop.link().isEmpty()) {
       return () -> {
         deliver(message);
         return true;
       };
     }
     Bytes packet = wire.encode(message);
-    return () -> way.link().get().offerPacket(way.next(), packet);
+    return () -> nextHop.link().get().offerPacket(nextHop.next(), packet);
   }
 
   /** Sends a short message that is repeated if it is lost. */
-  void send(Optional<Way> way, TransferMessage message) {
-    boolean unused = way.isPresent() && sending(way.get(), message).getAsBoolean();
+  void send(Optional<NextHop> nextHop, TransferMessage message) {
+    boolean unused = nextHop.isPresent() && sending(nextHop.get(), message).getAsBoolean();
   }
 }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param reading that its rule wants to change
  * @param stuck whether it goes on only with a person, or very slowly
  */
-public record RepairUnderWay(
+public record RepairInProgress(
     String action,
     String condition,
     String reading,
@@ -31,8 +31,8 @@ public record RepairUnderWay(
   }
 
   /** Returns the current repairs of all machines. The task list must be up to date. */
-  public static SortedMap<Author, List<RepairUnderWay>> all(SwarmNode node) {
-    SortedMap<Author, List<RepairUnderWay>> repairs = new TreeMap<>();
+  public static SortedMap<Author, List<RepairInProgress>> all(SwarmNode node) {
+    SortedMap<Author, List<RepairInProgress>> repairs = new TreeMap<>();
     for (TaskView task : StalledTask.unsettled(node)) {
       Optional<RepairNote> note = RepairNote.of(task);
       if (note.isPresent()) {
@@ -42,8 +42,8 @@ public record RepairUnderWay(
     return repairs;
   }
 
-  private static RepairUnderWay of(TaskView task, RepairNote note) {
-    return new RepairUnderWay(
+  private static RepairInProgress of(TaskView task, RepairNote note) {
+    return new RepairInProgress(
         task.body().action().text(),
         note.condition(),
         note.reading(),
