@@ -35,7 +35,7 @@ class SnapshotIT {
   }
 
   private long snapshot(Path to, boolean overOthers) throws AgentException {
-    return ledger.snapshot(to, overOthers, Progress.NONE).entries();
+    return ledger.copies(Progress.NONE).snapshot(to, overOthers).entries();
   }
 
   private LedgerMaintenance.Repaired restore() throws AgentException {
