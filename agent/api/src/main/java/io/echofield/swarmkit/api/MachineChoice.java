@@ -100,12 +100,12 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
     List<Author> machines = new ArrayList<>();
     List<String> unknown = new ArrayList<>();
     for (Author machine : found) {
-      Optional<NodeProfile> card = node.card(machine);
-      Map<String, String> has = new TreeMap<>(card.orElse(NodeProfile.BLANK).labels());
+      Optional<NodeProfile> profile = node.profile(machine);
+      Map<String, String> has = new TreeMap<>(profile.orElse(NodeProfile.BLANK).labels());
       has.putIfAbsent("node", known.get(machine));
       if (has.entrySet().containsAll(labels.entrySet())) {
         machines.add(machine);
-      } else if (card.isEmpty()) {
+      } else if (profile.isEmpty()) {
         unknown.add(known.get(machine));
       }
     }

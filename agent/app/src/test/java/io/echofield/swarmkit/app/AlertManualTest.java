@@ -136,9 +136,9 @@ class AlertManualTest {
     assertThat(request.line()).endsWith("/invoke?sp=%2Ftriggers&sig=KEY");
     Map<String, Object> json = request.json();
     assertThat(json).containsEntry("type", "message");
-    Map<?, ?> card = (Map<?, ?>) ((List<?>) json.get("attachments")).get(0);
-    assertThat(card.get("contentType")).isEqualTo("application/vnd.microsoft.card.adaptive");
-    Map<?, ?> content = (Map<?, ?>) card.get("content");
+    Map<?, ?> profile = (Map<?, ?>) ((List<?>) json.get("attachments")).get(0);
+    assertThat(profile.get("contentType")).isEqualTo("application/vnd.microsoft.card.adaptive");
+    Map<?, ?> content = (Map<?, ?>) profile.get("content");
     assertThat(content.get("type")).isEqualTo("AdaptiveCard");
     assertThat(content.get("version")).isEqualTo("1.2");
     assertThat(content.get("body"))

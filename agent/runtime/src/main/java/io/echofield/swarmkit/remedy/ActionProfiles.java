@@ -39,10 +39,10 @@ public final class ActionProfiles {
   /**
    * Returns a catalog of another node's actions, to check a task for that node before it is sent.
    */
-  public static ActionCatalog catalog(NodeProfile card) {
+  public static ActionCatalog catalog(NodeProfile profile) {
     List<Action> actions = new ArrayList<>();
     List<Action> orders = new ArrayList<>();
-    for (NodeProfile.Action action : card.actions()) {
+    for (NodeProfile.Action action : profile.actions()) {
       List<Parameter> parameters =
           action.parameters().stream().map(ActionProfiles::parameter).toList();
       RiskClass risk = action.operators() ? RiskClass.R2 : RiskClass.R0;

@@ -57,7 +57,7 @@ final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
     }
     beacon.health().ifPresent(report -> proto.setHealth(PartsWire.toProto(report)));
     beacon.far().forEach(far -> proto.addFar(proto(far)));
-    beacon.card().ifPresent(card -> proto.setCard(ProfileWire.toProto(card)));
+    beacon.profile().ifPresent(profile -> proto.setCard(ProfileWire.toProto(profile)));
     return new FrameBodies.Body(FrameBodies.BEACON, proto.build().toByteArray());
   }
 

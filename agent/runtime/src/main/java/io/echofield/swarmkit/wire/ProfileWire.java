@@ -2,6 +2,7 @@ package io.echofield.swarmkit.wire;
 
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.wire.v1.Card;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,9 +35,9 @@ public final class ProfileWire {
    * Shortens a profile to the size for a beacon: removes help texts from the last action on, then
    * actions.
    */
-  public static NodeProfile fit(NodeProfile card) {
-    NodeProfile fitting = card;
-    for (int i = card.actions().size() - 1; i >= 0 && !fits(fitting); i--) {
+  public static NodeProfile fit(NodeProfile profile) {
+    NodeProfile fitting = profile;
+    for (int i = profile.actions().size() - 1; i >= 0 && !fits(fitting); i--) {
       List<NodeProfile.Action> actions = new ArrayList<>(fitting.actions());
       actions.set(i, withoutHelp(actions.get(i)));
       fitting = with(fitting, actions, fitting.partial());
@@ -51,13 +52,14 @@ public final class ProfileWire {
         : new NodeProfile(new TreeMap<>(), fitting.remediation(), fitting.page(), List.of(), true);
   }
 
-  private static boolean fits(NodeProfile card) {
-    return toProto(card).getSerializedSize() <= BYTES_MAX;
+  private static boolean fits(NodeProfile profile) {
+    return toProto(profile).getSerializedSize() <= BYTES_MAX;
   }
 
   private static NodeProfile with(
-      NodeProfile card, List<NodeProfile.Action> actions, boolean partial) {
-    return new NodeProfile(card.labels(), card.remediation(), card.page(), actions, partial);
+      NodeProfile profile, List<NodeProfile.Action> actions, boolean partial) {
+    return new NodeProfile(
+        profile.labels(), profile.remediation(), profile.page(), actions, partial);
   }
 
   private static NodeProfile.Action withoutHelp(NodeProfile.Action action) {
@@ -72,22 +74,20 @@ public final class ProfileWire {
         action.name(), "", parameters, action.operators(), action.order());
   }
 
-  static io.echofield.swarmkit.wire.v1.Card toProto(NodeProfile card) {
-    io.echofield.swarmkit.wire.v1.Card.Builder proto =
-        io.echofield.swarmkit.wire.v1.Card.newBuilder()
-            .setRemediation(card.remediation())
-            .setPage(card.page())
-            .setPartial(card.partial());
-    card.labels()
+  static Card toProto(NodeProfile profile) {
+    Card.Builder proto =
+        Card.newBuilder()
+            .setRemediation(profile.remediation())
+            .setPage(profile.page())
+            .setPartial(profile.partial());
+    profile
+        .labels()
         .forEach(
             (name, value) ->
-                proto.addLabels(
-                    io.echofield.swarmkit.wire.v1.Card.Label.newBuilder()
-                        .setName(name)
-                        .setValue(value)));
-    for (NodeProfile.Action action : card.actions()) {
-      io.echofield.swarmkit.wire.v1.Card.Action.Builder one =
-          io.echofield.swarmkit.wire.v1.Card.Action.newBuilder()
+                proto.addLabels(Card.Label.newBuilder().setName(name).setValue(value)));
+    for (NodeProfile.Action action : profile.actions()) {
+      Card.Action.Builder one =
+          Card.Action.newBuilder()
               .setName(action.name().text())
               .setHelp(action.help())
               .setOperators(action.operators())
@@ -98,10 +98,9 @@ public final class ProfileWire {
     return proto.build();
   }
 
-  private static io.echofield.swarmkit.wire.v1.Card.Parameter toProto(
-      NodeProfile.Parameter parameter) {
-    io.echofield.swarmkit.wire.v1.Card.Parameter.Builder proto =
-        io.echofield.swarmkit.wire.v1.Card.Parameter.newBuilder()
+  private static Card.Parameter toProto(NodeProfile.Parameter parameter) {
+    Card.Parameter.Builder proto =
+        Card.Parameter.newBuilder()
             .setName(parameter.name())
             .setKind(toProto(parameter.kind()))
             .setMin(parameter.min())
@@ -113,7 +112,7 @@ public final class ProfileWire {
   }
 
   /** Returns the profile; empty if it breaks a rule of the protocol. */
-  static Optional<NodeProfile> fromProto(io.echofield.swarmkit.wire.v1.Card proto) {
+  static Optional<NodeProfile> fromProto(Card proto) {
     try {
       Limits.require(proto.getSerializedSize() <= BYTES_MAX, "card too long");
       return Optional.of(
@@ -128,22 +127,20 @@ public final class ProfileWire {
     }
   }
 
-  private static SortedMap<String, String> labels(
-      List<io.echofield.swarmkit.wire.v1.Card.Label> protos) throws InvalidBytes {
+  private static SortedMap<String, String> labels(List<Card.Label> protos) throws InvalidBytes {
     Limits.count(protos.size(), LABELS_MAX, "labels");
     SortedMap<String, String> labels = new TreeMap<>();
-    for (io.echofield.swarmkit.wire.v1.Card.Label label : protos) {
+    for (Card.Label label : protos) {
       labels.put(line(label.getName()), line(label.getValue()));
     }
     return labels;
   }
 
-  private static List<NodeProfile.Action> actions(
-      List<io.echofield.swarmkit.wire.v1.Card.Action> protos) throws InvalidBytes {
+  private static List<NodeProfile.Action> actions(List<Card.Action> protos) throws InvalidBytes {
     Limits.count(protos.size(), ACTIONS_MAX, "actions");
     List<NodeProfile.Action> actions = new ArrayList<>(protos.size());
     String before = "";
-    for (io.echofield.swarmkit.wire.v1.Card.Action proto : protos) {
+    for (Card.Action proto : protos) {
       Limits.require(ActionName.isLegal(proto.getName()), "action name illegal");
       Limits.require(proto.getName().compareTo(before) > 0, "actions not in order");
       before = proto.getName();
@@ -158,11 +155,11 @@ public final class ProfileWire {
     return actions;
   }
 
-  private static List<NodeProfile.Parameter> parameters(
-      List<io.echofield.swarmkit.wire.v1.Card.Parameter> protos) throws InvalidBytes {
+  private static List<NodeProfile.Parameter> parameters(List<Card.Parameter> protos)
+      throws InvalidBytes {
     Limits.count(protos.size(), PARAMETERS_MAX, "parameters");
     List<NodeProfile.Parameter> parameters = new ArrayList<>(protos.size());
-    for (io.echofield.swarmkit.wire.v1.Card.Parameter proto : protos) {
+    for (Card.Parameter proto : protos) {
       Limits.require(NodeProfile.Parameter.isLegalName(proto.getName()), "parameter name illegal");
       Limits.require(
           parameters.stream().noneMatch(other -> other.name().equals(proto.getName())),
@@ -181,16 +178,16 @@ public final class ProfileWire {
     return parameters;
   }
 
-  private static io.echofield.swarmkit.wire.v1.Card.Kind toProto(NodeProfile.Kind kind) {
+  private static Card.Kind toProto(NodeProfile.Kind kind) {
     return switch (kind) {
-      case OTHER -> io.echofield.swarmkit.wire.v1.Card.Kind.KIND_OTHER;
-      case TEXT -> io.echofield.swarmkit.wire.v1.Card.Kind.KIND_TEXT;
-      case NUMBER -> io.echofield.swarmkit.wire.v1.Card.Kind.KIND_NUMBER;
-      case TIME -> io.echofield.swarmkit.wire.v1.Card.Kind.KIND_TIME;
-      case TRUTH -> io.echofield.swarmkit.wire.v1.Card.Kind.KIND_TRUTH;
-      case CHOICE -> io.echofield.swarmkit.wire.v1.Card.Kind.KIND_CHOICE;
-      case ARGUMENT -> io.echofield.swarmkit.wire.v1.Card.Kind.KIND_ARGUMENT;
-      case PATH -> io.echofield.swarmkit.wire.v1.Card.Kind.KIND_PATH;
+      case OTHER -> Card.Kind.KIND_OTHER;
+      case TEXT -> Card.Kind.KIND_TEXT;
+      case NUMBER -> Card.Kind.KIND_NUMBER;
+      case TIME -> Card.Kind.KIND_TIME;
+      case TRUTH -> Card.Kind.KIND_TRUTH;
+      case CHOICE -> Card.Kind.KIND_CHOICE;
+      case ARGUMENT -> Card.Kind.KIND_ARGUMENT;
+      case PATH -> Card.Kind.KIND_PATH;
     };
   }
 

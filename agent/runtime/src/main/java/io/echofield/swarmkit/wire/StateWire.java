@@ -77,7 +77,7 @@ final class StateWire {
             .setGoodbye(peer.goodbye())
             .setVersion(peer.version());
     peer.report().ifPresent(report -> proto.setReport(PartsWire.toProto(report)));
-    peer.card().ifPresent(card -> proto.setCard(ProfileWire.toProto(card)));
+    peer.profile().ifPresent(profile -> proto.setCard(ProfileWire.toProto(profile)));
     return proto.build();
   }
 

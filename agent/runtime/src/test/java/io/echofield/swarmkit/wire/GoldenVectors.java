@@ -243,11 +243,11 @@ final class GoldenVectors {
         false,
         "0.1.0",
         List.of(),
-        Optional.of(card()),
+        Optional.of(profile()),
         Message.Beacon.Manner.NONE);
   }
 
-  private static NodeProfile card() {
+  private static NodeProfile profile() {
     NodeProfile.Parameter port =
         new NodeProfile.Parameter(
             "port",

@@ -36,9 +36,9 @@ class ProfileWireTest {
               usual(kind),
               "é"));
     }
-    NodeProfile card =
-        card("https://van-1.example:8443/", List.of(action("restart-web", "x", parameters)));
-    assertThat(ProfileWire.fromProto(ProfileWire.toProto(card))).contains(card);
+    NodeProfile profile =
+        profile("https://van-1.example:8443/", List.of(action("restart-web", "x", parameters)));
+    assertThat(ProfileWire.fromProto(ProfileWire.toProto(profile))).contains(profile);
   }
 
   private static Optional<String> usual(NodeProfile.Kind kind) {
@@ -51,7 +51,7 @@ class ProfileWireTest {
     for (int i = 10; i < 40; i++) {
       actions.add(action("action-" + i, "h".repeat(80), List.of()));
     }
-    NodeProfile fitting = ProfileWire.fit(card("", actions));
+    NodeProfile fitting = ProfileWire.fit(profile("", actions));
     assertThat(ProfileWire.toProto(fitting).getSerializedSize()).isLessThanOrEqualTo(2_048);
     assertThat(fitting.actions()).hasSize(30);
     assertThat(fitting.partial()).isFalse();
@@ -61,7 +61,7 @@ class ProfileWireTest {
     for (int i = 100; i < 300; i++) {
       actions.add(action("b-long-name-of-an-action-" + i, "", List.of()));
     }
-    NodeProfile many = ProfileWire.fit(card("", actions));
+    NodeProfile many = ProfileWire.fit(profile("", actions));
     assertThat(many.actions()).hasSizeBetween(31, 64);
     assertThat(many.partial()).isTrue();
     assertThat(ProfileWire.fromProto(ProfileWire.toProto(many))).contains(many);
@@ -77,7 +77,7 @@ class ProfileWireTest {
         "https://a\u001b[2J"
       })
   void aProfileWhosePageIsNoWebAddressIsIgnored(String page) {
-    assertThat(ProfileWire.fromProto(ProfileWire.toProto(card(page, List.of())))).isEmpty();
+    assertThat(ProfileWire.fromProto(ProfileWire.toProto(profile(page, List.of())))).isEmpty();
   }
 
   @Test
@@ -88,10 +88,10 @@ class ProfileWireTest {
             "p", NodeProfile.Kind.TRUTH, 0, 0, List.of(), Optional.empty(), "");
     for (NodeProfile bad :
         List.of(
-            card("", List.of(one, one)),
-            card("", List.of(action("a", "two\nlines", List.of()))),
-            card("", List.of(action("a", "", List.of(parameter, parameter)))),
-            card("", List.of(action("a", "x".repeat(2_048), List.of()))))) {
+            profile("", List.of(one, one)),
+            profile("", List.of(action("a", "two\nlines", List.of()))),
+            profile("", List.of(action("a", "", List.of(parameter, parameter)))),
+            profile("", List.of(action("a", "x".repeat(2_048), List.of()))))) {
       assertThat(ProfileWire.fromProto(ProfileWire.toProto(bad))).as(bad.toString()).isEmpty();
     }
     assertThat(
@@ -117,12 +117,12 @@ class ProfileWireTest {
             .build();
     assertThat(ProfileWire.fromProto(later))
         .hasValueSatisfying(
-            card ->
-                assertThat(card.actions().get(0).parameters().get(0).kind())
+            profile ->
+                assertThat(profile.actions().get(0).parameters().get(0).kind())
                     .isEqualTo(NodeProfile.Kind.OTHER));
   }
 
-  private static NodeProfile card(String page, List<NodeProfile.Action> actions) {
+  private static NodeProfile profile(String page, List<NodeProfile.Action> actions) {
     return new NodeProfile(LABELS, "approve", page, actions, false);
   }
 

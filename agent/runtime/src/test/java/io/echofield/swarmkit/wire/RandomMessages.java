@@ -94,14 +94,14 @@ public final class RandomMessages {
         random.nextBoolean(),
         version(),
         list(3, this::far),
-        random.nextBoolean() ? Optional.of(card()) : Optional.empty(),
+        random.nextBoolean() ? Optional.of(profile()) : Optional.empty(),
         new Message.Beacon.Manner(
             0,
             Message.Beacon.Feeding.NONE,
             Stream.of(Message.Beacon.Trait.values()).filter(any -> random.nextBoolean()).toList()));
   }
 
-  NodeProfile card() {
+  NodeProfile profile() {
     SortedMap<String, String> labels = new TreeMap<>();
     list(3, ledger::name).forEach(name -> labels.put(name, ledger.name()));
     List<NodeProfile.Action> actions =

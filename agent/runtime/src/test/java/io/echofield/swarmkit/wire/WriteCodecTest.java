@@ -150,7 +150,7 @@ final class WriteCodecTest {
           ledger.random().nextLong(),
           flag(),
           flag() ? "1." + number(0) : "",
-          flag() ? Optional.of(messages.card()) : Optional.empty());
+          flag() ? Optional.of(messages.profile()) : Optional.empty());
     }
 
     private long number(long min) {

@@ -244,7 +244,7 @@ final class NodeDocuments {
         Documents.unlessEmpty(node.version()),
         Optional.empty(),
         Optional.empty(),
-        profile(node.card(node.self())),
+        profile(node.profile(node.self())),
         new Presence(snapshot.alertIndex(), nowMillis).ofSelf(node.self()),
         true);
   }
@@ -262,7 +262,7 @@ final class NodeDocuments {
         peer.map(Peer::version).flatMap(Documents::unlessEmpty),
         view.via().map(node::nameOf),
         snapshot.memory().links().of(view).map(LinkName::text),
-        profile(peer.map(Peer::author).flatMap(node::card)),
+        profile(peer.map(Peer::author).flatMap(node::profile)),
         new Presence(snapshot.alertIndex(), nowMillis).of(view),
         false);
   }
@@ -290,11 +290,11 @@ final class NodeDocuments {
     return new NodeRow.Reported(report.map(HealthReport::score), ledger, tasksOpen, uptime);
   }
 
-  private static NodeRow.Profile profile(Optional<NodeProfile> card) {
+  private static NodeRow.Profile profile(Optional<NodeProfile> profile) {
     return new NodeRow.Profile(
-        card.<Map<String, String>>map(NodeProfile::labels).filter(labels -> !labels.isEmpty()),
-        card.map(NodeProfile::page).flatMap(Documents::unlessEmpty),
-        card.map(NodeProfile::remediation).flatMap(Documents::unlessEmpty));
+        profile.<Map<String, String>>map(NodeProfile::labels).filter(labels -> !labels.isEmpty()),
+        profile.map(NodeProfile::page).flatMap(Documents::unlessEmpty),
+        profile.map(NodeProfile::remediation).flatMap(Documents::unlessEmpty));
   }
 
   /** Returns the first {@link #FORKS_MAX} logs in which two entries have the same number. */

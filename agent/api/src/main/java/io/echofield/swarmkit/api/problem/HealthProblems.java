@@ -261,10 +261,10 @@ final class HealthProblems {
   /** Returns how this node can make a machine delete old files, if it can. */
   private Optional<Reason> cleaning(Problem.Machine machine) {
     boolean mayOrder = machine.id().equals(node.self()) || node.ledger().operator(node.self());
-    return node.card(machine.id()).stream()
-        .filter(card -> !node.roster().open() || machine.id().equals(node.self()))
-        .filter(card -> card.remediation().equals("auto"))
-        .flatMap(card -> card.actions().stream())
+    return node.profile(machine.id()).stream()
+        .filter(profile -> !node.roster().open() || machine.id().equals(node.self()))
+        .filter(profile -> profile.remediation().equals("auto"))
+        .flatMap(profile -> profile.actions().stream())
         .filter(action -> !action.operators() || mayOrder)
         .filter(action -> action.parameters().stream().allMatch(one -> one.usual().isPresent()))
         .map(NodeProfile.Action::name)

@@ -60,7 +60,7 @@ final class UntakenTasks {
   }
 
   private boolean mayTake(Author member, TaskView task) {
-    if (node.card(member).filter(known -> !known.partial()).isEmpty()) {
+    if (node.profile(member).filter(known -> !known.partial()).isEmpty()) {
       return NodeSettings.namedBy(task.body().labels())
           .map(node.nameOf(member)::equals)
           .orElse(true);

@@ -36,28 +36,28 @@ final class ActionDocuments {
   ActionList of(Author author) {
     boolean self = author.equals(node.self());
     String name = node.nameOf(author);
-    Optional<NodeProfile> card = node.card(author);
+    Optional<NodeProfile> profile = node.profile(author);
     if (!self && node.roster().open()) {
       throw new CallRefusal(
           Exit.FAILED,
           name + " runs only its own tasks: this swarm is open",
           "close it: echofield swarm create NAME");
-    } else if (!self && card.isEmpty()) {
+    } else if (!self && profile.isEmpty()) {
       throw new CallRefusal(
           Exit.FAILED,
           name + " has not reported its actions: it was never reachable, or runs an older version",
           "type on " + name + ": echofield task actions");
     }
-    ActionCatalog catalog = self ? own.catalog() : ActionProfiles.catalog(card.orElseThrow());
+    ActionCatalog catalog = self ? own.catalog() : ActionProfiles.catalog(profile.orElseThrow());
     List<ActionList.ActionRow> actions =
         catalog.actions().stream()
             .filter(action -> !action.ownRulesOnly())
             .map(action -> row(action, catalog.isOrder(action.name()), self ? "" : " --on " + name))
             .toList();
-    boolean complete = self ? own.complete() : !card.orElseThrow().partial();
+    boolean complete = self ? own.complete() : !profile.orElseThrow().partial();
     return new ActionList(
         name,
-        card.map(NodeProfile::remediation).flatMap(Documents::unlessEmpty),
+        profile.map(NodeProfile::remediation).flatMap(Documents::unlessEmpty),
         complete,
         actions);
   }

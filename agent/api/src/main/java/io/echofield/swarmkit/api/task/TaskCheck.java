@@ -92,7 +92,7 @@ final class TaskCheck {
 
   private boolean offers(Author target, ActionName action) {
     Optional<KnownActions> known =
-        target.equals(node.self()) ? Optional.of(own) : node.card(target).map(TaskCheck::told);
+        target.equals(node.self()) ? Optional.of(own) : node.profile(target).map(TaskCheck::told);
     return known.flatMap(actions -> actions.catalog().action(action)).isPresent();
   }
 
@@ -104,11 +104,11 @@ final class TaskCheck {
     } else if (node.roster().open()) {
       return openSwarm(name + " will refuse it");
     }
-    Optional<NodeProfile> card = node.card(target);
-    if (card.isEmpty()) {
+    Optional<NodeProfile> profile = node.profile(target);
+    if (profile.isEmpty()) {
       return Found.notice(name + " has not reported its actions, so this was not checked");
     }
-    KnownActions known = told(card.get());
+    KnownActions known = told(profile.get());
     return OrderAdvice.of(task, name, known, isAway(target) && isOperator())
         .orElseGet(() -> withMode(look(task, name, known, " " + name), task, target));
   }
@@ -136,15 +136,15 @@ final class TaskCheck {
 
   /** Adds a notice if a pause or the target's remediation mode affects the task. */
   private Found withMode(Found found, Command.AddTask task, Author target) {
-    Optional<NodeProfile> card = node.card(target);
-    Optional<RemedyMode> mode = card.map(NodeProfile::remediation).flatMap(RemedyMode::ofWord);
+    Optional<NodeProfile> profile = node.profile(target);
+    Optional<RemedyMode> mode = profile.map(NodeProfile::remediation).flatMap(RemedyMode::ofWord);
     if (!found.equals(Found.GOOD) || mode.isEmpty()) {
       return found;
     }
     String name = node.nameOf(target);
     boolean isOrder =
-        (target.equals(node.self()) ? own : told(card.get())).catalog().isOrder(task.action());
-    boolean changes = isOrder || changes(task.action(), card.get());
+        (target.equals(node.self()) ? own : told(profile.get())).catalog().isOrder(task.action());
+    boolean changes = isOrder || changes(task.action(), profile.get());
     if (isPaused(target)) {
       return Found.notice(name + " is paused: the task waits until the pause ends");
     } else if (changes && node.roster().paused()) {
@@ -176,13 +176,13 @@ final class TaskCheck {
    * Returns whether an action changes something. Profiles have no risk class, but most actions have
    * the same on all nodes.
    */
-  private boolean changes(ActionName action, NodeProfile card) {
+  private boolean changes(ActionName action, NodeProfile profile) {
     return own.catalog()
         .action(action)
         .map(known -> known.risk() != RiskClass.R0)
         .orElseGet(
             () ->
-                card.actions().stream()
+                profile.actions().stream()
                     .anyMatch(told -> told.name().equals(action) && told.operators()));
   }
 
@@ -197,14 +197,14 @@ final class TaskCheck {
     boolean isPartial = false;
     for (Author author : takers()) {
       boolean self = author.equals(node.self());
-      Optional<NodeProfile> card = node.card(author);
-      if (!self && card.isEmpty()) {
+      Optional<NodeProfile> profile = node.profile(author);
+      if (!self && profile.isEmpty()) {
         if (has(task, author, NodeProfile.BLANK)) {
           return Found.GOOD;
         }
         isPartial = true;
-      } else if (fits(task, author, card.orElse(NodeProfile.BLANK))) {
-        KnownActions known = self ? own : told(card.orElseThrow());
+      } else if (fits(task, author, profile.orElse(NodeProfile.BLANK))) {
+        KnownActions known = self ? own : told(profile.orElseThrow());
         String name = node.nameOf(author);
         Found found = look(task, name, known, self ? "" : " " + name);
         if (!found.bad() || isArriving(task, author)) {
@@ -232,7 +232,7 @@ final class TaskCheck {
         node.board().peers().stream()
             .map(Peer::author)
             .filter(peer -> node.roster().open() && !peer.equals(node.self()))
-            .filter(peer -> has(task, peer, node.card(peer).orElse(NodeProfile.BLANK)))
+            .filter(peer -> has(task, peer, node.profile(peer).orElse(NodeProfile.BLANK)))
             .map(node::nameOf)
             .findFirst();
     return refusing
@@ -262,15 +262,15 @@ final class TaskCheck {
     return all;
   }
 
-  private boolean fits(Command.AddTask task, Author author, NodeProfile card) {
+  private boolean fits(Command.AddTask task, Author author, NodeProfile profile) {
     // A profile without room for its labels may belong to a node with any labels.
-    boolean cut = card.partial() && card.labels().isEmpty() && !author.equals(node.self());
-    return cut || has(task, author, card);
+    boolean cut = profile.partial() && profile.labels().isEmpty() && !author.equals(node.self());
+    return cut || has(task, author, profile);
   }
 
   /** Returns whether a node is known to have all labels of the task. */
-  private boolean has(Command.AddTask task, Author author, NodeProfile card) {
-    SortedMap<String, String> labels = new TreeMap<>(card.labels());
+  private boolean has(Command.AddTask task, Author author, NodeProfile profile) {
+    SortedMap<String, String> labels = new TreeMap<>(profile.labels());
     labels.putIfAbsent("node", node.nameOf(author));
     return task.labels().stream()
         .allMatch(
@@ -280,8 +280,8 @@ final class TaskCheck {
             });
   }
 
-  private static KnownActions told(NodeProfile card) {
-    return new KnownActions(ActionProfiles.catalog(card), !card.partial());
+  private static KnownActions told(NodeProfile profile) {
+    return new KnownActions(ActionProfiles.catalog(profile), !profile.partial());
   }
 
   /**

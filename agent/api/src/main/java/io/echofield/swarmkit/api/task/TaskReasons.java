@@ -256,7 +256,7 @@ final class TaskReasons {
 
   /** Returns why a reachable peer does not start a task, in the order in which it decides. */
   private Optional<Reason> heldBack(TaskView task, PeerView peer) {
-    String mode = peer.author().flatMap(node::card).map(NodeProfile::remediation).orElse("");
+    String mode = peer.author().flatMap(node::profile).map(NodeProfile::remediation).orElse("");
     boolean changes = !ActionCatalog.isHarmless(task.body().action());
     Optional<Reason> pause = pauses.ofMachine(peer);
     if (pause.isPresent()) {

@@ -230,7 +230,7 @@ class ProblemsTest {
   void aMachineThatTakesTasksIsAskedToCleanItself() {
     NodeProfile.Action clean =
         new NodeProfile.Action(new ActionName("clean-spool"), "", List.of(), false, false);
-    van.card = Optional.of(new NodeProfile(new TreeMap<>(), "auto", "", List.of(clean), false));
+    van.profile = Optional.of(new NodeProfile(new TreeMap<>(), "auto", "", List.of(clean), false));
     van.restart();
     reads(van, FULL);
     run(2);

@@ -47,13 +47,13 @@ class TaskCheckTest {
     List<Action> actions = new ArrayList<>(BUILT_IN.actions());
     Parameter port = Parameter.optional("port", new Parameter.OneOf(List.of("a", "b")), "a");
     actions.add(Action.of("reset-modem", "command", RiskClass.R2, Map.of(), List.of(port)));
-    van.card = card("north", new ActionCatalog(actions));
-    base.card = card("south", BUILT_IN);
+    van.profile = profile("north", new ActionCatalog(actions));
+    base.profile = profile("south", BUILT_IN);
     swarm.startAll();
     swarm.run(60_000);
   }
 
-  private Optional<NodeProfile> card(String site, ActionCatalog catalog) {
+  private Optional<NodeProfile> profile(String site, ActionCatalog catalog) {
     TreeMap<String, String> labels = new TreeMap<>(Map.of("site", site));
     List<NodeProfile.Action> told = ActionProfiles.told(catalog, FromMembers.HARMLESS);
     return Optional.of(new NodeProfile(labels, remediation, "", told, false));
@@ -137,7 +137,7 @@ class TaskCheckTest {
 
   @Test
   void anAnyNodeTaskNeedsACapableNode() {
-    old.card = card("east", BUILT_IN);
+    old.profile = profile("east", BUILT_IN);
     begin();
     assertThat(check(base, "reset-modem", Map.of(), List.of()).bad()).isFalse();
     assertThat(check(base, "reset-modem", Map.of(), List.of("site=north")).bad()).isFalse();
@@ -148,7 +148,7 @@ class TaskCheckTest {
 
   @Test
   void aLabelThatNoNodeHasYetIsNotAnError() {
-    old.card = card("east", BUILT_IN);
+    old.profile = profile("east", BUILT_IN);
     begin();
     assertThat(check(base, "frobnicate", Map.of(), List.of("site=west")))
         .isEqualTo(
@@ -180,7 +180,7 @@ class TaskCheckTest {
     VirtualCell air = open.cell("lan");
     VirtualNode one = open.node("one", air);
     VirtualNode two = open.node("two", air);
-    two.card = card("north", BUILT_IN);
+    two.profile = profile("north", BUILT_IN);
     open.startAll();
     open.run(60_000);
     String name = one.core().nameOf(two.author());

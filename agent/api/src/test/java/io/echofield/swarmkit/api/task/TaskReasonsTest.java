@@ -209,7 +209,7 @@ class TaskReasonsTest {
   @Test
   void aTaskForAPausedNodeNamesThePause() {
     second.labels.put("site", "north");
-    second.card = Optional.of(new NodeProfile(second.labels, "approve", "", List.of(), false));
+    second.profile = Optional.of(new NodeProfile(second.labels, "approve", "", List.of(), false));
     second.restart();
     occupySecond();
     second.machine = () -> Findings.of(List.of(new Reading("pause", 120_000, HealthState.OK)));
@@ -232,7 +232,7 @@ class TaskReasonsTest {
 
   @Test
   void aTaskNamesAPausedSwarmAndAModeThatHoldItBack() {
-    second.card = Optional.of(new NodeProfile(new TreeMap<>(), "off", "", List.of(), false));
+    second.profile = Optional.of(new NodeProfile(new TreeMap<>(), "off", "", List.of(), false));
     second.restart();
     occupySecond();
     TaskId task = addFor(second, 0);
@@ -244,7 +244,7 @@ class TaskReasonsTest {
 
   @Test
   void aHarmlessTaskIsNotSaidToWaitForApproval() {
-    second.card = Optional.of(new NodeProfile(new TreeMap<>(), "approve", "", List.of(), false));
+    second.profile = Optional.of(new NodeProfile(new TreeMap<>(), "approve", "", List.of(), false));
     second.restart();
     occupySecond();
     Spec spec = Spec.of(new TreeMap<>());

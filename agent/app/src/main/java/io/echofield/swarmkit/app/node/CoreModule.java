@@ -106,13 +106,13 @@ public final class CoreModule extends AbstractModule {
 
   @Provides
   @Singleton
-  NodeProfile firstProfile(ProfileBuilder card) {
-    return card.get();
+  NodeProfile firstProfile(ProfileBuilder profile) {
+    return profile.get();
   }
 
   @Provides
   @Singleton
-  NodeSettings nodeSettings(Settings settings, NodeProfile card) {
+  NodeSettings nodeSettings(Settings settings, NodeProfile profile) {
     return new NodeSettings(
         settings.nodeId(),
         settings.healthIntervalMillis(),
@@ -134,7 +134,7 @@ public final class CoreModule extends AbstractModule {
             outward(settings),
             settings.remediation().repairs().all(),
             alerts(settings)),
-        Optional.of(card));
+        Optional.of(profile));
   }
 
   /** Returns the texts of the {@code notify} actions that have no address of their own. */
@@ -174,7 +174,7 @@ public final class CoreModule extends AbstractModule {
       SwarmKeys keys,
       PrefetchVerifier verifier,
       ExecutionGate gate,
-      ProfileBuilder card) {
+      ProfileBuilder profile) {
     return (restored, reader, found) -> {
       SwarmNode node =
           new SwarmNode(
@@ -189,7 +189,7 @@ public final class CoreModule extends AbstractModule {
                   reader,
                   gate,
                   new SecureRandom(),
-                  Optional.of(card)),
+                  Optional.of(profile)),
               // Links that a node found by itself begin anew at each start.
               restored.withLinks(
                   link ->

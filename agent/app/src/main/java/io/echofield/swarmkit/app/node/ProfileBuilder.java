@@ -24,7 +24,7 @@ final class ProfileBuilder implements Supplier<NodeProfile> {
 
   // guarded by this
   private List<Action> orders;
-  private NodeProfile card;
+  private NodeProfile profile;
 
   /**
    * {@code open}: the swarm is. Anybody can read the profile, and nobody else may ask for an
@@ -42,9 +42,9 @@ final class ProfileBuilder implements Supplier<NodeProfile> {
     List<Action> now = catalog.orders().actions();
     if (!now.equals(orders)) {
       orders = now;
-      card = make();
+      profile = make();
     }
-    return card;
+    return profile;
   }
 
   private NodeProfile make() {

@@ -63,17 +63,17 @@ final class SettingsReloader {
     ActionCatalog catalog = next.getInstance(ActionCatalog.class);
     Identity identity = first.getInstance(Identity.class);
     CoreModule core = new CoreModule();
-    ProfileBuilder card = core.ownProfile(settings, identity, catalog);
+    ProfileBuilder profile = core.ownProfile(settings, identity, catalog);
     NodeFactory factory =
         core.nodeFactory(
-            core.nodeSettings(settings, card.get()),
+            core.nodeSettings(settings, profile.get()),
             identity,
             first.getInstance(EntryCodec.class),
             first.getInstance(FrameCodec.class),
             first.getInstance(SwarmKeys.class),
             first.getInstance(PrefetchVerifier.class),
             next.getInstance(ExecutionGate.class),
-            card);
+            profile);
     Jobs fresh = next.getInstance(Jobs.class);
     // Not interruptible: the driver takes the jobs whether or not anybody waits.
     NodeDriver driver = first.getInstance(NodeDriver.class);

@@ -27,7 +27,7 @@ public record Peer(
     long heardWallMillis,
     boolean goodbye,
     String version,
-    Optional<NodeProfile> card) {
+    Optional<NodeProfile> profile) {
   /** A peer without a version and a profile. */
   public Peer(
       Author author,
@@ -62,19 +62,28 @@ public record Peer(
    */
   Optional<NodeProfile> profileAfter(Peer news) {
     boolean sameProgram = news.version().isEmpty() || news.version().equals(version);
-    return news.card().or(() -> sameProgram ? card : Optional.empty());
+    return news.profile().or(() -> sameProgram ? profile : Optional.empty());
   }
 
   /** Returns a copy with another report. */
   Peer reporting(Optional<HealthReport> other) {
     return new Peer(
-        author, name, publicKey, session, counter, other, heardWallMillis, goodbye, version, card);
+        author,
+        name,
+        publicKey,
+        session,
+        counter,
+        other,
+        heardWallMillis,
+        goodbye,
+        version,
+        profile);
   }
 
   /** Returns a copy with another time. */
   Peer heardAt(long wallMillis) {
     return new Peer(
-        author, name, publicKey, session, counter, report, wallMillis, goodbye, version, card);
+        author, name, publicKey, session, counter, report, wallMillis, goodbye, version, profile);
   }
 
   /** Returns the record of a node that never sent anything. */

@@ -200,8 +200,8 @@ public final class BlockingJobs {
                         .peer(machine)
                         .map(peer -> node.hasLabelsOf(peer, task))
                         .orElse(node.waitingFor(task.id().key()).isEmpty())
-                    && node.card(machine).stream()
-                        .flatMap(card -> card.actions().stream())
+                    && node.profile(machine).stream()
+                        .flatMap(profile -> profile.actions().stream())
                         .anyMatch(action -> action.name().equals(task.body().action())));
   }
 

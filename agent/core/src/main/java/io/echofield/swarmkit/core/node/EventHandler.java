@@ -29,7 +29,7 @@ final class EventHandler implements Event.Visitor {
     if (node.mode.writable() && node.ledger.mayWrite(node.self)) {
       core.writer.runner().running().showSecondRuns(core.writer);
     }
-    core.card.timePassed(node.now);
+    core.profile.timePassed(node.now);
   }
 
   @Override

@@ -126,7 +126,7 @@ final class MessageHandler {
         boolean returns = beacon.manner().feeding().reads() && isMissing(sender);
         boolean newer =
             peers.heard(
-                sender, beacon, goodbye, card(sender, beacon), () -> signed(sender), received);
+                sender, beacon, goodbye, profile(sender, beacon), () -> signed(sender), received);
         boolean fed = received.channel() == Channel.FEED;
         if (fed
             ? beacon.manner().feeding() == Feeding.NONE
@@ -164,8 +164,8 @@ final class MessageHandler {
     /**
      * Accepts only signed profiles, because operators rely on them and open the address in them.
      */
-    private Optional<NodeProfile> card(Author sender, Message.Beacon beacon) {
-      return beacon.card().filter(card -> peers.knows(sender, card) || signed(sender));
+    private Optional<NodeProfile> profile(Author sender, Message.Beacon beacon) {
+      return beacon.profile().filter(profile -> peers.knows(sender, profile) || signed(sender));
     }
 
     /** Takes a member's report on a node that may not be reachable here. */

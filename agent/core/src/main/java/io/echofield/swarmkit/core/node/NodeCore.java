@@ -21,7 +21,7 @@ final class NodeCore {
 
   // fixed
   final NodeContext node;
-  final ProfileMonitor card;
+  final ProfileMonitor profile;
   final LedgerWriter writer;
   final ContinuityMonitor continuity;
   final FloorFollower floors;
@@ -43,7 +43,7 @@ final class NodeCore {
   NodeCore(NodeSettings settings, NodeParts parts, Restored restored, ContinuityFound found) {
     node = new NodeContext(settings, parts, restored, found, new SyncSender(this));
     settings.links().forEach(node.engine::configure);
-    card = new ProfileMonitor(settings.card(), parts.card(), node.engine);
+    profile = new ProfileMonitor(settings.profile(), parts.profile(), node.engine);
     repairs = new RepairRecorder(node, restored.healing());
     writer = new LedgerWriter(node, repairs, restored);
     floors = new FloorFollower(node, writer, restored.floor());

@@ -30,8 +30,8 @@ public record PeerAbilities(SwarmNode node, Author machine) {
 
   /** Whether its action has a parameter; empty if it is not known to have the action. */
   public Optional<Boolean> takes(ActionName action, String parameter) {
-    return node.card(machine).stream()
-        .flatMap(card -> card.actions().stream())
+    return node.profile(machine).stream()
+        .flatMap(profile -> profile.actions().stream())
         .filter(one -> one.name().equals(action))
         .findFirst()
         .map(one -> one.parameters().stream().anyMatch(its -> its.name().equals(parameter)));
@@ -39,8 +39,8 @@ public record PeerAbilities(SwarmNode node, Author machine) {
 
   /** Whether its action {@code upgrade} is a script of its owner. */
   public boolean hasOwnUpgrade() {
-    return node.card(machine).stream()
-        .flatMap(card -> card.actions().stream())
+    return node.profile(machine).stream()
+        .flatMap(profile -> profile.actions().stream())
         .anyMatch(one -> one.name().equals(Upgrades.ACTION) && Upgrades.isOwnersScript(one.help()));
   }
 }

@@ -304,8 +304,10 @@ public final class SwarmNode {
   }
 
   /** Returns a node's labels, mode and actions; empty if it has not reported them. */
-  public Optional<NodeProfile> card(Author author) {
-    return author.equals(self()) ? core.card.get() : node.board.peer(author).flatMap(Peer::card);
+  public Optional<NodeProfile> profile(Author author) {
+    return author.equals(self())
+        ? core.profile.get()
+        : node.board.peer(author).flatMap(Peer::profile);
   }
 
   /** Whether a peer's profile shows all labels of a task. */

@@ -49,7 +49,7 @@ final class SyncSender implements SyncHost {
         core.leaving,
         whole ? node.settings.version() : "",
         far(link, form).stream().map(far -> far.at(claims().distances().of(far.author()))).toList(),
-        form == BeaconForm.WITH_PROFILE ? core.card.get() : Optional.empty(),
+        form == BeaconForm.WITH_PROFILE ? core.profile.get() : Optional.empty(),
         Message.Beacon.Manner.NONE);
   }
 

@@ -77,7 +77,7 @@ public sealed interface Message {
       boolean goodbye,
       String version,
       List<Far> far,
-      Optional<NodeProfile> card,
+      Optional<NodeProfile> profile,
       Manner manner)
       implements Message {
     public static final int VERSION_CHARACTERS_MAX = 32;
@@ -107,7 +107,7 @@ public sealed interface Message {
           goodbye,
           version,
           far,
-          card,
+          profile,
           newManner);
     }
 

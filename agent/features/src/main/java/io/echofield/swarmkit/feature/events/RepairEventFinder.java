@@ -116,6 +116,8 @@ final class RepairEventFinder {
   }
 
   private static boolean isInMode(String mode, Entry entry, SwarmNode node) {
-    return node.card(entry.author()).filter(card -> card.remediation().equals(mode)).isPresent();
+    return node.profile(entry.author())
+        .filter(profile -> profile.remediation().equals(mode))
+        .isPresent();
   }
 }

@@ -331,7 +331,7 @@ final class GroupCreation {
     }
   }
 
-  /** A machine behind a gateway has no card here. If it is too old, it refuses its task. */
+  /** A machine behind a gateway has no profile here. If it is too old, it refuses its task. */
   private static boolean mayConfirm(SwarmNode node, Author machine, long nowMillis) {
     return new PeerAbilities(node, machine)
         .takes(new ActionName(Orders.REBOOT), Orders.CONFIRM)

@@ -37,11 +37,12 @@ record NewestScripts(FeatureContext context) implements ScriptTexts {
     boolean namesOne = label.startsWith(NodeSettings.NODE_LABEL + "=");
     texts.forEach(
         (machine, its) -> {
-          Optional<NodeProfile> card = node.card(machine);
-          if (Rollout.isFor(label, node.nameOf(machine), card.orElse(NodeProfile.BLANK).labels())) {
+          Optional<NodeProfile> profile = node.profile(machine);
+          if (Rollout.isFor(
+              label, node.nameOf(machine), profile.orElse(NodeProfile.BLANK).labels())) {
             its.clear();
             its.add(text);
-          } else if (card.isEmpty() && !namesOne) {
+          } else if (profile.isEmpty() && !namesOne) {
             its.add(text);
           }
         });

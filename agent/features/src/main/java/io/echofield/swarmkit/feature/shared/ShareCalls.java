@@ -255,8 +255,8 @@ final class ShareCalls {
   /** Returns the actions that members offer to tasks. */
   private static Set<String> offered(SwarmNode node) {
     return node.roster().members().stream()
-        .flatMap(member -> node.card(member.author()).stream())
-        .flatMap(card -> card.actions().stream())
+        .flatMap(member -> node.profile(member.author()).stream())
+        .flatMap(profile -> profile.actions().stream())
         .map(action -> action.name().text())
         .collect(Collectors.toSet());
   }

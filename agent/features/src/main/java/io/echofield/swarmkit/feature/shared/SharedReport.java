@@ -86,7 +86,7 @@ final class SharedReport {
   }
 
   static boolean has(SwarmNode node, Member member, String label) {
-    Map<String, String> labels = node.card(member.author()).orElse(NodeProfile.BLANK).labels();
+    Map<String, String> labels = node.profile(member.author()).orElse(NodeProfile.BLANK).labels();
     return Rollout.isFor(label, member.name().text(), labels);
   }
 
@@ -123,7 +123,8 @@ final class SharedReport {
             .filter(
                 one ->
                     has(node, one, share.label())
-                        || (node.card(one.author()).isEmpty() && answers.containsKey(one.author())))
+                        || (node.profile(one.author()).isEmpty()
+                            && answers.containsKey(one.author())))
             .map(
                 one -> machine(one, share, content, Optional.ofNullable(answers.get(one.author()))))
             .toList());
@@ -148,7 +149,7 @@ final class SharedReport {
         .with("detail", detail)
         .with("outdated", answer.filter(one -> isOutdated(one, share)).isPresent())
         .with("repairs", answer.filter(RolloutRemarks::repairs).isPresent())
-        .with("mode", node.card(member.author()).map(NodeProfile::remediation).orElse(""))
+        .with("mode", node.profile(member.author()).map(NodeProfile::remediation).orElse(""))
         .with("version", view.flatMap(PeerView::peer).map(Peer::version));
   }
 

@@ -91,7 +91,7 @@ class RepairEventFinderTest {
         List.of(
             new Rule(
                 "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("restart"))));
-    van.card = Optional.of(new NodeProfile(new TreeMap<>(), mode, "", List.of(), false));
+    van.profile = Optional.of(new NodeProfile(new TreeMap<>(), mode, "", List.of(), false));
     van.tells = simulated;
     van.start();
     RepairEventFinder repairs = new RepairEventFinder(null);

@@ -45,7 +45,7 @@ class ManyWaitingTasksTest {
                 sound.reader(),
                 (asked, self, roster, wallMillis) -> judge(asked),
                 sound.random(),
-                sound.card());
+                sound.profile());
           }
         });
     swarm.startAll();

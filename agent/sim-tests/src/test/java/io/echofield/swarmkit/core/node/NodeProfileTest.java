@@ -39,15 +39,15 @@ class NodeProfileTest {
     VirtualNode van = node("van", cell);
     swarm.startAll();
     swarm.run(20 * SECOND);
-    assertThat(base.core().card(van.author())).isEqualTo(van.card);
-    assertThat(van.core().card(base.author())).isEqualTo(base.card);
-    assertThat(van.core().card(van.author())).isEqualTo(van.card);
+    assertThat(base.core().profile(van.author())).isEqualTo(van.profile);
+    assertThat(van.core().profile(base.author())).isEqualTo(base.profile);
+    assertThat(van.core().profile(van.author())).isEqualTo(van.profile);
 
     swarm.run(30 * MINUTE);
     VirtualNode late = node("late", cell);
     late.start();
     swarm.run(20 * SECOND);
-    assertThat(late.core().card(van.author())).isEqualTo(van.card);
+    assertThat(late.core().profile(van.author())).isEqualTo(van.profile);
 
     van.goodbye();
     swarm.run(SECOND);
@@ -57,8 +57,8 @@ class NodeProfileTest {
     VirtualNode later = node("later", cell);
     later.start();
     swarm.run(20 * SECOND);
-    assertThat(base.core().card(van.author())).as("remembered").isEqualTo(van.card);
-    assertThat(later.core().card(van.author())).as("kept by the medium").isEqualTo(van.card);
+    assertThat(base.core().profile(van.author())).as("remembered").isEqualTo(van.profile);
+    assertThat(later.core().profile(van.author())).as("kept by the medium").isEqualTo(van.profile);
   }
 
   @Test
@@ -69,16 +69,16 @@ class NodeProfileTest {
     swarm.startAll();
     swarm.run(MINUTE);
     van.crash();
-    van.card = card("moved");
+    van.profile = profile("moved");
     van.start();
     swarm.run(20 * SECOND);
-    assertThat(base.core().card(van.author())).isEqualTo(van.card);
+    assertThat(base.core().profile(van.author())).isEqualTo(van.profile);
     van.crash();
-    van.card = Optional.empty();
+    van.profile = Optional.empty();
     van.version = "0.1.0"; // one that knows no profiles
     van.start();
     swarm.run(20 * SECOND);
-    assertThat(base.core().card(van.author())).isEmpty();
+    assertThat(base.core().profile(van.author())).isEmpty();
   }
 
   @Test
@@ -102,9 +102,9 @@ class NodeProfileTest {
         });
     swarm.startAll();
     swarm.run(120 * MINUTE);
-    long with = byLan.stream().filter(beacon -> beacon.card().isPresent()).count();
+    long with = byLan.stream().filter(beacon -> beacon.profile().isPresent()).count();
     assertThat(with).isBetween(byLan.size() / 25L, byLan.size() / 10L);
-    assertThat(byRadio).isNotEmpty().allMatch(beacon -> beacon.card().isEmpty());
+    assertThat(byRadio).isNotEmpty().allMatch(beacon -> beacon.profile().isEmpty());
   }
 
   @Test
@@ -118,9 +118,9 @@ class NodeProfileTest {
     tell(base, van, 1_000, "forged", Optional.empty());
     tell(base, van, 1_001, "forged", Optional.of(forger));
     assertThat(base.core().board().peer(van.author()).map(Peer::counter)).contains(1_001L);
-    assertThat(base.core().card(van.author())).isEqualTo(van.card);
+    assertThat(base.core().profile(van.author())).isEqualTo(van.profile);
     tell(base, van, 1_002, "genuine", Optional.of(van.keys()));
-    assertThat(base.core().card(van.author())).isEqualTo(card("genuine"));
+    assertThat(base.core().profile(van.author())).isEqualTo(profile("genuine"));
   }
 
   private void tell(
@@ -139,7 +139,7 @@ class NodeProfileTest {
             false,
             "",
             List.of(),
-            card(site),
+            profile(site),
             Message.Beacon.Manner.NONE);
     Bytes frame = swarm.frames(by.author()).encode(beacon, signer);
     to.received(swarm.cell(0), Channel.BEACON, by.id(), false, frame);
@@ -147,11 +147,11 @@ class NodeProfileTest {
 
   private VirtualNode node(String name, VirtualCell... cells) {
     VirtualNode node = swarm.node(name, cells);
-    node.card = card(name);
+    node.profile = profile(name);
     return node;
   }
 
-  private static Optional<NodeProfile> card(String site) {
+  private static Optional<NodeProfile> profile(String site) {
     TreeMap<String, String> labels = new TreeMap<>();
     labels.put("site", site);
     return Optional.of(

@@ -50,6 +50,6 @@ final class OrdersOfOperators implements Tamper, ExecutionGate {
         parts.reader(),
         this,
         parts.random(),
-        parts.card());
+        parts.profile());
   }
 }

@@ -55,7 +55,7 @@ class ResumedActionTest {
                 sound.reader(),
                 new Gate(of, sound.gate()),
                 sound.random(),
-                sound.card());
+                sound.profile());
           }
         });
     swarm.startAll();

@@ -60,7 +60,7 @@ public final class DecodingBy implements FrameCodec {
             all.goodbye(),
             all.version(),
             List.of(),
-            all.card(),
+            all.profile(),
             all.manner());
     Frame frame = read.value();
     return new Decoded.Accepted<>(

@@ -97,7 +97,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   public String version = "";
 
   /** The rarely changing facts that it reports to peers; empty: none. */
-  public Optional<NodeProfile> card = Optional.empty();
+  public Optional<NodeProfile> profile = Optional.empty();
 
   public final SortedMap<String, String> labels = new TreeMap<>();
 

@@ -39,7 +39,7 @@ final class VirtualParts {
         NodeSettings.usualLeaseMillis(swarm.settings().beaconMillis()),
         node.version,
         node.healing,
-        node.card);
+        node.profile);
   }
 
   /** Seeds the core's random source from that of the swarm. */

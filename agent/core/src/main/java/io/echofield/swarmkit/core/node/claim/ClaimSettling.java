@@ -220,7 +220,7 @@ final class ClaimSettling {
     }
     boolean competes =
         new Labels(node.settings.labels()).lacking(task).isEmpty()
-            || node.settings.card().filter(card -> !card.partial()).isEmpty();
+            || node.settings.profile().filter(profile -> !profile.partial()).isEmpty();
     boolean awaited =
         candidates.outranks(task, claimer).test(node.self)
             || node.now.monoMillis()

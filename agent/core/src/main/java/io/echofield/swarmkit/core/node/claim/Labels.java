@@ -16,11 +16,11 @@ public final class Labels {
 
   /** Returns the labels of a peer; empty if its profile does not show them all. */
   public static Optional<Labels> of(Peer peer) {
-    return peer.card()
-        .filter(card -> !card.partial())
+    return peer.profile()
+        .filter(profile -> !profile.partial())
         .map(
-            card -> {
-              Labels labels = new Labels(card.labels());
+            profile -> {
+              Labels labels = new Labels(profile.labels());
               labels.own.putIfAbsent("node", peer.name());
               return labels;
             });

@@ -31,4 +31,4 @@ public record NodeParts(
     LedgerReader reader,
     ExecutionGate gate,
     RandomGenerator random,
-    Optional<Supplier<NodeProfile>> card) {}
+    Optional<Supplier<NodeProfile>> profile) {}

@@ -39,7 +39,7 @@ public record NodeSettings(
     long leaseMillis,
     String version,
     HealingSettings healing,
-    Optional<NodeProfile> card) {
+    Optional<NodeProfile> profile) {
   /** The label that contains each node's own name. */
   public static final String NODE_LABEL = "node";
 

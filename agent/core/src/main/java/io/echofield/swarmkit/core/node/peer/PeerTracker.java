@@ -98,7 +98,7 @@ public final class PeerTracker {
       Author sender,
       Message.Beacon beacon,
       boolean goodbye,
-      Optional<NodeProfile> card,
+      Optional<NodeProfile> profile,
       BooleanSupplier signed,
       Event.FrameReceived received) {
     boolean retained = received.retained();
@@ -116,7 +116,7 @@ public final class PeerTracker {
             heardWallMillis(beacon, retained),
             goodbye,
             beacon.version(),
-            card);
+            profile);
     Optional<Peer> before = node.board.peer(sender);
     Optional<Peer> after = node.board.offer(news);
     if (after.isEmpty() && !retained) {
@@ -148,8 +148,8 @@ public final class PeerTracker {
   }
 
   /** Whether a node sent this profile before. */
-  public boolean knows(Author author, NodeProfile card) {
-    return node.board.peer(author).flatMap(Peer::card).filter(card::equals).isPresent();
+  public boolean knows(Author author, NodeProfile profile) {
+    return node.board.peer(author).flatMap(Peer::profile).filter(profile::equals).isPresent();
   }
 
   /**
@@ -218,7 +218,7 @@ public final class PeerTracker {
         || !before.get().name().equals(after.name())
         || !before.get().publicKey().equals(after.publicKey())
         || !before.get().version().equals(after.version())
-        || !before.get().card().equals(after.card())
+        || !before.get().profile().equals(after.profile())
         || !before
             .get()
             .report()

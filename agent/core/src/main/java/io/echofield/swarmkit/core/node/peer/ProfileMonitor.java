@@ -15,26 +15,26 @@ public final class ProfileMonitor {
   private final Optional<Supplier<NodeProfile>> source;
   private final SyncEngine engine;
   // while the process runs
-  private Optional<NodeProfile> card;
+  private Optional<NodeProfile> profile;
   private long lookMono = Long.MIN_VALUE;
 
   public ProfileMonitor(
       Optional<NodeProfile> first, Optional<Supplier<NodeProfile>> source, SyncEngine engine) {
-    this.card = first;
+    this.profile = first;
     this.source = source;
     this.engine = engine;
   }
 
   public Optional<NodeProfile> get() {
-    return card;
+    return profile;
   }
 
   public void timePassed(Now now) {
     if (source.isPresent() && now.monoMillis() >= lookMono) {
       lookMono = now.monoMillis() + LOOK_MILLIS;
       Optional<NodeProfile> newer = source.map(Supplier::get);
-      if (!newer.equals(card)) {
-        card = newer;
+      if (!newer.equals(profile)) {
+        profile = newer;
         engine.announce().profileChanged(now.monoMillis());
       }
     }

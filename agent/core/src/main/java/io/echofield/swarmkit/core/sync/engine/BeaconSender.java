@@ -350,7 +350,7 @@ final class BeaconSender implements MessageSender {
     boolean needed =
         beacon.goodbye()
             || !beacon.leases().isEmpty()
-            || beacon.card().isPresent()
+            || beacon.profile().isPresent()
             || beacon.far().stream().anyMatch(Message.Beacon.Far::goodbye);
     return needed || (form != SyncHost.BeaconForm.DIGEST && !link.limits.metered());
   }
@@ -372,7 +372,7 @@ final class BeaconSender implements MessageSender {
     boolean earlier = link.peers.anyEarlier() || (link.limits.metered() && !link.isFeed());
     return Gist.of(last, earlier).equals(Gist.of(beacon, earlier))
         && (link.limits.metered() || runs(last).equals(runs(beacon)))
-        && (beacon.card().isEmpty() || beacon.card().equals(last.card()));
+        && (beacon.profile().isEmpty() || beacon.profile().equals(last.profile()));
   }
 
   private static List<Reading> runs(Message.Beacon beacon) {

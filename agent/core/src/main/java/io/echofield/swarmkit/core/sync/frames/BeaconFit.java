@@ -40,7 +40,7 @@ public final class BeaconFit {
       Message.Beacon beacon, boolean signed, FrameCodec codec, int frameBytesMax) {
     int room = frameBytesMax - (signed ? SIGNATURE_BYTES : 0);
     Message.Beacon fitting = beacon;
-    while ((fitting.card().isPresent()
+    while ((fitting.profile().isPresent()
             || fitting.health().isPresent()
             || !fitting.name().isEmpty()
             || !fitting.version().isEmpty())
@@ -54,7 +54,7 @@ public final class BeaconFit {
     Optional<HealthReport> health = beacon.health();
     String name = beacon.name();
     String version = beacon.version();
-    if (beacon.card().isPresent()) {
+    if (beacon.profile().isPresent()) {
       return beacon.withoutProfile();
     } else if (!version.isEmpty()) {
       version = "";

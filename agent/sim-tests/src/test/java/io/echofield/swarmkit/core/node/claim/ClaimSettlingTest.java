@@ -226,7 +226,7 @@ class ClaimSettlingTest {
     VirtualNode able = swarm.node(lan);
     able.labels.put("site", "north");
     for (int i = 0; i < 5; i++) {
-      swarm.node(lan).card =
+      swarm.node(lan).profile =
           Optional.of(new NodeProfile(new TreeMap<>(), "", "", List.of(), false));
     }
     start();

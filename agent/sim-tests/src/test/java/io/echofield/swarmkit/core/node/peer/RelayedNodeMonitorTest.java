@@ -209,7 +209,7 @@ class RelayedNodeMonitorTest {
         swarm.cell("drop", new LinkLimits(49_152, true, 262_144, LinkLimits.Medium.FOLDER, 0));
     VirtualNode gate = swarm.node("gate", folder, farm);
     VirtualNode desk = swarm.node("desk", folder);
-    gate.card = Optional.of(NodeProfile.BLANK);
+    gate.profile = Optional.of(NodeProfile.BLANK);
     List<Bytes> files = new ArrayList<>();
     swarm.watch(
         new SwarmWatcher() {
@@ -233,7 +233,7 @@ class RelayedNodeMonitorTest {
       swarm.run(SECOND);
       assertThat(view(desk, barn).peer().flatMap(Peer::report).map(HealthReport::state))
           .contains(state);
-      assertThat(view(desk, gate).peer().flatMap(Peer::card)).isPresent();
+      assertThat(view(desk, gate).peer().flatMap(Peer::profile)).isPresent();
     }
   }
 

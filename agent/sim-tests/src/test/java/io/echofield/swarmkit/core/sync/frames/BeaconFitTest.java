@@ -29,7 +29,7 @@ class BeaconFitTest {
   void theProfileIsRemovedFirstAndCompletely() {
     NodeProfile.Action action =
         new NodeProfile.Action(new ActionName("a"), "x".repeat(100), List.of(), false, false);
-    NodeProfile card = new NodeProfile(new TreeMap<>(), "auto", "", List.of(action), false);
+    NodeProfile profile = new NodeProfile(new TreeMap<>(), "auto", "", List.of(action), false);
     Message.Beacon beacon =
         new Message.Beacon(
             new Message.Stamp(1, 1),
@@ -44,7 +44,7 @@ class BeaconFitTest {
             false,
             "1.0",
             List.of(),
-            Optional.of(card),
+            Optional.of(profile),
             Message.Beacon.Manner.NONE);
     int whole = codec.encode(beacon, Optional.empty()).size();
     assertThat(BeaconFit.fit(beacon, false, codec, whole)).isEqualTo(beacon);

@@ -102,7 +102,7 @@ public final class RetentionSchedule implements Tamper {
         parts.reader(),
         parts.gate(),
         parts.random(),
-        parts.card());
+        parts.profile());
   }
 
   private ScenarioCampaign.Result run() {

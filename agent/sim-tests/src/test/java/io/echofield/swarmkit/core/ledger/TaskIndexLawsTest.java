@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Cached task states give the same lists and hash as computing all tasks again. */
-class FoldedTasksLawsTest {
+class TaskIndexLawsTest {
   private static final int SEEDS = 40;
   private static final int TASKS = 12;
   private static final int ENTRIES = 80;
