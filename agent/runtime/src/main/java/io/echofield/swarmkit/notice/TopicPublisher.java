@@ -8,7 +8,7 @@ public interface TopicPublisher {
    * all of them have answered, or at the deadline. Any thread.
    *
    * @param deadlineNanos the {@link System#nanoTime} by which the method must return
-   * @throws DeliveryException if no broker accepted the notice
+   * @throws DeliveryException if no broker accepted the alert
    */
   void publish(String topic, String json, long deadlineNanos) throws DeliveryException;
 }

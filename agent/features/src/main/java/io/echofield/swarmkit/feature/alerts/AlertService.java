@@ -84,7 +84,7 @@ public final class AlertService implements AutoCloseable {
   private volatile long workedNanos = System.nanoTime();
 
   /** A message, its alerts, and whether a destination accepted it. */
-  private record Sending(List<DueAlert> alerts, Alert notice, Future<Boolean> accepted) {}
+  private record Sending(List<DueAlert> alerts, Alert outgoing, Future<Boolean> accepted) {}
 
   private AlertService(FeatureContext context, AlertOptions options, AlertDispatcher dispatcher) {
     this.waitsForBroker = options.waitsForBroker();
@@ -194,11 +194,11 @@ public final class AlertService implements AutoCloseable {
             .filter(each -> each.stage() == DueAlert.Stage.BEGUN)
             .anyMatch(each -> Instant.ofEpochMilli(each.sinceMillis()).isBefore(now.minus(LONG)));
     if (alerts.size() > SINGLY_MAX || (old && alerts.size() > 1)) {
-      tell(alerts, notice(alerts, texts.summary(alerts, now), now));
+      tell(alerts, outgoing(alerts, texts.summary(alerts, now), now));
       return;
     }
     for (DueAlert each : alerts) {
-      if (!tell(List.of(each), notice(List.of(each), texts.of(each, now), now))) {
+      if (!tell(List.of(each), outgoing(List.of(each), texts.of(each, now), now))) {
         return;
       }
     }
@@ -206,9 +206,9 @@ public final class AlertService implements AutoCloseable {
 
   /** Sends a message; returns whether a destination has accepted it by now. */
   @CanIgnoreReturnValue
-  private boolean tell(List<DueAlert> alerts, Alert notice)
+  private boolean tell(List<DueAlert> alerts, Alert outgoing)
       throws InterruptedException, ExecutionException, TimeoutException {
-    sending = Optional.of(new Sending(alerts, notice, dispatcher.tell(notice)));
+    sending = Optional.of(new Sending(alerts, outgoing, dispatcher.tell(outgoing)));
     return settle();
   }
 
@@ -228,13 +228,13 @@ public final class AlertService implements AutoCloseable {
     sending = Optional.empty();
     if (accepted) {
       for (DueAlert each : message.alerts()) {
-        told(each, message.notice());
+        told(each, message.outgoing());
       }
     }
     return accepted;
   }
 
-  private Alert notice(List<DueAlert> alerts, String text, Instant now) {
+  private Alert outgoing(List<DueAlert> alerts, String text, Instant now) {
     DueAlert alert = alerts.get(0);
     List<String> machines =
         alerts.stream()
@@ -255,17 +255,17 @@ public final class AlertService implements AutoCloseable {
         DashboardAddress.link(context, machines));
   }
 
-  private void told(DueAlert alert, Alert notice)
+  private void told(DueAlert alert, Alert outgoing)
       throws InterruptedException, ExecutionException, TimeoutException {
-    LOG.warn("alarm incident={} text=\"{}\"", alert.number(), notice.text());
-    Command record = watch.sent(alert, notice.text());
+    LOG.warn("alarm incident={} text=\"{}\"", alert.number(), outgoing.text());
+    Command record = watch.sent(alert, outgoing.text());
     file.write(watch.waiting());
     if (timed.write(record)) {
       watch.recorded(alert.key());
     }
   }
 
-  /** Whether the problem for which a rule's action wrote a notice is resolved. */
+  /** Whether the problem for which a rule's action wrote an alert is resolved. */
   private boolean isOver(String action) {
     try {
       return timed.ask(swarmNode -> isOver(swarmNode, action));
