@@ -105,7 +105,7 @@ public final class Ledger implements Trust {
         new TaskIndex(
             new TaskIndex.Source(
                 reader, this::view, fold, revoked::revoked, this::arrivals, this::taskSum));
-    RosterEntries.after(0, reader::history).forEach(this::addToRoster);
+    RosterEntries.after(0, reader).forEach(this::addToRoster);
     roster.update();
   }
 
@@ -289,7 +289,7 @@ public final class Ledger implements Trust {
     decide(key, before, after);
     if (isRoster) {
       // Only a member that writes items in its own name gets here.
-      rosterEntries = RosterEntries.of(reader::history);
+      rosterEntries = RosterEntries.of(reader);
       return rosterEntries.liveList();
     }
     index.foldNow(key);

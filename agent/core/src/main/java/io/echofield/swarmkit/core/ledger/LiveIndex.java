@@ -86,7 +86,7 @@ public final class LiveIndex {
     }
     if (!rosterRead) {
       rosterRead = true;
-      RosterEntries.after(0, reader::history).forEach(stored -> tree.add(record(stored.entry())));
+      RosterEntries.after(0, reader).forEach(stored -> tree.add(record(stored.entry())));
     }
     List<TaskKey> page = reader.tasks(readTo, STEP_TASKS);
     for (TaskKey key : page) {

@@ -333,7 +333,7 @@ public final class RosterState implements Roster {
       return List.of();
     }
     int toVersion = last;
-    return RosterEntries.after(firstArrival - 1, reader::history)
+    return RosterEntries.after(firstArrival - 1, reader)
         .filter(this::isAuthoritative)
         .map(StoredEntry::entry)
         .filter(entry -> versionOf(entry) >= fromVersion && versionOf(entry) <= toVersion)

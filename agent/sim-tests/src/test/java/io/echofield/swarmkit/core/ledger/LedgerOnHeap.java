@@ -93,7 +93,7 @@ final class LedgerOnHeap {
   /** Returns the live entries of a task or of the roster, in the order of IDs. */
   List<StoredEntry> live(TaskKey key) {
     return key.equals(TaskKey.ROSTER)
-        ? RosterEntries.after(0, ledger.reader()::history)
+        ? RosterEntries.after(0, ledger.reader())
             .sorted(Comparator.comparing(stored -> stored.entry().id()))
             .toList()
         : ledger.reader().live(key);

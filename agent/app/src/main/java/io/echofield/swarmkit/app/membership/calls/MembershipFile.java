@@ -103,7 +103,7 @@ public final class MembershipFile {
             node.driver()
                 .query(
                     n ->
-                        RosterEntries.after(after, n.ledger().reader()::history)
+                        RosterEntries.after(after, n.ledger().reader())
                             .filter(n.roster()::isAuthoritative)
                             .limit(PAGE_ENTRIES)
                             .toList()));
