@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
@@ -100,7 +101,14 @@ final class GoldenLedger {
     Optional<Bytes> authority = Optional.of(GoldenVectors.AUTHORITY.publicKey());
     roster = new RosterState(GoldenVectors.HASH, verifier, authority, GoldenVectors.ROVER);
     ledger =
-        new Ledger(GoldenVectors.HASH, roster, new EmptyStore(), List.of(), LiveDigest.EMPTY, 0);
+        new Ledger(
+            GoldenVectors.HASH,
+            roster,
+            new EmptyStore(),
+            List.of(),
+            LiveDigest.EMPTY,
+            0,
+            Floor.NONE);
     held().values().forEach(ledger::merge);
     Proofs proofs = new Proofs(GoldenVectors.HASH, ledger, roster, verifier, GoldenVectors.ROVER);
     for (HeadSig signature : signatures()) {

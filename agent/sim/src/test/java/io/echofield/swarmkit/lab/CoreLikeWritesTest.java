@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.RosterState;
@@ -28,7 +29,7 @@ class CoreLikeWritesTest {
     RosterState nobody =
         new RosterState(hash, ToyKeys.VERIFIER, Optional.empty(), ToyKeys.of("self"));
     ListLedger written = new ListLedger();
-    Ledger ledger = new Ledger(hash, nobody, written, List.of(), LiveDigest.EMPTY, 0);
+    Ledger ledger = new Ledger(hash, nobody, written, List.of(), LiveDigest.EMPTY, 0, Floor.NONE);
     CoreLikeWrites source = new CoreLikeWrites(7, codec);
     for (int i = 0; i < ENTRIES; i++) {
       CoreLikeWrites.Turn turn = source.next();

@@ -79,16 +79,6 @@ public final class Ledger implements Trust {
       LedgerReader base,
       List<LogState> logs,
       LiveDigest live,
-      long arrivals) {
-    this(hash, roster, base, logs, live, arrivals, Floor.NONE);
-  }
-
-  public Ledger(
-      SwarmHash hash,
-      RosterState roster,
-      LedgerReader base,
-      List<LogState> logs,
-      LiveDigest live,
       long arrivals,
       Floor floor) {
     this.roster = roster;
@@ -421,15 +411,9 @@ public final class Ledger implements Trust {
    * entries up to there stay accepted. The {@value #HEADS_MAX} logs written last, the newest first.
    */
   public List<Body.RosterItem.Head> headsOf(Author author) {
-    List<HeadSig> proofs = new ArrayList<>();
-    for (LogState log : logs.tailMap(new LogId(author, 0)).values()) {
-      if (!log.log().author().equals(author)) {
-        break;
-      }
-      log.proof().ifPresent(proofs::add);
-    }
-    proofs.sort(Comparator.comparing(this::written).reversed());
-    return proofs.stream()
+    return LogState.of(author, logs).stream()
+        .flatMap(log -> log.proof().stream())
+        .sorted(Comparator.comparing(this::written).reversed())
         .limit(HEADS_MAX)
         .map(proof -> new Body.RosterItem.Head(proof.log().epoch(), proof.seq(), proof.chain()))
         .toList();

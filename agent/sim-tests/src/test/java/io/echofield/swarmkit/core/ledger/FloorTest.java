@@ -86,14 +86,26 @@ final class FloorTest {
     List<FloorNotes.Note> notes = FloorNotes.write(floor, swarm.hash(), swarm.authority());
     Ledger ledger =
         new Ledger(
-            swarm.hash(), swarm.roster(author), new ListLedger(), List.of(), LiveDigest.EMPTY, 0);
+            swarm.hash(),
+            swarm.roster(author),
+            new ListLedger(),
+            List.of(),
+            LiveDigest.EMPTY,
+            0,
+            Floor.NONE);
     FloorNotes.write(floor, swarm.hash(), author).forEach(note -> merge(ledger, note, 8));
     assertThat(ledger.floors().sum()).isEqualTo(Floor.NONE);
     assertThat(ledger.floors().mayCover(entries.get(0))).isFalse();
 
     Ledger other =
         new Ledger(
-            swarm.hash(), swarm.roster(author), new ListLedger(), List.of(), LiveDigest.EMPTY, 0);
+            swarm.hash(),
+            swarm.roster(author),
+            new ListLedger(),
+            List.of(),
+            LiveDigest.EMPTY,
+            0,
+            Floor.NONE);
     merge(other, new FloorNotes.Note(notes.get(0).key(), notes.get(1).text()), 9);
     notes.subList(1, notes.size()).forEach(note -> merge(other, note, 9));
     assertThat(other.floors().sum()).isEqualTo(Floor.NONE);

@@ -40,7 +40,8 @@ final class LedgerOnHeap {
             store.reader(),
             restored.logs(),
             restored.live(),
-            restored.arrivals());
+            restored.arrivals(),
+            Floor.NONE);
   }
 
   void merge(List<Entry> entries) {

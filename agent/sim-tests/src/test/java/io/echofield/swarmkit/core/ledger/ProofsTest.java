@@ -20,7 +20,14 @@ class ProofsTest {
   private final LogId log = new LogId(peer.author(), 3);
   private final RosterState roster = swarm.roster(self);
   private final Ledger ledger =
-      new Ledger(swarm.hash(), roster, new MemoryStore().reader(), List.of(), LiveDigest.EMPTY, 0);
+      new Ledger(
+          swarm.hash(),
+          roster,
+          new MemoryStore().reader(),
+          List.of(),
+          LiveDigest.EMPTY,
+          0,
+          Floor.NONE);
   private final Proofs proofs = new Proofs(swarm.hash(), ledger, roster, ToyKeys.VERIFIER, self);
 
   ProofsTest() {

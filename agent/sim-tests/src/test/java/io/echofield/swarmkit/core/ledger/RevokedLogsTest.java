@@ -28,7 +28,14 @@ class RevokedLogsTest {
   private final LogId log = new LogId(gone.author(), 3);
   private final RosterState roster = swarm.roster(self);
   private final Ledger ledger =
-      new Ledger(swarm.hash(), roster, new MemoryStore().reader(), List.of(), LiveDigest.EMPTY, 0);
+      new Ledger(
+          swarm.hash(),
+          roster,
+          new MemoryStore().reader(),
+          List.of(),
+          LiveDigest.EMPTY,
+          0,
+          Floor.NONE);
   private final Proofs proofs = new Proofs(swarm.hash(), ledger, roster, ToyKeys.VERIFIER, self);
   private final List<TaskId> tasks = new ArrayList<>();
   private final List<Entry> done = new ArrayList<>();

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Draft;
+import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.RosterState;
@@ -34,7 +35,8 @@ class LedgerNumbersTest {
           new MemoryStore().reader(),
           List.of(),
           LiveDigest.EMPTY,
-          0);
+          0,
+          Floor.NONE);
   private final LedgerNumbers numbers = new LedgerNumbers(ledger);
   private int made;
 

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
+import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.RosterState;
@@ -53,7 +54,7 @@ final class MergeRun {
     this.codec = codec;
     RosterState roster = new RosterState(hash, verifier, Optional.empty(), members.get(0));
     members.forEach(member -> roster.learn(member.publicKey()));
-    this.ledger = new Ledger(hash, roster, store, List.of(), LiveDigest.EMPTY, 0);
+    this.ledger = new Ledger(hash, roster, store, List.of(), LiveDigest.EMPTY, 0, Floor.NONE);
   }
 
   /** Parses, hashes and merges an entry; returns false if it was known. */

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.sync.engine;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.RosterState;
@@ -60,7 +61,8 @@ public final class LinkSessions {
             new MemoryStore().reader(),
             List.of(),
             LiveDigest.EMPTY,
-            arrivals);
+            arrivals,
+            Floor.NONE);
     FrameCodec frames =
         new FrameWire(parts.hash(), Bytes.copyOf(new byte[32]), self.author(), parts.codec());
     SyncContext context =

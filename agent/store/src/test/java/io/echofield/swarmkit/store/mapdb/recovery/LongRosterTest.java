@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LedgerReader;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
@@ -140,6 +141,12 @@ final class LongRosterTest {
                   return method.invoke(store.reader(), arguments);
                 });
     return new Ledger(
-        swarm.hash(), roster, counted, restored.logs(), restored.live(), restored.arrivals());
+        swarm.hash(),
+        roster,
+        counted,
+        restored.logs(),
+        restored.live(),
+        restored.arrivals(),
+        Floor.NONE);
   }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.sim.check;
 
+import io.echofield.swarmkit.core.ledger.Floor;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LiveDigest;
 import io.echofield.swarmkit.core.ledger.RosterState;
@@ -35,7 +36,13 @@ final class MergeOrderDoesNotMatter extends Checker {
     RosterState roster = parts.roster(node.keys());
     Ledger anew =
         new Ledger(
-            parts.hash(), roster, new MemoryStore().reader(), List.of(), LiveDigest.EMPTY, 0);
+            parts.hash(),
+            roster,
+            new MemoryStore().reader(),
+            List.of(),
+            LiveDigest.EMPTY,
+            0,
+            Floor.NONE);
     List<StoredEntry> entries =
         new ArrayList<>(node.store().reader().arrivals(0, Integer.MAX_VALUE));
     SplittableRandom random = new SplittableRandom(simulation().swarm().settings().seed());
