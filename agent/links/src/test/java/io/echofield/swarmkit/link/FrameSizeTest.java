@@ -11,7 +11,6 @@ import io.echofield.swarmkit.link.mqtt.MqttLink;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
 import io.echofield.swarmkit.testing.Shows;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +25,7 @@ class FrameSizeTest {
   @Test
   void framesForABrokerOrFolderFitInAPacketOf65536Bytes() {
     MqttLinkSettings broker = MqttLinkSettings.of(new LinkName("mast"), "127.0.0.1", 1883, "swarm");
-    Link mqtt = new MqttLink(broker, payload -> Optional.empty(), new Random(7));
+    Link mqtt = new MqttLink(broker, new Random(7));
     assertThat(mqtt.limits().frameBytesMax()).isEqualTo(FRAME_BYTES_MAX);
     assertThat(drop.limits().frameBytesMax()).isEqualTo(FRAME_BYTES_MAX);
   }

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.driver;
 
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.event.RelayedNode;
 import java.util.Optional;
 
@@ -15,16 +14,4 @@ public interface HealthText {
   default Bytes renderFar(RelayedNode far) {
     return Bytes.EMPTY;
   }
-
-  /** Reads a gateway's document; empty for any other text. Never throws. */
-  default Optional<Shown> readFar(Bytes json) {
-    return Optional.empty();
-  }
-
-  /**
-   * A gateway's document.
-   *
-   * @param wallMillis of the newest report that the gateway knows of
-   */
-  record Shown(NodeId node, NodeId via, long wallMillis, boolean offline) {}
 }

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.wire.EnrolWire;
 import io.echofield.swarmkit.wire.FrameCipher;
+import io.echofield.swarmkit.wire.HealthJson;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
@@ -26,7 +27,6 @@ final class LinkEventAdapter implements LinkEvents {
   /** The links that are up; the node's thread only. */
   private final SortedMap<LinkName, LinkLimits> up;
 
-  private final HealthText healthText;
   private final FrameInterceptor interceptor;
 
   LinkEventAdapter(
@@ -34,13 +34,12 @@ final class LinkEventAdapter implements LinkEvents {
       Inbox inbox,
       Enrolment enrolment,
       SortedMap<LinkName, LinkLimits> up,
-      HealthText healthText,
       FrameInterceptor interceptor) {
     this.link = link;
     this.inbox = inbox;
     this.enrolment = enrolment;
     this.up = up;
-    this.healthText = healthText;
+
     this.interceptor = interceptor;
   }
 
@@ -109,10 +108,9 @@ final class LinkEventAdapter implements LinkEvents {
 
   @Override
   public void published(NodeId node, boolean retained, Bytes health) {
-    Optional<HealthText.Shown> shown =
-        healthText.readFar(health).filter(far -> far.node().equals(node));
+    Optional<HealthJson.Via> shown = HealthJson.via(health).filter(far -> far.node().equals(node));
     if (shown.isPresent()) {
-      HealthText.Shown far = shown.get();
+      HealthJson.Via far = shown.get();
       boolean unused =
           offer(
               now ->

@@ -77,7 +77,7 @@ final class NodeLinks {
           sweep.received(frame);
           interceptor.coming(name, frame);
         };
-    link.start(hello, new LinkEventAdapter(link, inbox, enrolment, up, healthText, both));
+    link.start(hello, new LinkEventAdapter(link, inbox, enrolment, up, both));
   }
 
   /** Takes a link out of the list, still running; empty if there is none of this name. */

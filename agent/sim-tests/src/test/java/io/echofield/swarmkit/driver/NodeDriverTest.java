@@ -513,7 +513,6 @@ class NodeDriverTest {
             inbox,
             (link, m) -> taken.add(m),
             new TreeMap<>(),
-            (session, report) -> Bytes.EMPTY,
             (link, frame) -> {});
     assertThat(inlet.received(new Incoming(Channel.SYNC, Optional.empty(), true, message)))
         .isTrue();

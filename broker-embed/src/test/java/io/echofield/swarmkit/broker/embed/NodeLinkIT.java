@@ -152,7 +152,7 @@ class NodeLinkIT {
   }
 
   private MqttLink start(String node, MqttLinkSettings settings, Recorder recorder) {
-    MqttLink link = new MqttLink(settings, payload -> Optional.empty(), new Random(3));
+    MqttLink link = new MqttLink(settings, new Random(3));
     links.add(link);
     link.start(new LinkHello(new NodeId(node), 1, Bytes.ofHex("7b7d")), recorder);
     return link;

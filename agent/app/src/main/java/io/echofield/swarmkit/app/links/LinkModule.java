@@ -38,7 +38,6 @@ import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Address;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Broker;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Naming;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Radio;
-import io.echofield.swarmkit.link.mqtt.OfflineHint;
 import io.echofield.swarmkit.link.proxy.DirectHosts;
 import io.echofield.swarmkit.link.proxy.Proxies;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
@@ -46,7 +45,6 @@ import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.MemberPassword;
 import io.echofield.swarmkit.wire.FrameWire;
-import io.echofield.swarmkit.wire.HealthJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -211,7 +209,7 @@ public final class LinkModule extends AbstractModule {
   }
 
   private static MqttLink link(MqttLinkSettings mqtt) {
-    return new MqttLink(mqtt, LinkModule::hint, new SecureRandom());
+    return new MqttLink(mqtt, new SecureRandom());
   }
 
   private MqttLinkSettings base(LinkName name, String host, int port) {
@@ -364,9 +362,5 @@ public final class LinkModule extends AbstractModule {
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
     }
-  }
-
-  private static Optional<OfflineHint> hint(Bytes json) {
-    return HealthJson.offlineHint(json).map(hint -> new OfflineHint(hint.node(), hint.session()));
   }
 }

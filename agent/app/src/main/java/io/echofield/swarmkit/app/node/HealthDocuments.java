@@ -33,10 +33,4 @@ final class HealthDocuments implements HealthText {
         .map(told -> HealthJson.reportVia(self, far.node(), told, far.session(), far.version()))
         .orElseGet(() -> HealthJson.offlineVia(self, far.node(), far.wallMillis()));
   }
-
-  @Override
-  public Optional<Shown> readFar(Bytes json) {
-    return HealthJson.via(json)
-        .map(told -> new Shown(told.node(), told.via(), told.wallMillis(), told.offline()));
-  }
 }

@@ -283,7 +283,7 @@ class OutgoingProxyIT {
   private MqttLink start(Broker broker) {
     MqttLinkSettings settings =
         MqttLinkSettings.of(new LinkName("mast"), "127.0.0.1", 1, "swarm").with(broker);
-    MqttLink link = new MqttLink(settings, payload -> Optional.empty(), new Random(7));
+    MqttLink link = new MqttLink(settings, new Random(7));
     links.add(link);
     link.start(new LinkHello(new NodeId("node-a"), 17, Bytes.ofHex("7b7d")), new LinkRecorder());
     assertThat(link.offer(new Outgoing(Channel.BEACON, 0, Bytes.ofHex("00")))).isTrue();

@@ -25,7 +25,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -82,7 +81,6 @@ public final class MqttLink extends RecordingLink {
 
   // fixed, and shared with the sessions
   final Topics topics;
-  final Function<Bytes, Optional<OfflineHint>> healthReader;
   final SendQueue queue = new SendQueue();
   final DeniedTopics denials = new DeniedTopics();
   final PeerHealthPermission peerHealth = new PeerHealthPermission();
@@ -105,27 +103,20 @@ public final class MqttLink extends RecordingLink {
   private volatile boolean packetsExpected;
 
   /**
-   * @param healthReader returns a hint if a peer's health payload reports that the peer is gone.
-   *     Accepts any bytes; any thread
    * @param random for the jitter between attempts; used by the link's thread only
    */
-  public MqttLink(
-      MqttLinkSettings settings,
-      Function<Bytes, Optional<OfflineHint>> healthReader,
-      RandomGenerator random) {
-    this(settings, healthReader, random, IdleLimit.defaults());
+  public MqttLink(MqttLinkSettings settings, RandomGenerator random) {
+
+    this(settings, random, IdleLimit.defaults());
   }
 
   /** {@code idleLimit}: what a metered link knows about its line. */
-  MqttLink(
-      MqttLinkSettings settings,
-      Function<Bytes, Optional<OfflineHint>> healthReader,
-      RandomGenerator random,
-      IdleLimit idleLimit) {
+  MqttLink(MqttLinkSettings settings, RandomGenerator random, IdleLimit idleLimit) {
+
     super(new LinkStatusRecorder(settings.name(), "mqtt", address(settings.broker())));
     this.settings = settings;
     this.idleLimit = idleLimit;
-    this.healthReader = healthReader;
+
     this.random = random;
     this.topics = settings.naming().topics();
     this.peerBeacons = new PeerBeacons(topics);

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.wire.EnrolWire;
+import io.echofield.swarmkit.wire.HealthJson;
 import java.util.Optional;
 
 /**
@@ -87,8 +88,7 @@ final class Receiver {
    * node.
    */
   private void hint(Topics.Place place, Bytes payload) {
-    link.healthReader
-        .apply(payload)
+    HealthJson.offlineHint(payload)
         .filter(hint -> place.writer().filter(hint.node()::equals).isPresent())
         .filter(hint -> !hint.node().equals(self) || hint.session() != link.node().session())
         .ifPresent(hint -> link.events().vanished(hint.node(), hint.session()));

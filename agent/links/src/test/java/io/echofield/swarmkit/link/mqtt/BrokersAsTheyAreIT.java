@@ -55,7 +55,7 @@ class BrokersAsTheyAreIT {
     final MqttLink link;
 
     End(String node, MqttLinkSettings settings) {
-      link = new MqttLink(settings, payload -> Optional.empty(), new Random(7));
+      link = new MqttLink(settings, new Random(7));
       links.add(link);
       link.start(new LinkHello(new NodeId(node), 17, utf8("{}")), events);
     }

@@ -286,7 +286,7 @@ class ClientCertificateIT {
                 50,
                 100)
             .with(new Broker(addresses, Optional.empty(), Optional.of(tls), proxies));
-    MqttLink link = new MqttLink(settings, payload -> Optional.empty(), new Random(7));
+    MqttLink link = new MqttLink(settings, new Random(7));
     links.add(link);
     link.start(new LinkHello(new NodeId("node-a"), 17, Bytes.ofHex("7b7d")), new LinkRecorder());
     assertThat(link.offer(new Outgoing(Channel.BEACON, 0, Bytes.ofHex("00")))).isTrue();

@@ -55,8 +55,7 @@ class HostedBrokerIT {
 
     End(String node, int port) {
       MqttLinkSettings plain = MqttLinkSettings.of(new LinkName("hub"), "127.0.0.1", port, "swarm");
-      link =
-          new MqttLink(withTimes(plain, 60_000, 50, 400), any -> Optional.empty(), new Random(7));
+      link = new MqttLink(withTimes(plain, 60_000, 50, 400), new Random(7));
       links.add(link);
       link.expectPackets(node.equals("b"));
       link.start(new LinkHello(new NodeId(node), 17, Bytes.copyOf(new byte[] {'{', '}'})), events);

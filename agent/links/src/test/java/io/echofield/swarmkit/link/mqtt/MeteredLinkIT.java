@@ -28,7 +28,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -71,7 +70,7 @@ class MeteredLinkIT {
     final MqttLink link;
 
     End(String node, MqttLinkSettings settings, IdleLimit idleLimit) {
-      link = new MqttLink(settings, payload -> Optional.empty(), new Random(7), idleLimit);
+      link = new MqttLink(settings, new Random(7), idleLimit);
       links.add(link);
       link.start(new LinkHello(new NodeId(node), 17, utf8("{}")), events);
       await(SOON).until(() -> events.ups() > 0);
@@ -96,7 +95,7 @@ class MeteredLinkIT {
   @BeforeAll
   static void startEarly(@TempDir Path shared) {
     impatient = Mosquitto.start(shared, OPEN, "max_keepalive 10");
-    early = new MqttLink(metered(impatient.port()), payload -> Optional.empty(), new Random(7));
+    early = new MqttLink(metered(impatient.port()), new Random(7));
     early.start(new LinkHello(new NodeId("early"), 17, utf8("{}")), new LinkRecorder());
   }
 

@@ -69,7 +69,6 @@ class MosquittoContainerIT {
     return new MqttLink(
         MqttLinkSettings.of(
             new LinkName("container"), broker.getHost(), broker.getMappedPort(MQTT_PORT), "swarm"),
-        payload -> Optional.empty(),
         new Random(11));
   }
 

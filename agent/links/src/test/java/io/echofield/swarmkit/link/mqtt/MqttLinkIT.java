@@ -22,6 +22,7 @@ import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Waits;
+import io.echofield.swarmkit.wire.HealthJson;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -67,7 +68,7 @@ class MqttLinkIT {
     }
 
     End(NodeId node, MqttLinkSettings settings, List<TailFilter> tails) {
-      link = new MqttLink(settings, MqttLinkIT::readHealth, new Random(7));
+      link = new MqttLink(settings, new Random(7));
       links.add(link);
       link.readTails(tails);
       link.start(new LinkHello(node, 17, will(node, 17)), events);
@@ -301,7 +302,7 @@ class MqttLinkIT {
 
       await(SOON).until(() -> !b.events.vanished().isEmpty());
       assertThat(b.events.vanished().get(0)).isEqualTo(new LinkRecorder.Vanished(NODE_A, 17));
-      assertThat(output(watcher)).isEqualTo("offline node-a 17\n");
+      assertThat(output(watcher)).isEqualTo(text(will(NODE_A, 17)) + "\n");
       assertThat(b.events.received()).isEmpty();
     }
   }
@@ -610,14 +611,7 @@ class MqttLinkIT {
   }
 
   private static Bytes will(NodeId node, long session) {
-    return bytes("offline " + node + " " + session);
-  }
-
-  private static Optional<OfflineHint> readHealth(Bytes payload) {
-    String[] words = text(payload).split(" ", -1);
-    return words[0].equals("offline") && words.length == 3
-        ? Optional.of(new OfflineHint(new NodeId(words[1]), Long.parseLong(words[2])))
-        : Optional.empty();
+    return HealthJson.offline(node, session, 0);
   }
 
   private static Bytes bytes(String text) {

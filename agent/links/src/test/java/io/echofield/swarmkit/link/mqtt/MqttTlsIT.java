@@ -23,7 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -132,7 +131,7 @@ class MqttTlsIT {
   }
 
   private MqttLink start(MqttLinkSettings settings) {
-    MqttLink link = new MqttLink(settings, payload -> Optional.empty(), new Random(7));
+    MqttLink link = new MqttLink(settings, new Random(7));
     links.add(link);
     link.start(new LinkHello(NODE, 17, Bytes.ofHex("7b7d")), new LinkRecorder());
     assertThat(link.offer(new Outgoing(Channel.BEACON, 0, Bytes.ofHex("00")))).isTrue();

@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -90,7 +89,7 @@ class RabbitMqIT {
   }
 
   private static MqttLink start(String node, MqttLinkSettings settings, LinkRecorder events) {
-    MqttLink link = new MqttLink(settings, payload -> Optional.empty(), new Random(7));
+    MqttLink link = new MqttLink(settings, new Random(7));
     link.start(new LinkHello(new NodeId(node), 17, Bytes.ofHex("7b7d")), events);
     return link;
   }
