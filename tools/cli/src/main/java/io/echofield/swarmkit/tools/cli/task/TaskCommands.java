@@ -152,7 +152,7 @@ public final class TaskCommands {
           task.status().equals(TaskStatus.DONE.word())
               || task.status().equals(TaskStatus.CANCELLED.word());
       // The tasks of a group may be on several pages.
-      return over && !task.isGroup() ? !unsettled.contains(task.id()) : unsettled.add(task.id());
+      return (over && !task.isGroup()) ? !unsettled.contains(task.id()) : unsettled.add(task.id());
     }
 
     private List<String> lines(AnswerFields answer, Colours colours, Instant now) {
