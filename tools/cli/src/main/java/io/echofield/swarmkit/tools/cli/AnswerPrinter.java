@@ -2,7 +2,6 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.JsonText;
 import io.echofield.swarmkit.tools.show.Table;
@@ -16,11 +15,6 @@ import java.util.Optional;
 public final class AnswerPrinter {
 
   private AnswerPrinter() {}
-
-  /** Returns a new document with its schema. {@code name}: {@code sync.export}. */
-  public static Row document(String name) {
-    return new Row().with("schema", "echofield." + name + "/1");
-  }
 
   /**
    * Prints an answer.

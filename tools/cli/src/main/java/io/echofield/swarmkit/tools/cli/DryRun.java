@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.show.JsonText;
 import io.echofield.swarmkit.tools.show.Table;
@@ -29,7 +30,7 @@ public final class DryRun {
     } else {
       out.println(
           JsonText.of(
-              AnswerPrinter.document("dry-run")
+              Documents.of("dry-run")
                   .with("would", change)
                   .with("nodes", Optional.of(machines).filter(any -> !any.isEmpty()))));
     }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli;
 
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.folder.ProgramVersion;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class VersionCommand extends Subcommand {
     String java = System.getProperty("java.version");
     String platform = System.getProperty("os.name") + " " + System.getProperty("os.arch");
     Row document =
-        AnswerPrinter.document("version")
+        Documents.of("version")
             .with("version", version())
             .with("java", java)
             .with("platform", platform);

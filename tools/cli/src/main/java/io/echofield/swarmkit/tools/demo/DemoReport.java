@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.tools.demo;
 
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -45,32 +45,27 @@ final class DemoReport {
   }
 
   Map<String, Object> document(String cutNode) {
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("schema", "echofield.demo/1");
-    document.put("converged", converged);
-    document.put("nodes", photos.stream().map(DemoReport::node).toList());
-    document.put(
-        "tasks",
-        tasks.stream()
-            .map(
-                task ->
-                    task.document(
-                        !photos.isEmpty() && photos.stream().allMatch(p -> p.isDone(task.id()))))
-            .toList());
-    document.put(
-        "cut",
+    Row cut =
         new Row()
             .with("node", cutNode)
             .with("ms", cutMillis)
-            .with("ledgers_differed", ledgersDiffered));
-    document.put("start_ms", startMillis);
-    document.put("repair_ms", repairMillis);
-    document.put("converge_ms", convergeMillis);
-    document.put("total_ms", totalMillis);
-    document.put("broker_port", brokerPort);
-    document.put("watch", DemoStory.watchLine(brokerPort));
-    document.put("story", story.stream().map(DemoReport::sentence).toList());
-    return document;
+            .with("ledgers_differed", ledgersDiffered);
+    return Documents.of("demo")
+        .with("converged", converged)
+        .with("nodes", photos.stream().map(DemoReport::node).toList())
+        .with("tasks", tasks.stream().map(task -> task.document(isDone(task))).toList())
+        .with("cut", cut)
+        .with("start_ms", startMillis)
+        .with("repair_ms", repairMillis)
+        .with("converge_ms", convergeMillis)
+        .with("total_ms", totalMillis)
+        .with("broker_port", brokerPort)
+        .with("watch", DemoStory.watchLine(brokerPort))
+        .with("story", story.stream().map(DemoReport::sentence).toList());
+  }
+
+  private boolean isDone(DemoTask task) {
+    return !photos.isEmpty() && photos.stream().allMatch(photo -> photo.isDone(task.id()));
   }
 
   private static Map<String, Object> node(DemoSnapshot photo) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli.agent;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.RunningAgent;
@@ -99,8 +100,7 @@ public final class AgentCommands {
         throw new Failure(
             Exit.UNAVAILABLE, name + " is still stopping", "wait longer with --timeout");
       }
-      Row document =
-          AnswerPrinter.document("agent.stop").with("node", name).with("pid", agent.pid());
+      Row document = Documents.of("agent.stop").with("node", name).with("pid", agent.pid());
       return print(document.ok(), (doc, colours, now) -> List.of(name + " has stopped"));
     }
 

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli.agent;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.SettingsResult;
@@ -9,7 +10,6 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.tools.cli.ActiveSettings;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
-import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.ServiceNode;
@@ -120,7 +120,7 @@ public final class DoctorCommand extends Subcommand {
         RootCauses.first(
             isService(folder) ? exams.stream().map(StartAdvice::forService).toList() : exams);
     boolean fix = judged.stream().anyMatch(exam -> exam.verdict() == Diagnosis.Verdict.FIX);
-    Map<String, Object> document = AnswerPrinter.document("doctor");
+    Map<String, Object> document = Documents.of("doctor");
     document.put("running", running.isPresent());
     document.put("data_dir", folder.map(Path::toString).orElse(""));
     document.put("good", !fix);

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli.config;
 
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.Settings;
@@ -7,7 +8,6 @@ import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.ConsentFile;
 import io.echofield.swarmkit.tools.cli.ActiveSettings;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
-import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.StoredConsent;
@@ -82,7 +82,7 @@ public final class ConfigAcceptCommand extends Subcommand {
       stored.store(content);
     }
     Row document =
-        AnswerPrinter.document("config.accept")
+        Documents.of("config.accept")
             .with("file", stored.file().path().toString())
             .with("accepts", content.consent().words())
             .with("labels", content.labels())

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.cli.config;
 
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.AgentFlags;
@@ -30,7 +31,6 @@ import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.tools.cli.ActiveSettings;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AgentOptions;
-import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.OwnerProcess;
 import io.echofield.swarmkit.tools.cli.PathArgument;
@@ -251,7 +251,7 @@ public final class ConfigCheckCommand extends Subcommand {
   }
 
   private static Map<String, Object> document(String read, List<Fault> faults) {
-    Map<String, Object> document = AnswerPrinter.document("config.check");
+    Map<String, Object> document = Documents.of("config.check");
     document.put("file", read);
     document.put("ok", faults.isEmpty());
     document.put("faults", faults.stream().map(ConfigDocument::of).toList());

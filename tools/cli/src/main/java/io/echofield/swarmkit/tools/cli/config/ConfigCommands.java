@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.cli.config;
 
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentFlags;
@@ -11,7 +12,6 @@ import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.settings.ConfigTemplate;
 import io.echofield.swarmkit.tools.cli.ActiveSettings;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
-import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Subcommand;
@@ -64,7 +64,7 @@ public final class ConfigCommands {
       } catch (IOException e) {
         throw Failure.cannotWrite(file, e, "name another file");
       }
-      Row document = AnswerPrinter.document("config.init").with("file", file.toString());
+      Row document = Documents.of("config.init").with("file", file.toString());
       return print(
           document.ok(),
           (doc, colours, now) ->

@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.tools.cli.ledger;
 
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.ledger.CaptureDecoder;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.KeyException;
-import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.PathArgument;
 import io.echofield.swarmkit.tools.cli.SecretText;
@@ -71,7 +71,7 @@ public final class DecodeCommand extends Subcommand {
 
   /** Prints one frame or entry; as JSON, one document for each. */
   private void show(String text) {
-    Map<String, Object> document = AnswerPrinter.document("ledger.decode");
+    Map<String, Object> document = Documents.of("ledger.decode");
     document.put("text", text);
     int unused =
         print(

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli.ledger;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.carry.BundleFiles;
@@ -86,7 +87,7 @@ final class FileImport {
       rows = files.inFolder ? files.folder(given) : files.volumes(given);
     }
     int exit = exit(rows.stream().map(Row::exit).toList());
-    Map<String, Object> document = AnswerPrinter.document(imports ? "sync.import" : "sync.verify");
+    Map<String, Object> document = Documents.of(imports ? "sync.import" : "sync.verify");
     document.put("good", exit == Exit.OK);
     document.put("files", rows.stream().map(Row::document).toList());
     return AnswerPrinter.print(

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli.ledger;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.RunningAgent;
@@ -11,7 +12,6 @@ import io.echofield.swarmkit.app.ledger.LedgerMaintenance;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.mapdb.verify.StoreCheck;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
-import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.LedgerFormatter;
@@ -46,7 +46,7 @@ public final class LedgerMaintenanceCommands {
     @Override
     public Integer call() {
       StoreCheck.Report report = LedgerOpener.read(globals, (care, line) -> care.verify(line::at));
-      Map<String, Object> document = AnswerPrinter.document("ledger.verify");
+      Map<String, Object> document = Documents.of("ledger.verify");
       document.putAll(of(report));
       List<String> archive =
           LedgerOpener.read(globals, (care, line) -> care.verifyArchive(line::at));
@@ -85,7 +85,7 @@ public final class LedgerMaintenanceCommands {
           LedgerOpener.read(
               globals, (care, line) -> care.copies(line::at).snapshot(file, globals.isYes()));
       Row document =
-          AnswerPrinter.document("ledger.snapshot")
+          Documents.of("ledger.snapshot")
               .with("file", written.file().toString())
               .with("entries", written.entries())
               .with("bytes", written.bytes());
@@ -127,7 +127,7 @@ public final class LedgerMaintenanceCommands {
               globals,
               settings,
               (care, line) -> care.repair(settings, Optional.ofNullable(snapshot), line::at));
-      Map<String, Object> document = AnswerPrinter.document("ledger.repair");
+      Map<String, Object> document = Documents.of("ledger.repair");
       document.put("done", repaired.done());
       if (repaired.entriesBefore() >= 0) {
         document.put("entries_before", repaired.entriesBefore());
@@ -172,7 +172,7 @@ public final class LedgerMaintenanceCommands {
 
       NodeStore.Compacted compacted =
           LedgerOpener.whileStopped(globals, settings, (care, line) -> care.compact(line::at));
-      Map<String, Object> document = AnswerPrinter.document("ledger.compact");
+      Map<String, Object> document = Documents.of("ledger.compact");
       document.put("bytes_before", compacted.bytesBefore());
       document.put("bytes_after", compacted.bytesAfter());
       return new ApiAnswer(Exit.OK, document);

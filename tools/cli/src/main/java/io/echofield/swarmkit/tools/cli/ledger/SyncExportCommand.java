@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli.ledger;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
@@ -82,7 +83,7 @@ public final class SyncExportCommand extends Subcommand {
             globals,
             (care, line) ->
                 care.copies(line::at).export(target, globals.isYes(), bytesMax, unconfirmed));
-    Map<String, Object> document = AnswerPrinter.document("sync.export");
+    Map<String, Object> document = Documents.of("sync.export");
     document.put("files", written.files().stream().map(Path::toString).toList());
     document.put("entries", written.entries());
     document.put("bytes", written.bytes());

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli.link;
 
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentFlags;
@@ -18,7 +19,6 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.StopHook;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.tools.cli.AgentOptions;
-import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Logging;
 import io.echofield.swarmkit.tools.cli.OwnerProcess;
@@ -135,7 +135,7 @@ public final class BrokerCommands {
 
     private void printAddress(BrokerEndpoints endpoints, String root) {
       Row document =
-          AnswerPrinter.document("broker.run")
+          Documents.of("broker.run")
               .with("host", endpoints.host())
               .with("port", endpoints.port())
               .with("pid", endpoints.pid());

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.cli.transfer;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.ledger.TransferKind;
@@ -86,7 +87,7 @@ public final class FileListCommand extends Subcommand {
 
   /** Prints the listing in an answer of {@code task.output}. */
   static int printFolder(Globals globals, AnswerFields output) {
-    Row document = AnswerPrinter.document("file.folder").with("node", output.text("node"));
+    Row document = Documents.of("file.folder").with("node", output.text("node"));
     try {
       JSON.std.mapFrom(output.text("text")).forEach(document::putIfAbsent);
     } catch (IOException e) {

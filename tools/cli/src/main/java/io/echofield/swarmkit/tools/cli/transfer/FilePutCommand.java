@@ -324,7 +324,7 @@ public final class FilePutCommand extends Subcommand {
                         .with("id", added.get(i).text("id"))
                         .with("path", pathOf(files.get(i))))
             .toList();
-    Row document = AnswerPrinter.document("file.put").with("files", rows).with("nodes", names);
+    Row document = Documents.of("file.put").with("files", rows).with("nodes", names);
     int exit =
         print(
             document.ok(),

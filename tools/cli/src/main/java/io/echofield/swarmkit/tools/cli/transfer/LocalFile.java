@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli.transfer;
 
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.text.Texts;
@@ -110,7 +111,7 @@ record LocalFile(Globals globals, Path file) {
       return Exit.OK;
     }
     Row document =
-        AnswerPrinter.document("file.get")
+        Documents.of("file.get")
             .with("id", id)
             .with("file", file.toString())
             .with("size", size[0])

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli.transfer;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.ledger.TransferKind;
@@ -44,7 +45,7 @@ public final class RemoteDoctor {
     List<Diagnosis> exams = RootCauses.first(AgentDiagnoses.of(answers, report.number("time")));
     boolean fix = exams.stream().anyMatch(exam -> exam.verdict() == Diagnosis.Verdict.FIX);
     Row document =
-        AnswerPrinter.document("doctor")
+        Documents.of("doctor")
             .with("node", output.text("node"))
             .with("running", true)
             .with("good", !fix)

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.MessageCatalog;
@@ -274,7 +275,7 @@ public final class UpgradeCommand extends Subcommand {
   }
 
   private Row document() {
-    return AnswerPrinter.document("upgrade")
+    return Documents.of("upgrade")
         .with("version", packages.get(0).version())
         .with("up_to_date", current)
         .with("machines", gets.keySet().stream().map(this::row).toList());
