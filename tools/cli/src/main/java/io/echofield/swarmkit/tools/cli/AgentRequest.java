@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -69,6 +70,18 @@ public final class AgentRequest {
   /** Makes the call to an agent that the command has opened, even with {@code --dry-run}. */
   public ApiAnswer send(AgentCalls agent) {
     return judge.apply(ProgressDisplay.call(globals, agent, name, arguments, doing));
+  }
+
+  /** Like {@link #send}; throws {@link Failure} if the answer is an error. */
+  public AnswerFields ask(AgentCalls agent) {
+    return AnswerPrinter.check(send(agent));
+  }
+
+  /** Like {@link #ask(AgentCalls)}, with an agent that is opened for this call alone. */
+  public AnswerFields ask() {
+    try (AgentCalls agent = globals.agent(effort)) {
+      return ask(agent);
+    }
   }
 
   /** Like {@link #print(String, AnswerFormatter)}, for an answer that has no list. */

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.tools.cli;
 
-import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -84,12 +83,9 @@ public final class MachineOptions {
    * @throws Failure if none matches, or the agent is too old for these options
    */
   public List<String> match(Globals globals) {
-    try (AgentCalls agent = globals.agent()) {
-      AnswerFields matched =
-          AnswerPrinter.check(addTo(new AgentRequest(globals, "node.match")).send(agent));
-      HintPrinter.notice(globals, matched);
-      return matched.texts("nodes");
-    }
+    AnswerFields matched = addTo(new AgentRequest(globals, "node.match")).ask();
+    HintPrinter.notice(globals, matched);
+    return matched.texts("nodes");
   }
 
   /**

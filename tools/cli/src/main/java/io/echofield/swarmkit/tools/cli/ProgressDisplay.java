@@ -28,20 +28,6 @@ public final class ProgressDisplay {
   /**
    * Calls an agent.
    *
-   * @param doing progress text: {@code joining}
-   */
-  public static ApiAnswer call(
-      Globals globals,
-      AgentCalls agent,
-      String command,
-      Map<String, Object> arguments,
-      String doing) {
-    return call(globals, agent, command, arguments, () -> doing);
-  }
-
-  /**
-   * Calls an agent.
-   *
    * @param doing returns the progress text, which may change; called every {@value #TICK_MILLIS} ms
    */
   public static ApiAnswer call(

@@ -10,11 +10,9 @@ import io.echofield.swarmkit.app.links.BrokerCheck;
 import io.echofield.swarmkit.tools.cli.ActiveSettings;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.Failure;
-import io.echofield.swarmkit.tools.cli.ProgressDisplay;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.cli.swarm.JoinCommand;
 import io.echofield.swarmkit.tools.show.LinkFormatter;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -50,12 +48,10 @@ public final class BrokerTestCommand extends Subcommand {
     if (running.isPresent()) {
       int millisMax = Math.max(globals.timeoutMillis(), MILLIS_MAX);
       try (AgentCalls agent = AgentChoice.calls(running.get(), millisMax)) {
-        return ProgressDisplay.call(
-            globals,
-            agent,
-            "broker.test",
-            Map.of("broker", JoinCommand.withFilesHere(broker)),
-            "testing the broker");
+        return request("broker.test")
+            .with("broker", JoinCommand.withFilesHere(broker))
+            .doing("testing the broker")
+            .send(agent);
       }
     }
     try {

@@ -49,7 +49,7 @@ public final class WhyCommands {
     public Integer call() {
       return node == null
           ? request("why.health").print("troubles", WhyHealthFormatter::lines)
-          : WhyNodeCommand.explain(globals, node);
+          : WhyNodeCommand.explain(this, node);
     }
   }
 }

@@ -10,9 +10,8 @@ import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
-import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.Globals;
-import io.echofield.swarmkit.tools.cli.ProgressDisplay;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.WhyFormatter;
@@ -36,19 +35,16 @@ public class WhyNodeCommand extends Subcommand {
 
   @Override
   public Integer call() {
-    return explain(globals, node);
+    return explain(this, node);
   }
 
-  static int explain(Globals globals, String node) {
+  static int explain(Subcommand command, String node) {
+    Globals globals = command.globals;
     try (AgentCalls agent = globals.agent()) {
       // Fails if no node or several nodes have this name.
-      NodeHealth health =
-          AnswerPrinter.check(
-                  ProgressDisplay.call(
-                      globals, agent, "health.show", Map.of("node", node), "asking"))
-              .as(NodeHealth.class);
-      AnswerFields overview =
-          AnswerPrinter.check(ProgressDisplay.call(globals, agent, "overview", Map.of(), "asking"));
+      AgentRequest show = command.request("health.show").with("node", node);
+      NodeHealth health = show.doing("asking").ask(agent).as(NodeHealth.class);
+      AnswerFields overview = command.request("overview").doing("asking").ask(agent);
       boolean closed = overview.as(Overview.Configured.class).title().isPresent();
       String forget =
           (closed ? "echofield swarm remove " : "echofield node forget ")
@@ -62,7 +58,7 @@ public class WhyNodeCommand extends Subcommand {
               .map(AnswerFields::fields)
               .toList();
       ApiAnswer answer = Documents.of("why.node", why).with("problems", problems).ok();
-      return AnswerPrinter.print(globals, answer, "problems", WhyFormatter::node);
+      return command.print(answer, "problems", WhyFormatter::node);
     }
   }
 

@@ -8,15 +8,12 @@ import io.echofield.swarmkit.api.node.LinkList;
 import io.echofield.swarmkit.api.node.LinkRow;
 import io.echofield.swarmkit.api.node.OutboxDetails;
 import io.echofield.swarmkit.api.node.OutboxList;
-import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.Failure;
-import io.echofield.swarmkit.tools.cli.ProgressDisplay;
 import io.echofield.swarmkit.tools.cli.Subcommand;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.WhyFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -36,8 +33,9 @@ public final class WhyOutboxCommand extends Subcommand {
   @Override
   public Integer call() {
     try (AgentCalls agent = globals.agent()) {
-      List<LinkRow> links = ask(agent, "link.list", Map.of()).as(LinkList.class).links();
-      OutboxList outboxes = ask(agent, "outbox.list", Map.of()).as(OutboxList.class);
+      List<LinkRow> links =
+          request("link.list").doing("asking").ask(agent).as(LinkList.class).links();
+      OutboxList outboxes = request("outbox.list").doing("asking").ask(agent).as(OutboxList.class);
       if (link != null && find(links, link).isEmpty()) {
         throw new Failure(
             Exit.USAGE, "no link is called \"" + link + "\"", "see echofield link list");
@@ -55,12 +53,10 @@ public final class WhyOutboxCommand extends Subcommand {
 
   private WhyFormatter.Waiting row(AgentCalls agent, OutboxList.Outbox outbox, LinkRow status) {
     String name = outbox.name();
+    AgentRequest show = request("outbox.show").with("link", name).doing("asking");
     String why =
         status.isUp()
-            ? ask(agent, "outbox.show", Map.of("link", name))
-                .as(OutboxDetails.class)
-                .reason()
-                .orElse("")
+            ? show.ask(agent).as(OutboxDetails.class).reason().orElse("")
             : "the link is " + status.state() + ": " + status.reason();
     return new WhyFormatter.Waiting(
         name, status.state(), outbox.owed(), outbox.owed(), outbox.oldestS(), why, status.next());
@@ -68,9 +64,5 @@ public final class WhyOutboxCommand extends Subcommand {
 
   private static Optional<LinkRow> find(List<LinkRow> links, String name) {
     return links.stream().filter(one -> one.name().equals(name)).findFirst();
-  }
-
-  private AnswerFields ask(AgentCalls agent, String command, Map<String, Object> arguments) {
-    return AnswerPrinter.check(ProgressDisplay.call(globals, agent, command, arguments, "asking"));
   }
 }

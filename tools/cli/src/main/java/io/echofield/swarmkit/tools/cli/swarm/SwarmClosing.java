@@ -87,7 +87,7 @@ final class SwarmClosing {
         chosen.put("keep", USUAL_KEEP);
       }
     }
-    ApiAnswer made = ProgressDisplay.call(globals, agent, CALL, chosen, "closing the swarm");
+    ApiAnswer made = ProgressDisplay.call(globals, agent, CALL, chosen, () -> "closing the swarm");
     Optional<String> start = AgentChoice.startCommand(agent);
     return AnswerPrinter.print(
         globals,

@@ -6,7 +6,6 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
-import io.echofield.swarmkit.tools.cli.ProgressDisplay;
 import io.echofield.swarmkit.tools.cli.Prompt;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -37,7 +36,7 @@ public final class SwarmLeaveCommand extends Subcommand {
       if (!globals.isYes()) {
         confirm(new AnswerFields(plan.document()));
       }
-      ApiAnswer answer = ProgressDisplay.call(globals, agent, CALL, Map.of(), "leaving the swarm");
+      ApiAnswer answer = request(CALL).doing("leaving the swarm").send(agent);
       return print(answer, (doc, colours, now) -> SwarmFormatter.left(doc));
     }
   }

@@ -7,7 +7,6 @@ import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
-import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.DurationArgument;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -163,11 +162,8 @@ public final class TaskAddCommand extends Subcommand {
     } else if (globals.isYes() || !Prompt.isPossible(globals)) {
       return globals.isYes();
     }
-    List<String> names;
-    try (AgentCalls agent = globals.agent(effort(true))) {
-      names =
-          AnswerPrinter.check(task("task.check").send(agent)).as(TaskAdded.OfGroup.class).nodes();
-    }
+    List<String> names =
+        task("task.check").effort(effort(true)).ask().as(TaskAdded.OfGroup.class).nodes();
     if (names.size() > 1) {
       Paragraph.lines(
               "This reboots " + Table.printable(MessageCatalog.names(names)) + ", one at a time.")
@@ -179,7 +175,7 @@ public final class TaskAddCommand extends Subcommand {
 
   private int addAndWait(AgentRequest add) {
     try (AgentCalls agent = globals.agent(effort(true))) {
-      AnswerFields added = AnswerPrinter.check(add.send(agent));
+      AnswerFields added = add.ask(agent);
       HintPrinter.print(globals, lines(added, Instant.now()));
       return new TaskWait(globals, agent, added.as(TaskAdded.class).id().orElse("")).untilEnd();
     }
@@ -187,10 +183,7 @@ public final class TaskAddCommand extends Subcommand {
 
   /** Lets the agent check the task without adding it, with the same errors. */
   private int check() {
-    AnswerFields checked;
-    try (AgentCalls agent = globals.agent(effort(false))) {
-      checked = AnswerPrinter.check(task("task.check").send(agent));
-    }
+    AnswerFields checked = task("task.check").effort(effort(false)).ask();
     notice(checked);
     TaskAdded.OfGroup group = checked.as(TaskAdded.OfGroup.class);
     List<String> names = group.nodes();

@@ -13,7 +13,6 @@ import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
-import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
@@ -196,7 +195,7 @@ public final class TaskCommands {
     /** Waits for the end of the task or group, and returns the exit code. */
     final int untilEnd() {
       try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
-        TaskShow found = AnswerPrinter.check(ofTask("task.show").send(agent)).as(TaskShow.class);
+        TaskShow found = ofTask("task.show").ask(agent).as(TaskShow.class);
         return new TaskWait(globals, agent, found.row().id()).untilEnd();
       }
     }
@@ -288,7 +287,7 @@ public final class TaskCommands {
             .print((doc, colours, now) -> lines(doc.as(TaskChanged.class)));
       }
       try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
-        String task = AnswerPrinter.check(request.send(agent)).as(TaskChanged.class).id();
+        String task = request.ask(agent).as(TaskChanged.class).id();
         return print(
             new TaskWait(globals, agent, task).untilStopped(),
             (doc, colours, now) -> List.of(doc.as(TaskShow.class).row().status() + " " + task));
@@ -347,9 +346,7 @@ public final class TaskCommands {
       if (!waits || globals.isDryRun()) {
         return change(ofTask("task.retry"), "retry", "one more attempt for");
       }
-      try (AgentCalls agent = globals.agent(AgentRequirement.RUNNING)) {
-        AnswerPrinter.check(ofTask("task.retry").send(agent));
-      }
+      ofTask("task.retry").effort(AgentRequirement.RUNNING).ask();
       return untilEnd();
     }
   }

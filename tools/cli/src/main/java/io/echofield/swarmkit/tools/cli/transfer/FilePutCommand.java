@@ -134,8 +134,7 @@ public final class FilePutCommand extends Subcommand {
   /** Returns the machines of a put, with the way to each. */
   static AnswerFields check(Globals globals, AgentCalls agent, AgentRequest call, String path) {
     AgentRequest put = call.with("action", TransferKind.PUT.action().text());
-    AnswerFields checked =
-        AnswerPrinter.check(put.with("params", Map.of(Transfer.PATH, path)).send(agent));
+    AnswerFields checked = put.with("params", Map.of(Transfer.PATH, path)).ask(agent);
     HintPrinter.notice(globals, checked);
     return checked;
   }
