@@ -48,7 +48,7 @@ public final class AnswerPrinter {
    * @throws Failure if the answer is an error
    */
   public static AnswerFields check(ApiAnswer answer) {
-    AnswerFields doc = new AnswerFields(answer.document());
+    AnswerFields doc = AnswerFields.of(answer);
     if (answer.isError()) {
       throw new Failure(
           answer.exit() == Exit.OK ? Exit.FAILED : answer.exit(),

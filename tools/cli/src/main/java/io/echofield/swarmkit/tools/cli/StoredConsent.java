@@ -110,7 +110,7 @@ public final class StoredConsent {
         AgentChoice.calls(running, globals.timeoutMillis(AgentRequirement.RESTART))) {
       ApiAnswer answer = agent.call("agent.reload", Map.of("check", onlyChecks));
       if (answer.isError()) {
-        AnswerFields refusal = new AnswerFields(answer.document());
+        AnswerFields refusal = AnswerFields.of(answer);
         throw new Failure(
             answer.exit(),
             "the running node cannot apply " + file.path() + ": " + refusal.text("error"),

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.tools.demo;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskHistory;
@@ -157,9 +156,9 @@ final class DemoNode {
     }
     if (answer.isError()) {
       throw new DemoException(
-          name + " refused a task: " + new AnswerFields(answer.document()).text("error"), false);
+          name + " refused a task: " + AnswerFields.of(answer).text("error"), false);
     }
-    return JsonRecords.read(TaskAdded.class, answer.document()).id();
+    return AnswerFields.of(answer).as(TaskAdded.class).id();
   }
 
   /** Signals the process to stop, and does not wait. */

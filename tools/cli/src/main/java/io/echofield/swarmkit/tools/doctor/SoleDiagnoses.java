@@ -40,8 +40,6 @@ public final class SoleDiagnoses {
   }
 
   private static boolean hasStandby(AgentCalls agent) {
-    return !new AnswerFields(agent.call("link.shared", Map.of()).document())
-        .texts("urls")
-        .isEmpty();
+    return !AnswerFields.of(agent, "link.shared").texts("urls").isEmpty();
   }
 }

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.JsonRecords;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,15 @@ import java.util.stream.Stream;
  */
 public record AnswerFields(Map<String, Object> fields) {
   private static final Pattern FIELD = Pattern.compile("\\{(\\w+)}");
+
+  public static AnswerFields of(ApiAnswer answer) {
+    return new AnswerFields(answer.document());
+  }
+
+  /** Makes a call without arguments. An error has none of the fields that the caller expects. */
+  public static AnswerFields of(AgentCalls agent, String call) {
+    return of(agent.call(call, Map.of()));
+  }
 
   /** Returns these fields as the record from which the agent wrote them. */
   public <T extends Record> T as(Class<T> type) {

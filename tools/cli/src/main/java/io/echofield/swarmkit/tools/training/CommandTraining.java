@@ -16,7 +16,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.Map;
 
 /**
  * Fetches and formats an answer as {@code status} does for a running node, then runs a command. The
@@ -41,7 +40,7 @@ public final class CommandTraining {
       String host = server.getInetAddress().getHostAddress();
       AgentCalls agent =
           new HttpAgentCalls(host, server.getLocalPort(), "", CALL_MILLIS_MAX, call -> true);
-      AnswerFields answer = new AnswerFields(agent.call("overview", Map.of()).document());
+      AnswerFields answer = AnswerFields.of(agent, "overview");
       Overview overview = answer.as(Overview.class);
       System.out.println(
           JsonText.of(StatusFormatter.lines(answer, overview, new Colours(false), Instant.now())));

@@ -181,7 +181,7 @@ public final class DoctorCommand extends Subcommand {
       for (String call : CALLS) {
         ApiAnswer answer = agent.call(call, Map.of());
         if (answer.isError() && answers.isEmpty()) {
-          String why = new AnswerFields(answer.document()).text("error");
+          String why = AnswerFields.of(answer).text("error");
           exams.add(
               Diagnosis.fix(
                   "agent",
@@ -190,7 +190,7 @@ public final class DoctorCommand extends Subcommand {
                   "echofield agent stop" + AgentChoice.nodeOptions(globals)));
           return;
         }
-        answers.put(call, new AnswerFields(answer.document()));
+        answers.put(call, AnswerFields.of(answer));
       }
       long millis = (System.nanoTime() - start) / 1_000_000;
       String where = ServiceNode.owns(running.dataDir()) ? "runs as a service" : "runs";
@@ -202,8 +202,7 @@ public final class DoctorCommand extends Subcommand {
                   running.node(), where, running.http().port(), Spans.exact(millis))));
       sole = SoleDiagnoses.of(answers.get("status"), agent);
       if (archive != null) {
-        MORE_CALLS.forEach(
-            call -> answers.put(call, new AnswerFields(agent.call(call, Map.of()).document())));
+        MORE_CALLS.forEach(call -> answers.put(call, AnswerFields.of(agent, call)));
       }
     }
     exams.addAll(AgentDiagnoses.of(answers, System.currentTimeMillis()));

@@ -25,8 +25,7 @@ public final class PauseCommands {
   /** Returns exit code 1 if a machine has refused, and 2 if one has not answered. */
   private static ApiAnswer judge(ApiAnswer answer) {
     List<String> states =
-        new AnswerFields(answer.document())
-            .docs("machines").stream().map(one -> one.text("state")).toList();
+        AnswerFields.of(answer).docs("machines").stream().map(one -> one.text("state")).toList();
     return states.stream().allMatch("applied"::equals)
         ? answer
         : new ApiAnswer(

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.tools.cli.config;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
-import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.node.NodeHealth;
 import io.echofield.swarmkit.api.node.ReadingRow;
 import io.echofield.swarmkit.app.EffectiveSetting;
@@ -107,8 +106,7 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
       RunningAgent agent, SettingsResult.Loaded loaded, Question<T> question) {
     try (AgentCalls calls = agent.calls(CALL_MILLIS_MAX)) {
       ApiAnswer settings = calls.call("config.show", Map.of("effective", false));
-      return settings.isError()
-              || !isSame(loaded.file(), new AnswerFields(settings.document()).text("file"))
+      return settings.isError() || !isSame(loaded.file(), AnswerFields.of(settings).text("file"))
           ? Optional.empty()
           : question.ask(calls, settings);
     } catch (IOException e) {
@@ -120,12 +118,12 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
   private static Optional<LatestReadings> readings(
       AgentCalls calls, ApiAnswer settings, SettingsResult.Loaded loaded) {
     ApiAnswer answer = calls.call("health.show", Map.of());
-    NodeHealth health = JsonRecords.read(NodeHealth.class, answer.document());
+    NodeHealth health = AnswerFields.of(answer).as(NodeHealth.class);
     if (answer.isError() || health.time().isEmpty()) {
       return Optional.empty();
     }
     SortedMap<String, String> used = new TreeMap<>();
-    new AnswerFields(settings.document())
+    AnswerFields.of(settings)
         .docs("settings")
         .forEach(one -> used.put(one.text("setting"), one.text("value")));
     String node = health.node();

@@ -152,7 +152,7 @@ public final class ShareCommands {
     }
 
     private static ApiAnswer judge(ApiAnswer answer) {
-      return new AnswerFields(answer.document()).docs("faults").isEmpty()
+      return AnswerFields.of(answer).docs("faults").isEmpty()
           ? answer
           : new ApiAnswer(Exit.CONFIG, answer.document());
     }
@@ -179,10 +179,9 @@ public final class ShareCommands {
 
     private ApiAnswer judge(ApiAnswer answer) {
       boolean refused =
-          new AnswerFields(answer.document())
-              .docs("settings").stream()
-                  .flatMap(settings -> settings.docs("nodes").stream())
-                  .anyMatch(node -> node.text("state").equals("refused"));
+          AnswerFields.of(answer).docs("settings").stream()
+              .flatMap(settings -> settings.docs("nodes").stream())
+              .anyMatch(node -> node.text("state").equals("refused"));
       return refused && !text ? new ApiAnswer(Exit.DEGRADED, answer.document()) : answer;
     }
   }

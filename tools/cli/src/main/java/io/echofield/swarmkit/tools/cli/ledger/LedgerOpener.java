@@ -15,7 +15,6 @@ import io.echofield.swarmkit.tools.cli.ProgressDisplay;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.ProgressLine;
 import java.nio.file.Files;
-import java.util.Map;
 import java.util.Optional;
 
 /** Opens the ledger of the chosen node, beside its running agent or alone. */
@@ -85,7 +84,7 @@ final class LedgerOpener {
           "run the command as root, with sudo");
     }
     try (AgentCalls calls = AgentChoice.calls(agent, globals.timeoutMillis())) {
-      AnswerFields status = new AnswerFields(calls.call("status", Map.of()).document());
+      AnswerFields status = AnswerFields.of(calls, "status");
       String swarm = status.as(NodeStatus.class).swarm().name();
       if (swarm.isEmpty()) {
         throw new Failure(

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Subcommand;
@@ -11,7 +12,6 @@ import io.echofield.swarmkit.tools.show.AccountFormatter;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -72,11 +72,9 @@ public final class AccountCommands {
       Row arguments = new Row().with("name", name).with("read", read).with("write", write);
       try (AgentCalls agent = globals.agent()) {
         ApiAnswer answer = agent.call("broker.account.add", arguments);
-        AnswerFields broker =
-            answer.isError()
-                ? new AnswerFields(Map.of())
-                : new AnswerFields(agent.call("broker.certificate", Map.of()).document());
-        return print(answer, (doc, colours, now) -> AccountFormatter.added(doc, broker));
+        AnswerFields added = AnswerPrinter.check(answer);
+        AnswerFields broker = AnswerFields.of(agent, "broker.certificate");
+        return print(answer, (doc, colours, now) -> AccountFormatter.added(added, broker));
       }
     }
   }

@@ -64,7 +64,7 @@ public final class AlertCommands {
     }
 
     private static ApiAnswer judge(ApiAnswer answer) {
-      return answer.exit() == Exit.OK && !new AnswerFields(answer.document()).flag("accepted")
+      return answer.exit() == Exit.OK && !AnswerFields.of(answer).flag("accepted")
           ? new ApiAnswer(Exit.FAILED, answer.document())
           : answer;
     }

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.tools.cli.status;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.node.LinkRow;
 import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.node.Overview;
@@ -14,6 +13,7 @@ import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.doctor.Diagnosis;
 import io.echofield.swarmkit.tools.doctor.LastRun;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.StatusFormatter;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,7 +63,7 @@ public final class NodeStatusCommand extends Subcommand {
   private static Optional<Overview> overview(AgentCalls agent) {
     return Optional.of(agent.call("overview", Map.of()))
         .filter(answer -> !answer.isError())
-        .map(answer -> JsonRecords.read(Overview.class, answer.document()));
+        .map(answer -> AnswerFields.of(answer).as(Overview.class));
   }
 
   /** An agent that ended for lack of memory could not say so itself. */

@@ -141,15 +141,11 @@ final class WatchScreen {
       agent = Optional.empty();
       return;
     }
-    overview = new AnswerFields(answer.document());
+    overview = AnswerFields.of(answer);
     answeredNanos = System.nanoTime();
     if (view == View.TASKS) {
-      tasks =
-          new AnswerFields(
-              agent
-                  .get()
-                  .call("task.list", Map.of("limit", TASKS_MAX, "hide_internal", true))
-                  .document());
+      Map<String, Object> newest = Map.of("limit", TASKS_MAX, "hide_internal", true);
+      tasks = AnswerFields.of(agent.get().call("task.list", newest));
     }
   }
 

@@ -210,8 +210,7 @@ public final class InviteCommands {
         int exit =
             AnswerPrinter.print(
                 globals, answer, "", (doc, colours, now) -> List.of(doc.text("command")));
-        HintPrinter.print(
-            globals, SwarmFormatter.invited(new AnswerFields(answer.document()), Instant.now()));
+        HintPrinter.print(globals, SwarmFormatter.invited(AnswerFields.of(answer), Instant.now()));
         return exit;
       }
       try (NewFile target = NewFile.at(file, SecretText.BYTES_MAX)) {

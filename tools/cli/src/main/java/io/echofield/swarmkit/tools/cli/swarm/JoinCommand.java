@@ -132,7 +132,7 @@ public final class JoinCommand extends Subcommand {
               .send(agent);
       if (!answer.isError() && !consent.isEmpty()) {
         storeConsent.run();
-        Consent before = Consent.parse(new AnswerFields(answer.document()).texts("accepts"));
+        Consent before = Consent.parse(AnswerFields.of(answer).texts("accepts"));
         answer.document().put("accepts", before.plus(consent.alone().consent()).words());
       }
       try (ProgressLine progress = ProgressDisplay.line(globals)) {
@@ -204,7 +204,7 @@ public final class JoinCommand extends Subcommand {
       if (turn != shown) {
         shown = turn;
         ApiAnswer answer = agent.call("join.progress", Map.of());
-        List<AnswerFields> links = new AnswerFields(answer.document()).docs("links");
+        List<AnswerFields> links = AnswerFields.of(answer).docs("links");
         text = links.isEmpty() ? "joining" : of(links.get((int) (turn % links.size())));
       }
       return text;

@@ -39,7 +39,7 @@ public final class KeysInitCommand extends Subcommand {
     }
     try (AgentCalls agent = globals.agent(SwarmClosing.EFFORT)) {
       if (swarm == null) {
-        AnswerFields status = new AnswerFields(agent.call("status", Map.of()).document());
+        AnswerFields status = AnswerFields.of(agent, "status");
         arguments.put("title", status.as(NodeStatus.class).swarm().name());
       } else {
         arguments.put("title", swarm);

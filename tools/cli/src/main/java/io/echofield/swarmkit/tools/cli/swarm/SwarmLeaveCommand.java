@@ -34,7 +34,7 @@ public final class SwarmLeaveCommand extends Subcommand {
         return print(plan, (doc, colours, now) -> SwarmFormatter.leaving(doc));
       }
       if (!globals.isYes()) {
-        confirm(new AnswerFields(plan.document()));
+        confirm(AnswerFields.of(plan));
       }
       ApiAnswer answer = request(CALL).doing("leaving the swarm").send(agent);
       return print(answer, (doc, colours, now) -> SwarmFormatter.left(doc));

@@ -2,7 +2,6 @@ package io.echofield.swarmkit.tools.cli.task;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskShow.Machine;
@@ -11,6 +10,7 @@ import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.TerminalSize;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.FittedText;
 import io.echofield.swarmkit.tools.show.GroupFormatter;
@@ -81,7 +81,7 @@ final class GroupProgress {
    * Prints the rest and the summary; returns 0 if all are done, 2 if some only wait, and else 1.
    */
   int end(ApiAnswer last) {
-    TaskShow answer = JsonRecords.read(TaskShow.class, last.document());
+    TaskShow answer = AnswerFields.of(last).as(TaskShow.class);
     if (globals.format() == Format.TABLE) {
       print(answer, answer.allMachines(), size -> List.of());
     }

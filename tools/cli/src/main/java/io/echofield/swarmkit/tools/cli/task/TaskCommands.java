@@ -124,7 +124,7 @@ public final class TaskCommands {
       return filtered
               && !archived
               && !answer.isError()
-              && JsonRecords.read(TaskList.class, answer.document()).counts().isEmpty()
+              && AnswerFields.of(answer).as(TaskList.class).counts().isEmpty()
           ? ApiAnswer.error(
               Exit.USAGE,
               "this agent does not know --on, --action and --search",

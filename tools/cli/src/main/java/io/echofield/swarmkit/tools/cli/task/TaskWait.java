@@ -3,7 +3,6 @@ package io.echofield.swarmkit.tools.cli.task;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.task.Remark;
 import io.echofield.swarmkit.api.task.TaskCode;
 import io.echofield.swarmkit.api.task.TaskRow;
@@ -16,6 +15,7 @@ import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;
 import java.time.Duration;
@@ -139,7 +139,7 @@ public final class TaskWait {
   }
 
   private static TaskShow read(ApiAnswer shown) {
-    return JsonRecords.read(TaskShow.class, shown.document());
+    return AnswerFields.of(shown).as(TaskShow.class);
   }
 
   /** Makes a call about the task, and waits for an agent that restarts. */
@@ -177,7 +177,7 @@ public final class TaskWait {
       HintPrinter.print(globals, List.of("All of it: echofield task output " + id.substring(0, 8)));
     }
     if (!done) {
-      TaskWhy why = JsonRecords.read(TaskWhy.class, ask("why.task").document());
+      TaskWhy why = AnswerFields.of(ask("why.task")).as(TaskWhy.class);
       globals.terminal().err().println("echofield: " + Table.printable(task.why()));
       if (!why.nothingToDo()) {
         HintPrinter.print(globals, Paragraph.lines("Next: " + why.next() + "."));

@@ -113,7 +113,7 @@ final class Fetch implements AutoCloseable {
   /** {@code own}: whether this command has asked for it, and so may cancel it. */
   int await(String id, boolean own, Arrival arrival) {
     TaskWait task = new TaskWait(globals, agent, id);
-    AnswerFields output = new AnswerFields(task.ask("task.output").document());
+    AnswerFields output = AnswerFields.of(task.ask("task.output"));
     try (ProgressLine line = ProgressDisplay.line(globals)) {
       for (int looks = 1; isUnderWay(output.doc("transfer")) && !isHere(output); looks++) {
         AnswerFields transfer = output.doc("transfer");
@@ -123,7 +123,7 @@ final class Fetch implements AutoCloseable {
         line.at(
             transfer.text("node"), transfer.number("bytes"), Math.max(1, transfer.number("size")));
         task.sleep(Math.min(PAUSE_MILLIS_MAX, looks * PAUSE_MILLIS_MIN));
-        output = new AnswerFields(task.ask("task.output").document());
+        output = AnswerFields.of(task.ask("task.output"));
       }
     }
     AnswerFields transfer = output.doc("transfer");

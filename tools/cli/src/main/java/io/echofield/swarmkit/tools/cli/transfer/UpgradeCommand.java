@@ -4,7 +4,6 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.node.NodeList;
@@ -191,8 +190,7 @@ public final class UpgradeCommand extends Subcommand {
   /** Returns the packages that a machine has reported; none if it has not. */
   private static List<String> installed(AgentCalls agent, String name) {
     ApiAnswer answer = agent.call("task.actions", Map.of("node", name));
-    for (ActionList.ActionRow action :
-        JsonRecords.read(ActionList.class, answer.document()).actions()) {
+    for (ActionList.ActionRow action : AnswerFields.of(answer).as(ActionList.class).actions()) {
       String help = action.action().equals(Upgrades.ACTION.text()) ? action.help() : "";
       if (Upgrades.isOwnersScript(help)) {
         String next = "to leave it out, add --on '!" + name + "'";
@@ -264,8 +262,7 @@ public final class UpgradeCommand extends Subcommand {
   private Map<String, String> builds(AgentCalls agent) {
     Map<String, String> builds = new HashMap<>();
     ways.keySet().forEach(name -> builds.put(name, "unknown"));
-    for (NodeRow node :
-        JsonRecords.read(NodeList.class, agent.call("node.list", Map.of()).document()).nodes()) {
+    for (NodeRow node : AnswerFields.of(agent, "node.list").as(NodeList.class).nodes()) {
       builds.put(node.node(), node.version().orElse("unknown"));
       if (before == null && node.self() && node.version().orElse("").startsWith("0.1.")) {
         note("Upgrade %s first: a leader of 0.1.0 checks no builds.", List.of(node.node()));
@@ -292,7 +289,7 @@ public final class UpgradeCommand extends Subcommand {
   private ApiAnswer withBuilds(AgentCalls agent, ApiAnswer shown) {
     Map<String, String> after = builds(agent);
     List<Row> rows = new ArrayList<>();
-    for (AnswerFields one : new AnswerFields(shown.document()).docs("machines")) {
+    for (AnswerFields one : AnswerFields.of(shown).docs("machines")) {
       TaskShow.Machine machine = one.as(TaskShow.Machine.class);
       String name = machine.node();
       Row row = row(name).with("after", after.get(name));

@@ -20,6 +20,7 @@ import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.doctor.AlertRange;
 import io.echofield.swarmkit.tools.doctor.PluginResult;
 import io.echofield.swarmkit.tools.doctor.PluginResult.State;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.HealthFormatter;
 import io.echofield.swarmkit.tools.show.Table;
 import java.math.BigDecimal;
@@ -148,8 +149,7 @@ final class CheckCommand extends Subcommand {
 
   private int health(Overview overview, AgentCalls agent) {
     NodeRow self = self(overview);
-    NodeHealth health =
-        JsonRecords.read(NodeHealth.class, agent.call("health.show", Map.of()).document());
+    NodeHealth health = AnswerFields.of(agent, "health.show").as(NodeHealth.class);
     long score = self.reported().score().orElse(100);
     result.data("score", "" + score, "", warning, critical, "0", "100");
     List<String> bad = new ArrayList<>();
@@ -219,9 +219,7 @@ final class CheckCommand extends Subcommand {
   private int outbox(Overview overview, AgentCalls agent) {
     long owed = overview.owed();
     long oldest =
-        JsonRecords.read(OutboxList.class, agent.call("outbox.list", Map.of()).document())
-            .links()
-            .stream()
+        AnswerFields.of(agent, "outbox.list").as(OutboxList.class).links().stream()
             .mapToLong(link -> link.oldestS().orElse(0L))
             .max()
             .orElse(0);
@@ -235,7 +233,8 @@ final class CheckCommand extends Subcommand {
   private int tasks(Overview overview, AgentCalls agent) {
     ApiAnswer list = agent.call("task.list", Map.of("limit", 1L, "hide_internal", true));
     TaskCounts tasks =
-        JsonRecords.read(TaskList.class, list.document())
+        AnswerFields.of(list)
+            .as(TaskList.class)
             .counts()
             .or(overview::tasks)
             .orElseGet(() -> JsonRecords.read(TaskCounts.class, Map.of()));
