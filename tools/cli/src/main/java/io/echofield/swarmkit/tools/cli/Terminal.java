@@ -22,11 +22,6 @@ public record Terminal(
     boolean errIsTerminal) {
   public static final int COLUMNS = 80;
 
-  /** A terminal without input. */
-  public Terminal(PrintStream out, PrintStream err, boolean outIsTerminal, boolean errIsTerminal) {
-    this(InputStream.nullInputStream(), out, err, false, outIsTerminal, errIsTerminal);
-  }
-
   /**
    * Returns the streams of this process. The launcher script sets a property that says which are
    * terminals.

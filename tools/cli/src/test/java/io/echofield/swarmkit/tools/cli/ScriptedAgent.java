@@ -43,7 +43,7 @@ public class ScriptedAgent implements AgentCalls {
     err.reset();
     InputStream in = new ByteArrayInputStream(typed.getBytes(StandardCharsets.UTF_8));
     Terminal terminal = new Terminal(in, print(out), print(err), atTerminal, false, atTerminal);
-    return CommandLineRun.run(words, terminal, false, globals -> this);
+    return CommandLineRun.run(words, new Globals(terminal, false, globals -> this));
   }
 
   private static PrintStream print(ByteArrayOutputStream bytes) {

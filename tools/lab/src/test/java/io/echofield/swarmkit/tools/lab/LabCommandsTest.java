@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.Terminal;
 import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -111,14 +113,16 @@ class LabCommandsTest {
   private int run(String... arguments) {
     out.reset();
     err.reset();
-    Terminal terminal = new Terminal(print(out), print(err), false, false);
+    Terminal terminal =
+        new Terminal(InputStream.nullInputStream(), print(out), print(err), false, false, false);
     return CommandLineRun.run(
         arguments,
-        terminal,
-        true,
-        globals -> {
-          throw new AssertionError("no verb of the laboratory asks an agent");
-        });
+        new Globals(
+            terminal,
+            true,
+            globals -> {
+              throw new AssertionError("no verb of the laboratory asks an agent");
+            }));
   }
 
   private static PrintStream print(ByteArrayOutputStream bytes) {

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.tools.cli.tree;
 
-import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.DidYouMean;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
@@ -19,7 +18,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -62,18 +60,8 @@ public final class CommandLineRun {
     return run(arguments, Globals.ofProcess());
   }
 
-  /**
-   * Runs a command.
-   *
-   * @param agents returns calls to the agent that the options choose
-   * @return the exit code
-   */
-  public static int run(
-      String[] arguments, Terminal terminal, boolean colour, Function<Globals, AgentCalls> agents) {
-    return run(arguments, new Globals(terminal, colour, agents));
-  }
-
-  private static int run(String[] arguments, Globals globals) {
+  /** Runs a command with these streams and agents, and returns the exit code. */
+  public static int run(String[] arguments, Globals globals) {
     Optional<String> topic =
         arguments.length == 2 && arguments[0].equals("help")
             ? HelpTopics.of(arguments[1])

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.Terminal;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -373,8 +374,10 @@ class CommandParsingTest {
   private int run(String... arguments) {
     out.reset();
     err.reset();
-    Terminal terminal = new Terminal(print(out), print(err), onTerminal, false);
-    return CommandLineRun.run(arguments, terminal, true, globals -> new FakeAgent());
+    Terminal terminal =
+        new Terminal(
+            InputStream.nullInputStream(), print(out), print(err), false, onTerminal, false);
+    return CommandLineRun.run(arguments, new Globals(terminal, true, globals -> new FakeAgent()));
   }
 
   private static PrintStream print(ByteArrayOutputStream bytes) {

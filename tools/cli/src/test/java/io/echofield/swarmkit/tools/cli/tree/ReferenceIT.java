@@ -15,10 +15,12 @@ import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.testing.Checkout;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.Terminal;
 import io.echofield.swarmkit.tools.manual.SettingsManual;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -80,11 +82,12 @@ class ReferenceIT {
     int exit =
         CommandLineRun.run(
             ("help " + words).split(" ", -1),
-            new Terminal(stream, stream, false, false),
-            false,
-            globals -> {
-              throw new AssertionError("help needs no agent");
-            });
+            new Globals(
+                new Terminal(InputStream.nullInputStream(), stream, stream, false, false, false),
+                false,
+                globals -> {
+                  throw new AssertionError("help needs no agent");
+                }));
     assertThat(exit).as(words).isZero();
     return out.toString(StandardCharsets.UTF_8);
   }

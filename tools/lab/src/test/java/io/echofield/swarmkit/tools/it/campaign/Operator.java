@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.it.campaign;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.Terminal;
 import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -67,7 +68,8 @@ final class Operator {
             false,
             false);
     String[] words = (line + " --yes --timeout 10m -c " + machine.config()).split(" ", -1);
-    int exit = CommandLineRun.run(words, terminal, false, globals -> machine.agent().api());
+    int exit =
+        CommandLineRun.run(words, new Globals(terminal, false, globals -> machine.agent().api()));
     return new Typed(
         exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }

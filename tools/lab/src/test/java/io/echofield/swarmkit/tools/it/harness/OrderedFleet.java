@@ -15,6 +15,7 @@ import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.broker.embed.ChildBroker;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.Terminal;
 import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -214,7 +215,8 @@ public final class OrderedFleet implements AutoCloseable {
             false,
             answer.isPresent());
     int exit =
-        CommandLineRun.run(line.split(" "), terminal, false, globals -> agent(machine).api());
+        CommandLineRun.run(
+            line.split(" "), new Globals(terminal, false, globals -> agent(machine).api()));
     Lab.Result result =
         new Lab.Result(
             exit, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));

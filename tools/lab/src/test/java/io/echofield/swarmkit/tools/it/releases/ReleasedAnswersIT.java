@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.Terminal;
 import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
 import io.echofield.swarmkit.tools.it.harness.InLab;
@@ -130,10 +131,12 @@ class ReleasedAnswersIT extends InLab {
   private Map<String, Object> ask(Lab.Node node, String command) throws IOException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
-    Terminal terminal = new Terminal(print(out), print(err), false, false);
+    Terminal terminal =
+        new Terminal(InputStream.nullInputStream(), print(out), print(err), false, false, false);
     List<String> words = new ArrayList<>(List.of(command.split(" ")));
     words.addAll(List.of("-o", "json"));
-    CommandLineRun.run(words.toArray(String[]::new), terminal, false, globals -> node.calls());
+    CommandLineRun.run(
+        words.toArray(String[]::new), new Globals(terminal, false, globals -> node.calls()));
     Map<String, Object> answer = JSON.std.mapFrom(out.toString(StandardCharsets.UTF_8));
     note(command, answer);
     return answer;
