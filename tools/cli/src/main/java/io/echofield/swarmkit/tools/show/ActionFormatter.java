@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
 import io.echofield.swarmkit.api.task.ActionList;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Formats the list of actions that a node can run. */
@@ -10,31 +9,22 @@ public final class ActionFormatter {
 
   /** Returns a paragraph for each action, with a command to copy. */
   public static List<String> lines(ActionList answer, Colours colours) {
-    String node = Table.printable(answer.node());
-    List<String> lines = new ArrayList<>();
-    lines.addAll(Paragraph.fit(List.of(node + " can do this" + mode(answer) + ":"), colours));
+    String title = answer.node() + " can do this" + mode(answer) + ":";
+    Lines lines = new Lines().all(new Lines().add(title).fit(colours));
     for (ActionList.ActionRow action : answer.actions()) {
       String help = action.help();
-      String name = colours.bold(action.action());
-      List<String> about = new ArrayList<>();
-      about.add("");
-      about.add(
-          name
+      String heading =
+          colours.bold(action.action())
               + Table.printable(help.isEmpty() ? "" : ": " + help)
               + (action.order() ? "; an order" : "")
-              + (action.operators() ? "; for operators only" : ""));
-      for (ActionList.ParameterRow parameter : action.parameters()) {
-        about.add("  " + Table.printable(parameter(parameter)));
-      }
-      lines.addAll(Paragraph.fit(about, colours));
-      // Never wrapped, because users copy it.
-      lines.add("  " + Table.printable(action.example()));
+              + (action.operators() ? "; for operators only" : "");
+      Lines about = new Lines().painted(heading);
+      action.parameters().forEach(parameter -> about.add("  " + parameter(parameter)));
+      // The example is never wrapped, because users copy it.
+      lines.section(about.fit(colours)).add("  " + action.example());
     }
-    if (!answer.complete()) {
-      lines.add("");
-      lines.add("There are more: type echofield task actions on " + node + ".");
-    }
-    return lines;
+    String more = "There are more: type echofield task actions on " + answer.node() + ".";
+    return lines.addIf(!answer.complete(), "", more).list();
   }
 
   /** Returns a note if the node's mode keeps it from running actions immediately. */

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -62,10 +61,7 @@ public record AnswerFields(Map<String, Object> fields) {
 
   /** Returns those of the fields that are not empty, joined. */
   String joined(String between, String... names) {
-    return Stream.of(names)
-        .map(this::text)
-        .filter(text -> !text.isEmpty())
-        .collect(Collectors.joining(between));
+    return Lines.joined(between, Stream.of(names).map(this::text).toArray(String[]::new));
   }
 
   public boolean has(String name) {

@@ -12,15 +12,13 @@ public final class HistoryFormatter {
   private HistoryFormatter() {}
 
   public static List<String> lines(AnswerFields answer, Colours colours) {
-    List<String> lines =
-        new ArrayList<>(answer.has("reading") ? points(answer, colours) : periods(answer, colours));
-    lines.addAll(missing(answer));
-    return lines;
+    List<String> known = answer.has("reading") ? points(answer, colours) : periods(answer, colours);
+    return new Lines().all(known).all(missing(answer)).list();
   }
 
   /** Lists the times of which another node's history is unknown, each reason once. */
   private static List<String> missing(AnswerFields answer) {
-    List<String> lines = new ArrayList<>();
+    Lines lines = new Lines();
     List<AnswerFields> missing = answer.docs("missing");
     for (int i = 0; i < missing.size(); i++) {
       AnswerFields row = missing.get(i);
@@ -33,14 +31,12 @@ public final class HistoryFormatter {
                   time(row, "from"), time(row, "to"), TimeText.seconds(row.number("seconds"))));
       if (i + 1 == missing.size() || !missing.get(i + 1).text("code").equals(row.text("code"))) {
         for (String sentence : row.text("why").split("(?<=\\.) ", -1)) {
-          lines.add("  " + Table.printable(sentence));
+          lines.add("  " + sentence);
         }
-        if (row.has("command")) {
-          lines.add("    " + Table.printable(row.text("command")));
-        }
+        lines.addIf(row.has("command"), row.fill("    {command}"));
       }
     }
-    return lines;
+    return lines.list();
   }
 
   private static List<String> periods(AnswerFields answer, Colours colours) {
@@ -76,12 +72,9 @@ public final class HistoryFormatter {
               ? (period.has("state") ? "the node was not running" : "no contact with it")
               : (why.isEmpty() ? value : why) + (period.flag("lasting") ? ", still" : ""));
     }
-    List<String> lines = new ArrayList<>(table.lines());
-    if (answer.has("left_out")) {
-      lines.add(
-          "and " + answer.number("left_out") + " earlier; choose a shorter period with --since");
-    }
-    return lines;
+    String more =
+        "and " + answer.number("left_out") + " earlier; choose a shorter period with --since";
+    return new Lines().all(table.lines()).addIf(answer.has("left_out"), more).list();
   }
 
   private static List<String> points(AnswerFields answer, Colours colours) {

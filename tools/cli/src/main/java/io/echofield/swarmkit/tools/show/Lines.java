@@ -36,6 +36,16 @@ final class Lines {
     return this;
   }
 
+  /** Adds a text as {@link Paragraph#lines} wraps it. */
+  Lines paragraph(String text) {
+    return all(Paragraph.lines(text));
+  }
+
+  /** Adds a text as {@link Paragraph#below} wraps it. */
+  Lines below(String text) {
+    return all(Paragraph.below(text));
+  }
+
   /** As {@link #all}, after an empty line if there are any. */
   Lines section(List<String> painted) {
     return addIf(!painted.isEmpty(), "").all(painted);

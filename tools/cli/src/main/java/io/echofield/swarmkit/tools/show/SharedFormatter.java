@@ -22,22 +22,20 @@ public final class SharedFormatter {
 
   /** Returns the lines for {@code config share}. */
   public static List<String> share(AnswerFields answer, Colours colours) {
-    List<String> lines = new ArrayList<>();
+    Lines lines = new Lines();
     for (AnswerFields fault : answer.docs("faults")) {
       String place =
           fault.number("line") == 0 ? "" : ":" + fault.text("line") + ":" + fault.text("column");
-      lines.add(Table.printable(fault.text("source") + place + ": " + fault.text("message")));
+      lines.add(fault.text("source") + place + ": " + fault.text("message"));
     }
-    if (!lines.isEmpty()) {
-      lines.add("Nothing was shared.");
-      return Paragraph.fit(lines, colours);
+    if (!answer.docs("faults").isEmpty()) {
+      return lines.add("Nothing was shared.").fit(colours);
     }
     boolean done = answer.has("id");
     List<String> nodes = answer.texts("nodes");
     String whom = whom(answer) + (nodes.isEmpty() ? "" : ": " + names(nodes)) + ".";
     if (answer.flag("stop")) {
-      lines.addAll(
-          Paragraph.lines((done ? "Stopped" : "Would stop") + " sharing settings for " + whom));
+      lines.paragraph((done ? "Stopped" : "Would stop") + " sharing settings for " + whom);
     } else {
       String what =
           answer.has("again")
@@ -52,16 +50,13 @@ public final class SharedFormatter {
               .filter(noun -> answer.number(noun + "s") > 0)
               .map(noun -> answer.counted(noun + "s", noun))
               .collect(Collectors.joining(", "));
-      lines.addAll(Paragraph.lines(what + (counts.isEmpty() ? "" : ": " + counts) + "."));
+      lines.paragraph(what + (counts.isEmpty() ? "" : ": " + counts) + ".");
       String how = done ? "Shared as settings " : "Would be shared as settings ";
-      lines.addAll(Paragraph.lines(how + answer.number("number") + ", for " + whom));
+      lines.paragraph(how + answer.number("number") + ", for " + whom);
     }
-    if (nodes.isEmpty()) {
-      lines.add(NOBODY);
-    }
-    lines.addAll(stronger(answer.texts("stronger")));
+    lines.addIf(nodes.isEmpty(), NOBODY).all(stronger(answer.texts("stronger")));
     lines.add(done ? "See who has applied this: echofield config shared" : "Nothing was changed.");
-    return lines;
+    return lines.list();
   }
 
   /** Names the settings that win over the new ones, by their labels, and how to end them. */
@@ -75,17 +70,13 @@ public final class SharedFormatter {
             .filter(label -> label.startsWith(NODE))
             .map(label -> label.substring(NODE.length()))
             .toList();
-    List<String> lines =
-        new ArrayList<>(
-            Paragraph.lines(
-                "Earlier settings for "
-                    + names(Stream.concat(groups.stream(), machines.stream()).toList())
-                    + " stay in force, and win where both have the same check, rule, script or schedule. To end them:"));
-    groups.forEach(label -> lines.add(Table.printable(STOP + "--label " + ShellWord.of(label))));
-    if (!machines.isEmpty()) {
-      lines.add(Table.printable(STOP + "--on " + String.join(",", machines)));
-    }
-    return lines;
+    Lines lines = new Lines();
+    lines.paragraph(
+        "Earlier settings for "
+            + names(Stream.concat(groups.stream(), machines.stream()).toList())
+            + " stay in force, and win where both have the same check, rule, script or schedule. To end them:");
+    groups.forEach(label -> lines.add(STOP + "--label " + ShellWord.of(label)));
+    return lines.labelled(STOP + "--on ", String.join(",", machines)).list();
   }
 
   private static String whom(AnswerFields settings) {
@@ -99,7 +90,7 @@ public final class SharedFormatter {
 
   /** Returns the lines for {@code config shared}. */
   public static List<String> shared(AnswerFields answer, Colours colours, Instant now) {
-    List<String> lines = new ArrayList<>();
+    Lines lines = new Lines();
     // A machine reports its repairs for the strongest settings that have the rule.
     Set<String> repairing =
         answer.docs("settings").stream()
@@ -110,11 +101,10 @@ public final class SharedFormatter {
     for (AnswerFields settings : answer.docs("settings")) {
       // An end of sharing that every machine has followed is history.
       if (!settings.flag("stop") || applied(settings) < settings.docs("nodes").size()) {
-        lines.addAll(lines.isEmpty() ? List.of() : List.of(""));
-        lines.addAll(settings(settings, repairing, colours, now));
+        lines.addIf(!lines.list().isEmpty(), "").all(settings(settings, repairing, colours, now));
       }
     }
-    if (lines.isEmpty()) {
+    if (lines.list().isEmpty()) {
       lines.add("No settings are shared. An operator shares them: echofield config share FILE");
     }
     for (AnswerFields ignored : answer.docs("ignored")) {
@@ -122,10 +112,9 @@ public final class SharedFormatter {
           ignored.text("why").equals("no-operator")
               ? ignored.text("by") + " is not an operator."
               : "another operator has shared others meanwhile. Share them again if they should count.";
-      lines.add("");
-      lines.addAll(Paragraph.lines("Ignored: " + title(ignored, now) + ": " + why));
+      lines.add("").paragraph("Ignored: " + title(ignored, now) + ": " + why);
     }
-    return lines;
+    return lines.list();
   }
 
   private static long applied(AnswerFields settings) {
@@ -149,21 +138,16 @@ public final class SharedFormatter {
       AnswerFields settings, Set<String> repairing, Colours colours, Instant now) {
     List<AnswerFields> nodes = settings.docs("nodes");
     String title = "S" + title(settings, now).substring(1);
-    List<String> lines =
-        new ArrayList<>(
-            Paragraph.lines(title + (settings.flag("stop") ? " end the sharing." : "")));
-    String machines = nodes.size() + (nodes.size() == 1 ? " machine." : " machines.");
+    Lines lines = new Lines().paragraph(title + (settings.flag("stop") ? " end the sharing." : ""));
+    String machines = Plural.of(nodes.size(), "machine") + ".";
     lines.add(nodes.isEmpty() ? NOBODY : "Applied on " + applied(settings) + " of " + machines);
-    if (!settings.flag("complete")) {
-      lines.add("Parts of the text have not arrived here yet.");
-    }
+    lines.addIf(!settings.flag("complete"), "Parts of the text have not arrived here yet.");
     // Machines with the same answer share their lines.
     Map<String, List<String>> groups = new LinkedHashMap<>();
     for (AnswerFields node : nodes) {
       groups.computeIfAbsent(said(node, settings), any -> new ArrayList<>()).add(node.text("node"));
     }
-    groups.forEach(
-        (said, names) -> lines.addAll(Paragraph.below(String.join(", ", names) + ": " + said)));
+    groups.forEach((said, names) -> lines.below(String.join(", ", names) + ": " + said));
     List<String> passive =
         nodes.stream()
             .filter(node -> List.of("off", "dry-run").contains(node.text("mode")))
@@ -172,14 +156,13 @@ public final class SharedFormatter {
             .filter(name -> !repairing.contains(name))
             .toList();
     if (!passive.isEmpty() && settings.number("rules") > 0) {
-      lines.addAll(
-          Paragraph.lines(
-              "Rules repair nothing on "
-                  + names(passive)
-                  + " until remediation.mode in the machine's own file is auto or approve."
-                  + " To allow only restarts, type there: sudo echofield config accept repairs=SERVICE"));
+      lines.paragraph(
+          "Rules repair nothing on "
+              + names(passive)
+              + " until remediation.mode in the machine's own file is auto or approve."
+              + " To allow only restarts, type there: sudo echofield config accept repairs=SERVICE");
     }
-    return Paragraph.fit(lines, colours);
+    return lines.fit(colours);
   }
 
   /** Returns what a machine of an earlier release does not get. */
@@ -194,9 +177,7 @@ public final class SharedFormatter {
 
   private static String said(AnswerFields node, AnswerFields settings) {
     String detail =
-        Stream.of(node.flag("outdated") ? lack(settings) : "", node.text("detail"))
-            .filter(text -> !text.isEmpty())
-            .collect(Collectors.joining("; "));
+        Lines.joined("; ", node.flag("outdated") ? lack(settings) : "", node.text("detail"));
     return switch (node.text("state")) {
       case "applied" -> detail.isEmpty() ? "applied" : "applied; " + detail;
       case "refused" -> "refused, the earlier settings stay; " + detail;
@@ -212,19 +193,12 @@ public final class SharedFormatter {
   public static List<String> texts(AnswerFields answer) {
     List<AnswerFields> all =
         answer.docs("settings").stream().filter(one -> !one.flag("stop")).toList();
-    List<String> lines = new ArrayList<>();
+    Lines lines = new Lines();
     for (AnswerFields settings : all) {
-      if (all.size() > 1) {
-        lines.add(
-            Table.printable(
-                "--- # settings " + settings.number("number") + " for " + whom(settings)));
-      }
-      settings
-          .text("text")
-          .lines()
-          .map(line -> Table.printable(line.replace('\t', ' ')))
-          .forEach(lines::add);
+      String title = "--- # settings " + settings.number("number") + " for " + whom(settings);
+      lines.addIf(all.size() > 1, title);
+      settings.text("text").lines().forEach(line -> lines.add(line.replace('\t', ' ')));
     }
-    return lines;
+    return lines.list();
   }
 }

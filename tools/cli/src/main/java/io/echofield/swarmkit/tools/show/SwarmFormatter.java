@@ -159,7 +159,7 @@ public final class SwarmFormatter {
     } else if (answer.has("broker_problem")) {
       return new Lines()
           .add("The line contains no link to this machine:")
-          .all(Paragraph.below(answer.text("broker_problem")))
+          .below(answer.text("broker_problem"))
           .add("Invite again when that is mended, or append --sync-path DIR or --link URI.")
           .list();
     }
@@ -210,11 +210,10 @@ public final class SwarmFormatter {
       lines.add("It keeps the link " + address + unreached.orElse("") + ".");
     }
     if (!answer.texts("accepts").isEmpty()) {
-      lines.all(
-          Paragraph.lines(
-              "It accepts from operators: "
-                  + String.join(", ", answer.texts("accepts"))
-                  + ". To change that: echofield config accept"));
+      lines.paragraph(
+          "It accepts from operators: "
+              + String.join(", ", answer.texts("accepts"))
+              + ". To change that: echofield config accept");
     }
     String next =
         start

@@ -30,7 +30,7 @@ public final class SyncFormatter {
     String name = files.get(0).substring(files.get(0).lastIndexOf('/') + 1);
     return new Lines()
         .add(files.toArray(String[]::new))
-        .all(Paragraph.lines(what))
+        .paragraph(what)
         .add("On the other node: echofield sync import " + ShellWord.of(name))
         .list();
   }
@@ -89,7 +89,7 @@ public final class SyncFormatter {
     String when = start.isEmpty() ? "from now on." : "while this node runs.";
     String used = answer.flag("new") ? "are used " + when : "were used already.";
     return new Lines()
-        .all(Paragraph.lines(answer.fill("USB drives that are mounted at {folder} ") + used))
+        .paragraph(answer.fill("USB drives that are mounted at {folder} ") + used)
         .add(
             start
                 .map("Start this node for it: "::concat)

@@ -92,12 +92,11 @@ public final class TaskFormatter {
     if (tasks.isEmpty()) {
       return List.of("no tasks; add one: echofield task add notify --param text=hello");
     }
-    List<String> lines = new ArrayList<>(rows(tasks, PARAMETER_COLUMNS, colours, now));
+    List<String> lines = rows(tasks, PARAMETER_COLUMNS, colours, now);
     if (lines.size() > tasks.size() + 1) {
       lines = rows(tasks, PARAMETER_COLUMNS_NARROW, colours, now);
     }
-    lines.addAll(more(list.next()));
-    return lines;
+    return new Lines().all(lines).all(more(list.next())).list();
   }
 
   /** Returns a hint on how to see the rest, if a list has a next page. */
@@ -309,25 +308,20 @@ public final class TaskFormatter {
 
   /** Explains a task's state: reason, since when, and next step. */
   public static List<String> why(TaskWhy task, Colours colours, Instant now) {
-    List<String> lines = new ArrayList<>();
-    lines.add("Task " + Lists.shortId(task.id()) + " " + statusSince(task, colours, now) + ".");
+    Lines lines = new Lines();
+    lines.painted("Task " + Lists.shortId(task.id()) + " " + statusSince(task, colours, now) + ".");
     String why = TimeText.inSentence(task.why());
     if (task.repair().isPresent()) {
-      lines.addAll(Paragraph.lines(why));
-      lines.addAll(latest(task.id(), task.repair().get().attempts()));
+      lines.paragraph(why).all(latest(task.id(), task.repair().get().attempts()));
     } else {
-      lines.add(Table.printable(why));
-      task.added().map(Table::printable).ifPresent(lines::add);
+      lines.add(why);
+      task.added().ifPresent(lines::add);
     }
-    task.now()
-        .ifPresent(
-            text -> lines.addAll(Paragraph.lines("Now: " + TimeText.inSentence(text) + ".")));
+    task.now().ifPresent(text -> lines.paragraph("Now: " + TimeText.inSentence(text) + "."));
     // Agents of earlier versions do not say whether there is a next step.
     boolean isOver = task.reason().code().isEmpty() && task.status().matches("done|cancelled");
-    if (!task.next().isEmpty() && !task.nothingToDo() && !isOver) {
-      lines.add(Table.printable("Next: " + task.next() + "."));
-    }
-    return Paragraph.fit(lines, colours);
+    boolean hasNext = !task.next().isEmpty() && !task.nothingToDo() && !isOver;
+    return lines.addIf(hasNext, "Next: " + task.next() + ".").fit(colours);
   }
 
   /** Returns the status and since when. */
@@ -350,23 +344,15 @@ public final class TaskFormatter {
   /** Lists the latest attempts of a task that a rule created. */
   private static List<String> latest(String id, List<TaskWhy.Attempt> attempts) {
     int first = Math.max(0, attempts.size() - ATTEMPTS_SHOWN);
-    List<String> lines = new ArrayList<>();
-    if (first > 0) {
-      lines.add(
-          "  "
-              + Plural.of(first, "earlier attempt")
-              + ": echofield task history "
-              + Lists.shortId(id));
-    }
+    String earlier = "  " + Plural.of(first, "earlier attempt") + ": echofield task history ";
+    Lines lines = new Lines().addIf(first > 0, earlier + Lists.shortId(id));
     for (TaskWhy.Attempt attempt : attempts.subList(first, attempts.size())) {
       String outcome =
           attempt.result().map(text -> text + "; ").orElse("")
               + RepairNote.plain(attempt.outcome());
-      lines.addAll(
-          Paragraph.below(
-              TimeText.exact(attempt.time()) + " " + attempt.action() + ": " + outcome));
+      lines.below(TimeText.exact(attempt.time()) + " " + attempt.action() + ": " + outcome);
     }
-    return lines;
+    return lines.list();
   }
 
   /** Reports a page of the archive without a task; older pages may follow. */
