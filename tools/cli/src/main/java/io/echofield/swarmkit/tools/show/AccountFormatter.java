@@ -38,14 +38,12 @@ public final class AccountFormatter {
 
   /** Lists the accounts without their passwords. */
   public static List<String> list(AnswerFields answer, Colours colours) {
-    if (answer.docs("accounts").isEmpty()) {
-      return List.of("no accounts; create one: echofield broker account add NAME --read 'swarm/#'");
-    }
     Table table = new Table(colours, "NAME", "READS", "WRITES");
     for (AnswerFields one : answer.docs("accounts")) {
       table.row(one.text("name"), filters(one.texts("read")), filters(one.texts("write")));
     }
-    return table.lines();
+    return table.linesOr(
+        "no accounts; create one: echofield broker account add NAME --read 'swarm/#'");
   }
 
   /** Reports that the certificate was written to a file. */

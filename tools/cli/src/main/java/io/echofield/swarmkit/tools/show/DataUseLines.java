@@ -50,7 +50,7 @@ final class DataUseLines {
           use.slower().orElse(1) > 1 ? times(use) : "as usual");
     }
     boolean budgets = counted.stream().anyMatch(link -> link.traffic().get().budget().isPresent());
-    return table.isEmpty() ? List.of() : table.keepIf(budgets, "BUDGET", "LEFT", "PAUSES").lines();
+    return table.keepIf(budgets, "BUDGET", "LEFT", "PAUSES").linesOr();
   }
 
   private static String orDash(Optional<Long> bytes) {

@@ -48,7 +48,7 @@ final class FleetLines {
     int well = nodes.size() - unwell.size();
     String others = Plural.of(well, "machine") + (well == 1 ? " is" : " are");
     return new Lines()
-        .all(unwell.isEmpty() ? List.of() : table.lines())
+        .all(table.linesOr())
         .addIf(well > 0, others + " ok: echofield node list")
         .fit(colours);
   }
@@ -68,7 +68,7 @@ final class FleetLines {
         (others == 1 ? "1 link%s is up" : others + " links%s are up")
             .formatted(waiting.isEmpty() ? "" : " more");
     return new Lines()
-        .all(waiting.isEmpty() ? List.of() : table.lines())
+        .all(table.linesOr())
         .addIf(others > 0, up + " with nothing pending: echofield link list")
         .fit(colours);
   }

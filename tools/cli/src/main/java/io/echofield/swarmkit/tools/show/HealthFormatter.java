@@ -30,7 +30,7 @@ public final class HealthFormatter {
     readings.forEach(reading -> table.row(cells(reading).toArray()));
     table.keepIf(readings.stream().anyMatch(reading -> reading.reason().isPresent()), "REASON");
     Lines lines = gone ? past(health, colours, now) : headline(health, colours, now);
-    lines.section(readings.isEmpty() ? List.of() : table.lines());
+    lines.section(table.linesOr());
     faults(health.faults().orElse(List.of()), readings)
         .forEach(fault -> lines.add("a check failed: " + fault));
     return lines.fit(colours);

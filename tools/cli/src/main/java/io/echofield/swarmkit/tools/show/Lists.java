@@ -131,19 +131,15 @@ public final class Lists {
   }
 
   public static List<String> outbox(AnswerFields answer, Colours colours) {
-    List<OutboxList.Outbox> links = answer.as(OutboxList.class).links();
-    if (links.isEmpty()) {
-      return List.of("no links, so nothing is pending");
-    }
     Table table = new Table(colours, "LINK", "STATE", ">PENDING", ">OLDEST");
-    for (OutboxList.Outbox link : links) {
+    for (OutboxList.Outbox link : answer.as(OutboxList.class).links()) {
       table.row(
           link.name(),
           link.up() ? "up" : "down",
           link.resync() ? "resync" : link.owed(),
           link.oldestS().map(TimeText::seconds).orElse("-"));
     }
-    return table.lines();
+    return table.linesOr("no links, so nothing is pending");
   }
 
   static String shortId(String id) {

@@ -35,11 +35,6 @@ public final class LoginFormatter {
           time(login, "since", now),
           time(login, "used", now));
     }
-    List<String> lines =
-        new ArrayList<>(
-            logins.isEmpty()
-                ? List.of("no browser is logged in; to log one in: echofield open --operator")
-                : logins.lines());
     Table requests = new Table(colours, "TIME", "BY", "RESULT", "REQUEST");
     for (AnswerFields one : answer.docs("requests").stream().limit(REQUESTS_MAX).toList()) {
       String subject =
@@ -51,11 +46,8 @@ public final class LoginFormatter {
           one.text("result"),
           Columns.cutAtEnd(request, SUBJECT_COLUMNS));
     }
-    if (!requests.isEmpty()) {
-      lines.add("");
-      lines.addAll(requests.lines());
-    }
-    return lines;
+    String none = "no browser is logged in; to log one in: echofield open --operator";
+    return new Lines().all(logins.linesOr(none)).section(requests.linesOr()).list();
   }
 
   private static String time(AnswerFields row, String field, Instant now) {

@@ -24,13 +24,9 @@ public final class ScheduleFormatter {
           note(row, now));
     }
     List<String> incomplete = answer.texts("incomplete");
+    table.keepIf(rows.stream().anyMatch(row -> !note(row, now).isEmpty()), "NOTE");
     Lines lines = new Lines();
-    if (table.isEmpty()) {
-      lines.add("no schedules; to write one, see: echofield schedule list --help");
-    } else {
-      lines.all(
-          table.keepIf(rows.stream().anyMatch(row -> !note(row, now).isEmpty()), "NOTE").lines());
-    }
+    lines.all(table.linesOr("no schedules; to write one, see: echofield schedule list --help"));
     lines.addIf(
         rows.stream().anyMatch(row -> row.number("failures") > 0),
         "",

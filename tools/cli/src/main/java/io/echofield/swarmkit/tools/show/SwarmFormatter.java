@@ -255,7 +255,7 @@ public final class SwarmFormatter {
     return new Lines()
         .painted(colours.bold(title(answer)))
         .all(table.lines())
-        .section(open.isEmpty() ? List.of() : open.lines())
+        .section(open.linesOr())
         .addIf(removed > 0, "", "Removed: " + Plural.of(removed, "machine") + ".")
         .list();
   }

@@ -99,6 +99,11 @@ public final class Table {
     return lines;
   }
 
+  /** Like {@link #lines}; without rows, it returns these lines instead of the heading. */
+  public List<String> linesOr(String... withoutRows) {
+    return rows.isEmpty() ? List.of(withoutRows) : lines();
+  }
+
   private int[] widths() {
     int[] widths = new int[headings.size()];
     for (int i = 0; i < widths.length; i++) {

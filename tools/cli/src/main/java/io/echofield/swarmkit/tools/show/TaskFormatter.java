@@ -282,10 +282,7 @@ public final class TaskFormatter {
         table.row(time, remark.author(), remark.kind(), remark.plainText());
       }
     }
-    return new Lines()
-        .section(table.isEmpty() ? List.of() : table.lines())
-        .all(outputs.list())
-        .list();
+    return new Lines().section(table.linesOr()).all(outputs.list()).list();
   }
 
   /** What a script printed keeps its lines, which a table has no room for. */

@@ -117,10 +117,7 @@ public final class ConfigCommands {
               table.row(one.text("setting"), one.text("value"), one.text("from"));
             }
             List<String> lines =
-                new ArrayList<>(
-                    table.isEmpty()
-                        ? List.of("no setting differs from the defaults")
-                        : table.lines());
+                new ArrayList<>(table.linesOr("no setting differs from the defaults"));
             if (doc.docs("settings").stream().anyMatch(Show::isDryRunMode)) {
               lines.add("Mode dry-run: rules only say what they would do, but orders run.");
             }

@@ -107,7 +107,7 @@ public final class FileListCommand extends Subcommand {
           one.has("size") ? Texts.size(one.number("size")) : "-",
           one.text("name") + (one.has("size") ? "" : "/"));
     }
-    List<String> lines = new ArrayList<>(table.isEmpty() ? List.of("no files") : table.lines());
+    List<String> lines = new ArrayList<>(table.linesOr("no files"));
     if (listing.number("left_out") > 0) {
       lines.add("Older entries left out: " + listing.number("left_out"));
     }
@@ -129,9 +129,6 @@ public final class FileListCommand extends Subcommand {
             .putIfAbsent(one.text("node"), one);
       }
     }
-    if (files.isEmpty()) {
-      return List.of("no files; to send one, see: echofield file put --help");
-    }
     Table table = new Table(colours, "FILE", "SIZE", "", "MACHINES");
     List<String> failures = new ArrayList<>();
     files.values().stream()
@@ -152,7 +149,8 @@ public final class FileListCommand extends Subcommand {
                   .limit(1)
                   .forEach(one -> failures.addAll(failure(name, one)));
             });
-    return Stream.concat(table.lines().stream(), failures.stream()).toList();
+    List<String> rows = table.linesOr("no files; to send one, see: echofield file put --help");
+    return Stream.concat(rows.stream(), failures.stream()).toList();
   }
 
   private static List<String> failure(String name, AnswerFields task) {
@@ -160,7 +158,7 @@ public final class FileListCommand extends Subcommand {
         "%s on %s (%s): %s"
             .formatted(
                 name, task.text("node"), task.text("id").substring(0, 8), task.text("reason"));
-    return Stream.concat(Stream.of(""), Paragraph.lines(Table.printable(line)).stream()).toList();
+    return Stream.concat(Stream.of(""), Paragraph.lines(line).stream()).toList();
   }
 
   private static boolean isOpen(AnswerFields transfer) {
