@@ -6,7 +6,6 @@ import io.echofield.swarmkit.tools.show.ResourceText;
 import io.echofield.swarmkit.tools.show.TimeText;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * The demo as a web page: the tasks of each node, and what happened so far. One document without
@@ -131,8 +130,9 @@ final class StoryPage {
 
   /** Escapes text for HTML. */
   static String text(String any) {
-    return Stream.of("&,&amp;", "<,&lt;", ">,&gt;", "\",&quot;")
-        .map(pair -> pair.split(",", 2))
-        .reduce(any, (now, pair) -> now.replace(pair[0], pair[1]), (one, two) -> two);
+    return any.replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;")
+        .replace("\"", "&quot;");
   }
 }

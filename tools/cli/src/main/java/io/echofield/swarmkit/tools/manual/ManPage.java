@@ -5,7 +5,6 @@ import static java.util.regex.Matcher.quoteReplacement;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.tools.show.ResourceText;
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -42,7 +41,7 @@ public final class ManPage {
   private static String command(CommandText verb) {
     StringBuilder text = new StringBuilder();
     text.append(".SS ").append(escaped(verb.path())).append('\n');
-    text.append(bold(verb.synopsis(), ManPage::unbroken)).append("\n.PP\n");
+    text.append(unbroken(bold(verb.synopsis()))).append("\n.PP\n");
     text.append(line(String.join(" ", verb.description())));
     text.append(arguments(verb.operands())).append(arguments(verb.options()));
     if (!verb.note().isEmpty()) {
@@ -84,11 +83,7 @@ public final class ManPage {
   }
 
   private static String bold(String text) {
-    return bold(text, escaped -> escaped);
-  }
-
-  private static String bold(String text, UnaryOperator<String> layout) {
-    return "\\fB" + layout.apply(escaped(text)) + "\\fR";
+    return "\\fB" + escaped(text) + "\\fR";
   }
 
   /** Keeps the words inside each pair of brackets on one line. */

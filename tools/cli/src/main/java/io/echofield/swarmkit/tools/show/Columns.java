@@ -93,16 +93,8 @@ final class Columns {
   }
 
   private static String end(String text, int columns) {
-    int width = 0;
-    int i = text.length();
-    while (i > 0) {
-      int codePoint = text.codePointBefore(i);
-      width += of(codePoint);
-      if (width > columns) {
-        break;
-      }
-      i -= Character.charCount(codePoint);
-    }
-    return text.substring(i);
+    // StringBuilder keeps the two halves of a code point in their order.
+    String backwards = new StringBuilder(text).reverse().toString();
+    return text.substring(text.length() - start(backwards, columns).length());
   }
 }

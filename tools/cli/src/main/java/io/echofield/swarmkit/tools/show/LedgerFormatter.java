@@ -71,15 +71,8 @@ public final class LedgerFormatter {
             .formatted(bytes(answer.number("bytes_before")), bytes(answer.number("bytes_after"))));
   }
 
-  /** Formats a size in decimal units: {@code 14.2 kB}. */
+  /** Formats a size like {@link Texts#size}, but gigabytes with two decimals. */
   static String bytes(long bytes) {
-    if (bytes < 1_000) {
-      return bytes + " B";
-    } else if (bytes < 1_000_000) {
-      return Texts.format("%.1f kB", bytes / 1e3);
-    }
-    return bytes < 1_000_000_000
-        ? Texts.format("%.1f MB", bytes / 1e6)
-        : Texts.format("%.2f GB", bytes / 1e9);
+    return bytes < 1_000_000_000 ? Texts.size(bytes) : Texts.format("%.2f GB", bytes / 1e9);
   }
 }

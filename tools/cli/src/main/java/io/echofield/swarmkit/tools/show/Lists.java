@@ -150,10 +150,6 @@ public final class Lists {
     return value.map(Object::toString).filter(text -> !text.isEmpty()).orElse("-");
   }
 
-  static String orDash(AnswerFields doc, String field) {
-    return doc.text(field).isEmpty() ? "-" : doc.text(field);
-  }
-
   /** Formats a size in whole decimal units: {@code 812 B}, {@code 14 kB}, {@code 3 MB}. */
   static String bytes(long bytes) {
     if (bytes < 10_000) {

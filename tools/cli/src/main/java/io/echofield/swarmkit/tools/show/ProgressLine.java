@@ -53,7 +53,7 @@ public final class ProgressLine implements AutoCloseable {
       return;
     }
     nextNanos = nanos.getAsLong() + PAUSE_NANOS;
-    terminal.print("\r" + padded(line.get()));
+    terminal.print(Texts.format("\r%-" + LINE + "." + LINE + "s", line.get()));
     terminal.flush();
     dirty = true;
   }
@@ -67,12 +67,6 @@ public final class ProgressLine implements AutoCloseable {
     return Texts.format(
         "%-18s [%s%s] %3d %%",
         doing, "#".repeat(full), ".".repeat(WIDTH - full), shownDone * 100 / total);
-  }
-
-  private static String padded(String line) {
-    return line.length() >= LINE
-        ? line.substring(0, LINE)
-        : line + " ".repeat(LINE - line.length());
   }
 
   @Override

@@ -243,7 +243,7 @@ public final class SwarmFormatter {
           member.flag("self") || !member.has("heard_ms")
               ? "-"
               : TimeText.seconds(member.number("heard_ms") / 1000),
-          Lists.orDash(member, "version"),
+          member.shown("version", "-"),
           shortKey(member.text("key")));
     }
     Table open = new Table(colours, "INVITED", ">USES LEFT", "VALID", "ID");
