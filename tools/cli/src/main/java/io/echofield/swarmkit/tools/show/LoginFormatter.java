@@ -1,8 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
-import io.echofield.swarmkit.api.ReturnTimeFormat;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,8 +30,8 @@ public final class LoginFormatter {
       logins.row(
           login.text("id"),
           login.text("name"),
-          time(login, "since", now),
-          time(login, "used", now));
+          TimeText.near(login.text("since"), now),
+          TimeText.near(login.text("used"), now));
     }
     Table requests = new Table(colours, "TIME", "BY", "RESULT", "REQUEST");
     for (AnswerFields one : answer.docs("requests").stream().limit(REQUESTS_MAX).toList()) {
@@ -41,16 +39,12 @@ public final class LoginFormatter {
           one.text("subject").replaceAll("\\bid=(\\w{8})\\w*", "$1").replace("action=", "");
       String request = Table.printable(one.text("call").replace('.', ' ') + " " + subject);
       requests.row(
-          time(one, "time", now),
+          TimeText.near(one.text("time"), now),
           one.text("name"),
           one.text("result"),
           Columns.cutAtEnd(request, SUBJECT_COLUMNS));
     }
     String none = "no browser is logged in; to log one in: echofield open --operator";
     return new Lines().all(logins.linesOr(none)).section(requests.linesOr()).list();
-  }
-
-  private static String time(AnswerFields row, String field, Instant now) {
-    return ReturnTimeFormat.text(Instant.parse(row.text(field)), now, ZoneId.systemDefault());
   }
 }

@@ -1,9 +1,7 @@
 package io.echofield.swarmkit.tools.show;
 
 import io.echofield.swarmkit.api.MessageCatalog;
-import io.echofield.swarmkit.api.ReturnTimeFormat;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.List;
 
 /** Formats the schedules of all machines. */
@@ -19,8 +17,8 @@ public final class ScheduleFormatter {
           row.text("node"),
           row.text("schedule"),
           row.flag("cancelling") ? "cancelling" : row.text("state"),
-          time(row.text("last_run"), now),
-          time(row.text("next_run"), now),
+          TimeText.near(row.text("last_run"), now),
+          TimeText.near(row.text("next_run"), now),
           note(row, now));
     }
     List<String> incomplete = answer.texts("incomplete");
@@ -45,18 +43,14 @@ public final class ScheduleFormatter {
     return lines.fit(colours);
   }
 
-  private static String time(String text, Instant now) {
-    Instant time = TimeText.parse(text);
-    return time == null ? "-" : ReturnTimeFormat.text(time, now, ZoneId.systemDefault());
-  }
-
   private static String note(AnswerFields row, Instant now) {
     Instant next = TimeText.parse(row.text("next_run"));
     Instant reported = TimeText.parse(row.text("reported"));
     if (!row.flag("present")) {
       return row.has("when")
           ? "no agent runs"
-          : "away" + (reported == null ? "" : "; as of " + time(row.text("reported"), now));
+          : "away"
+              + (reported == null ? "" : "; as of " + TimeText.near(row.text("reported"), now));
     } else if (row.has("task")) {
       return "task " + Lists.shortId(row.text("task"));
     } else if (row.has("reason")) {
@@ -71,7 +65,7 @@ public final class ScheduleFormatter {
     } else if (reported != null && next.isBefore(now)) {
       return next.isBefore(reported)
           ? "overdue: it waits"
-          : "as of " + time(row.text("reported"), now);
+          : "as of " + TimeText.near(row.text("reported"), now);
     }
     return "";
   }

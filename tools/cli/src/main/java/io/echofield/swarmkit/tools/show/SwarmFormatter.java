@@ -4,7 +4,6 @@ import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -168,13 +167,13 @@ public final class SwarmFormatter {
   }
 
   private static String until(String expires, Instant now) {
-    try {
-      long seconds = Math.max(0, Duration.between(now, Instant.parse(expires)).toSeconds());
-      // Round up: a validity of 24 h must not read "23 h 59 min" a moment later.
-      return "within " + TimeText.seconds((seconds + 59) / 60 * 60).replace(" 0 min", "");
-    } catch (DateTimeParseException e) {
+    Instant end = TimeText.parse(expires);
+    if (end == null) {
       return expires.isEmpty() ? "for a short time" : "until " + Table.printable(expires);
     }
+    long seconds = Math.max(0, Duration.between(now, end).toSeconds());
+    // Round up: a validity of 24 h must not read "23 h 59 min" a moment later.
+    return "within " + TimeText.seconds((seconds + 59) / 60 * 60).replace(" 0 min", "");
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.ReturnTimeFormat;
 import io.echofield.swarmkit.core.time.WallTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,6 +83,12 @@ public final class TimeText {
     boolean today = then.atZone(zone).toLocalDate().equals(now.atZone(zone).toLocalDate());
     boolean lately = today || Duration.between(then, now).toHours() < LATELY_HOURS;
     return (lately ? HOUR_MINUTE : DAY_MONTH).format(then.atZone(zone));
+  }
+
+  /** Returns a time as {@link ReturnTimeFormat#text} does; {@code -} if the text is no time. */
+  static String near(String time, Instant now) {
+    Instant then = parse(time);
+    return then == null ? "-" : ReturnTimeFormat.text(then, now, ZoneId.systemDefault());
   }
 
   /** Returns the time of day with seconds: {@code 03:12:04}. */
