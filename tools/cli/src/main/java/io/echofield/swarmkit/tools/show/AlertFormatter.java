@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.show;
 
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.api.node.Senders;
 import io.echofield.swarmkit.api.problem.Presence;
 import io.echofield.swarmkit.core.text.ShellWord;
 import java.time.Duration;
@@ -58,15 +59,15 @@ public final class AlertFormatter {
   }
 
   private static List<String> nobody(AnswerFields answer) {
-    List<String> reachable = answer.texts("speakers");
-    List<String> speakers = reachable.isEmpty() ? answer.texts("speakers_unreachable") : reachable;
+    Senders senders = answer.as(Senders.class);
+    List<String> speakers = senders.nearest();
     String who =
         speakers.isEmpty()
             ? "No alert is sent when a machine falls silent. To change that,"
             : Table.printable(String.join(" and ", speakers))
                 + (speakers.size() == 1 ? " tells" : " tell")
                 + " people when a machine falls silent"
-                + (reachable.isEmpty() ? ", but cannot be reached from here now" : "")
+                + (senders.speakers().isEmpty() ? ", but cannot be reached from here now" : "")
                 + ". To let this one do it too,";
     return List.of(
         who + answer.fill(" add a line to the configuration of {node} and restart it:"), SETTING);
@@ -103,16 +104,14 @@ public final class AlertFormatter {
                         + TimeText.seconds(Math.max(0, Duration.between(now, end).toSeconds()))
                         + ")")
             .orElse(answer.text("until"));
-    return Paragraph.fit(
-        List.of(
-            answer.has("nodes")
-                ? are(answer) + " away until " + time + "; until then silence raises no alert"
-                : are(answer) + " away until " + time + "; until then its silence raises no alert",
-            answer.has("nodes")
-                ? "when one is back earlier: echofield node back NODE"
-                : "when it is back earlier: echofield node back "
-                    + ShellWord.of(answer.text("node"))),
-        colours);
+    String silence = answer.has("nodes") ? "silence" : "its silence";
+    String back =
+        answer.has("nodes")
+            ? "when one is back earlier: echofield node back NODE"
+            : "when it is back earlier: echofield node back " + ShellWord.of(answer.text("node"));
+    String away =
+        are(answer) + " away until " + time + "; until then " + silence + " raises no alert";
+    return Paragraph.fit(List.of(away, back), colours);
   }
 
   /** Returns {@code van-1 is} or {@code van-1 and van-2 are}. */

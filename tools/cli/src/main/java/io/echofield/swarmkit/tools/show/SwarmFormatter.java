@@ -369,12 +369,7 @@ public final class SwarmFormatter {
     }
     return new Lines()
         .add("The swarm does not encrypt yet. These members have not answered:")
-        .labelled(
-            "  away, so they answer when they return: ",
-            String.join(", ", unanswered(answer, false)))
-        .labelled(
-            "  of an earlier version, or on a slow link: ",
-            String.join(", ", unanswered(answer, true)))
+        .all(awaited(answer))
         .add("Upgrade or remove them if necessary, then repeat the command.")
         .fit(colours);
   }
@@ -403,13 +398,18 @@ public final class SwarmFormatter {
         .addIf(
             !answer.docs("waiting_for").isEmpty(),
             "Nothing is forgotten until these members answer or are removed:")
-        .labelled(
-            "  away, so they answer when they return: ",
-            String.join(", ", unanswered(answer, false)))
-        .labelled(
-            "  of an earlier version, or on a slow link: ",
-            String.join(", ", unanswered(answer, true)))
+        .all(awaited(answer))
         .fit(colours);
+  }
+
+  /** Lists the members that have not answered a poll, by the likely reason. */
+  private static List<String> awaited(AnswerFields answer) {
+    String absent = String.join(", ", unanswered(answer, false));
+    String reachable = String.join(", ", unanswered(answer, true));
+    return new Lines()
+        .labelled("  away, so they answer when they return: ", absent)
+        .labelled("  of an earlier version, or on a slow link: ", reachable)
+        .list();
   }
 
   /** Returns the reachable or the absent members that have not answered a poll. */
