@@ -23,6 +23,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Waits for the end of a task or a group. Its result goes to standard output, and what it waits for
@@ -54,30 +56,26 @@ public final class TaskWait {
     ApiAnswer first = ask("task.show");
     return read(first).machines().isPresent()
         ? untilGroupEnds(first, (any, answer) -> answer)
-        : untilTaskEnds(first);
+        : print(until(task -> isOver(task.row()), first, List::of));
   }
 
   /** Waits until no machine runs a cancelled task or group any more, and returns its last state. */
   ApiAnswer untilStopped() {
-    String told = "";
-    for (long pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
-      ApiAnswer answer = ask("task.show");
-      TaskShow task = read(answer);
-      Optional<String> runsOn = Optional.of(TaskCode.TASK_RUNS_ON.word());
-      if (!task.row().isCancelling()) {
-        return answer;
-      } else if (task.row().code().equals(runsOn.get())
-          || task.allMachines().stream().anyMatch(one -> one.code().equals(runsOn))) {
-        throw new Failure(
-            Exit.FAILED,
-            "it is cancelled, but runs on: a machine's release cannot stop a script",
-            "see where: echofield task show " + id);
-      } else if (pause == PAUSE_MILLIS_MAX && !task.row().why().equals(told)) {
-        told = task.row().why();
-        HintPrinter.print(globals, Paragraph.lines(told));
-      }
-      sleep(pause);
+    return until(this::hasStopped, ask("task.show"), Paragraph::lines);
+  }
+
+  private boolean hasStopped(TaskShow task) {
+    Optional<String> runsOn = Optional.of(TaskCode.TASK_RUNS_ON.word());
+    if (!task.row().isCancelling()) {
+      return true;
+    } else if (task.row().code().equals(runsOn.get())
+        || task.allMachines().stream().anyMatch(one -> one.code().equals(runsOn))) {
+      throw new Failure(
+          Exit.FAILED,
+          "it is cancelled, but runs on: a machine's release cannot stop a script",
+          "see where: echofield task show " + id);
     }
+    return false;
   }
 
   /**
@@ -107,18 +105,20 @@ public final class TaskWait {
         || group.allMachines().stream().anyMatch(one -> one.isCancelling() && one.reachable());
   }
 
-  private int untilTaskEnds(ApiAnswer first) {
+  /** Returns the first answer that ends the wait, and meanwhile prints each new reason. */
+  private ApiAnswer until(
+      Predicate<TaskShow> ends, ApiAnswer first, Function<String, List<String>> layout) {
     ApiAnswer answer = first;
     String told = "";
     for (long pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
-      TaskRow task = read(answer).row();
-      if (isOver(task)) {
-        return print(answer);
+      TaskShow task = read(answer);
+      if (ends.test(task)) {
+        return answer;
       }
       // A task that ends within a second needs no word about its steps.
-      if (pause == PAUSE_MILLIS_MAX && !task.why().equals(told)) {
-        told = task.why();
-        HintPrinter.print(globals, List.of(told));
+      if (pause == PAUSE_MILLIS_MAX && !task.row().why().equals(told)) {
+        told = task.row().why();
+        HintPrinter.print(globals, layout.apply(told));
       }
       sleep(pause);
       answer = ask("task.show");
