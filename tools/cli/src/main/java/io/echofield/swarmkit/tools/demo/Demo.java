@@ -1,13 +1,10 @@
 package io.echofield.swarmkit.tools.demo;
 
-import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.tools.show.Colours;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /**
  * A swarm for people to watch: real processes, a real broker and a connection that is really cut.
@@ -21,19 +18,10 @@ public final class Demo implements AutoCloseable {
   private final DemoOptions options;
   private volatile Optional<StoryServer> web = Optional.empty();
 
-  /**
-   * Creates only the temporary folder.
-   *
-   * @param finder returns calls to the agent that runs on a data folder, if there is one
-   */
-  public Demo(
-      DemoOptions options,
-      Screen screen,
-      Colours colours,
-      Function<Path, Optional<AgentCalls>> finder)
-      throws DemoException {
+  /** Creates only the temporary folder. */
+  public Demo(DemoOptions options, Screen screen, Colours colours) throws DemoException {
     this.options = options;
-    this.swarm = new DemoSwarm(options.nodes(), options.brokerPerNode(), finder);
+    this.swarm = new DemoSwarm(options.nodes(), options.brokerPerNode());
     this.story = new DemoStory(swarm, options, screen, colours);
   }
 

@@ -4,7 +4,6 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.embed.ChildBroker;
 import io.echofield.swarmkit.machine.StopHook;
-import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Browser;
 import io.echofield.swarmkit.tools.cli.DurationArgument;
@@ -104,7 +103,7 @@ public final class DemoCommand extends Subcommand {
     Demo demo;
     try {
       ChildBroker.requireInstalled();
-      demo = new Demo(options(), screen(), colours(), AgentChoice::find);
+      demo = new Demo(options(), screen(), colours());
     } catch (DemoException e) {
       throw new Failure(Exit.FAILED, e.getMessage(), "", e);
     } catch (BrokerException e) {

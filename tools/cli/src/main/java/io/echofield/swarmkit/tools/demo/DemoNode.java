@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskHistory;
 import io.echofield.swarmkit.api.task.TaskList;
+import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.File;
 import java.io.IOException;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** One agent of the demo, with its own process and data folder. */
@@ -40,20 +40,16 @@ final class DemoNode {
   private final Path dataDir;
   private final Path log;
 
-  /** Finds the agent that runs on a data folder, if it has started. */
-  private final Function<Path, Optional<AgentCalls>> finder;
-
   // while the process runs
   private Process process;
   private List<ProcessHandle> children = List.of();
   private Optional<AgentCalls> calls = Optional.empty();
   private boolean hasAnswered;
 
-  DemoNode(String name, Path folder, Function<Path, Optional<AgentCalls>> finder) {
+  DemoNode(String name, Path folder) {
     this.name = name;
     this.dataDir = folder.resolve(name);
     this.log = folder.resolve(name + ".log");
-    this.finder = finder;
   }
 
   String name() {
@@ -212,7 +208,7 @@ final class DemoNode {
 
   private Optional<AgentCalls> door() {
     if (calls.isEmpty()) {
-      calls = finder.apply(dataDir);
+      calls = AgentChoice.find(dataDir);
     }
     return calls;
   }

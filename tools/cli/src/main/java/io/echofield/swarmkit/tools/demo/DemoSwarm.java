@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.tools.demo;
 
-import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
@@ -21,11 +20,9 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Function;
 
 /**
  * The swarm of a demo: a temporary folder, temporary keys, agents as processes, and a cable to the
@@ -72,8 +69,7 @@ final class DemoSwarm implements AutoCloseable {
   /**
    * @param brokerPerNode whether each node runs a broker; otherwise only the first one does
    */
-  DemoSwarm(int count, boolean brokerPerNode, Function<Path, Optional<AgentCalls>> finder)
-      throws DemoException {
+  DemoSwarm(int count, boolean brokerPerNode) throws DemoException {
     program = DemoNode.program();
     try {
       for (int i = 0; brokerPerNode && i < count; i++) {
@@ -86,7 +82,7 @@ final class DemoSwarm implements AutoCloseable {
       throw new DemoException("cannot make a temporary folder: " + e.getMessage(), e);
     }
     for (int i = 0; i < count; i++) {
-      nodes.add(new DemoNode(NAMES + (char) ('a' + i), folder, finder));
+      nodes.add(new DemoNode(NAMES + (char) ('a' + i), folder));
     }
   }
 
