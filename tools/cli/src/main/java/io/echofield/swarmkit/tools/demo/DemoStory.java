@@ -70,10 +70,7 @@ final class DemoStory {
     say(
         "The demo continues until Ctrl-C, which removes everything. Try: echofield status -n demo-a");
     while (true) {
-      List<DemoSnapshot> photos = swarm.photos();
-      report.end(photos, converged(photos), millis());
-      changed.run();
-      screen.refresh(DemoTable.of(photos, colours));
+      look(this::converged);
       TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
     }
   }
@@ -202,7 +199,7 @@ final class DemoStory {
     StepTimeout progress = new StepTimeout(millis());
     Optional<String> id = from.addNotify(on.name(), text);
     while (id.isEmpty()) {
-      pause(progress, look(), from.name() + " takes a task");
+      pause(progress, look(photos -> false), from.name() + " takes a task");
       id = from.addNotify(on.name(), text);
     }
     report.tasks.add(new DemoTask(id.get(), "notify", from.name(), on.name(), side));
@@ -251,7 +248,7 @@ final class DemoStory {
       throws DemoException, InterruptedException {
     StepTimeout progress = new StepTimeout(millis());
     while (true) {
-      List<DemoSnapshot> photos = look();
+      List<DemoSnapshot> photos = look(any -> false);
       if (condition.test(photos)) {
         return photos;
       }
@@ -259,9 +256,9 @@ final class DemoStory {
     }
   }
 
-  private List<DemoSnapshot> look() throws DemoException {
+  private List<DemoSnapshot> look(Predicate<List<DemoSnapshot>> isConverged) throws DemoException {
     List<DemoSnapshot> photos = swarm.photos();
-    report.end(photos, false, millis());
+    report.end(photos, isConverged.test(photos), millis());
     changed.run();
     screen.refresh(DemoTable.of(photos, colours));
     return photos;

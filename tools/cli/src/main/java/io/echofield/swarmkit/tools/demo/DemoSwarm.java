@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /**
  * The swarm of a demo: a temporary folder, temporary keys, agents as processes, and a cable to the
@@ -50,9 +51,9 @@ final class DemoSwarm implements AutoCloseable {
 
   private static final long STOP_MILLIS_MAX = 10_000;
 
-  /** Short intervals, to keep the demo short. */
-  private static final List<String> INTERVALS =
-      List.of("--health-interval", "2s", "--sync-interval", "1s");
+  /** The flags of every node. Short intervals keep the demo short. */
+  private static final List<String> FLAGS =
+      List.of("--health-interval", "2s", "--sync-interval", "1s", "--swarm", SWARM);
 
   // fixed
   private final Path folder;
@@ -138,14 +139,7 @@ final class DemoSwarm implements AutoCloseable {
   }
 
   void startFirst() throws DemoException {
-    List<String> flags = new ArrayList<>(INTERVALS);
-    flags.addAll(List.of("--swarm", SWARM));
-    if (ports.isEmpty()) {
-      flags.add("--broker");
-    } else {
-      flags.addAll(brokerAndLinks(first()));
-    }
-    start(first(), flags);
+    start(first(), ports.isEmpty() ? List.of("--broker") : brokerAndLinks(first()));
   }
 
   private TcpProxy layCable(int port) throws DemoException {
@@ -187,8 +181,7 @@ final class DemoSwarm implements AutoCloseable {
     }
     int cabled = ports.isEmpty() ? layCable(brokerPort).port() : 0;
     for (DemoNode node : nodes.subList(1, nodes.size())) {
-      List<String> flags = new ArrayList<>(INTERVALS);
-      flags.addAll(List.of("--swarm", SWARM));
+      List<String> flags = new ArrayList<>();
       if (ports.isEmpty()) {
         int port = node == last() ? cabled : brokerPort;
         flags.addAll(List.of("--link", "mqtt://127.0.0.1:" + port + "?swarm=true"));
@@ -253,7 +246,7 @@ final class DemoSwarm implements AutoCloseable {
 
   private void start(DemoNode node, List<String> flags) throws DemoException {
     try {
-      node.start(program, flags);
+      node.start(program, Stream.concat(FLAGS.stream(), flags.stream()).toList());
     } catch (IOException e) {
       throw new DemoException("cannot start " + node.name() + ": " + e.getMessage(), e);
     }
