@@ -30,6 +30,11 @@ public final class Failure extends CallRefusal {
     this(exit, what, next, null);
   }
 
+  /** Returns the failure to read a file. */
+  public static Failure cannotRead(int exit, Path file, IOException cause, String next) {
+    return new Failure(exit, "cannot read " + file + ": " + FileErrors.of(cause), next, cause);
+  }
+
   /** Returns the failure to write a file. */
   public static Failure cannotWrite(Path file, IOException cause, String next) {
     String reason = FileErrors.of(cause);

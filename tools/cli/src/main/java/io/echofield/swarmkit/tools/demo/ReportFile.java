@@ -1,10 +1,9 @@
 package io.echofield.swarmkit.tools.demo;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.tools.cli.Failure;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -47,12 +46,8 @@ public record ReportFile(Path file) {
     if (e instanceof NoSuchFileException) {
       Path folder = file.toAbsolutePath().getParent();
       return Files.isDirectory(folder) ? "no file can be created there" : "there is no such folder";
-    } else if (e instanceof AccessDeniedException) {
-      return "permission denied";
-    } else if (e instanceof FileSystemException failed && failed.getReason() != null) {
-      return failed.getReason();
     }
-    return String.valueOf(e.getMessage());
+    return FileErrors.of(e);
   }
 
   private Failure failure(String why, IOException cause) {

@@ -6,7 +6,6 @@ import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.settings.shared.ScriptList;
 import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
-import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.remedy.host.ScriptFolder;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
@@ -146,8 +145,7 @@ public final class ShareCommands {
         String place = Origin.file(file.toString(), e.line(), e.column()).text();
         throw new Failure(Exit.CONFIG, place + ": " + e.getMessage(), "", e);
       } catch (IOException e) {
-        throw new Failure(
-            Exit.USAGE, "cannot read " + file + ": " + FileErrors.of(e), "check the path", e);
+        throw Failure.cannotRead(Exit.USAGE, file, e, "check the path");
       }
     }
 

@@ -16,7 +16,6 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.FileAccess;
 import io.echofield.swarmkit.feature.transfer.Transfer;
-import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
@@ -168,7 +167,7 @@ public final class FilePutCommand extends Subcommand {
       }
       return size;
     } catch (IOException e) {
-      throw new Failure(Exit.FAILED, "cannot read " + file + ": " + FileErrors.of(e), "", e);
+      throw Failure.cannotRead(Exit.FAILED, file, e, "");
     }
   }
 
@@ -278,7 +277,7 @@ public final class FilePutCommand extends Subcommand {
         }
       }
     } catch (IOException e) {
-      throw new Failure(Exit.FAILED, "cannot read " + file + ": " + FileErrors.of(e), "", e);
+      throw Failure.cannotRead(Exit.FAILED, file, e, "");
     }
   }
 

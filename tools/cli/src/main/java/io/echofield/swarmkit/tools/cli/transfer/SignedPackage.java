@@ -3,7 +3,6 @@ package io.echofield.swarmkit.tools.cli.transfer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.ledger.Upgrades;
-import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.tools.cli.Failure;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,7 +50,7 @@ record SignedPackage(Path file, long bytes, String name, String version) {
       }
       return new SignedPackage(file, Files.size(file), name.group(1), name.group(2));
     } catch (IOException e) {
-      throw new Failure(Exit.USAGE, "cannot read " + file + ": " + FileErrors.of(e), "", e);
+      throw Failure.cannotRead(Exit.USAGE, file, e, "");
     }
   }
 
