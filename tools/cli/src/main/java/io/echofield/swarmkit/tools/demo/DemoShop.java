@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.demo;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.machine.FolderListing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Timer;
 import java.util.TimerTask;
-import java.util.stream.Stream;
 
 /**
  * A small service for the demo. While it runs, it serves orders, each of them a file. One node
@@ -107,8 +107,8 @@ final class DemoShop implements AutoCloseable {
   }
 
   long waiting() {
-    try (Stream<Path> files = Files.list(orders)) {
-      return files.count();
+    try {
+      return FolderListing.of(orders).size();
     } catch (IOException e) {
       throw new UncheckedIOException("cannot see the orders", e);
     }

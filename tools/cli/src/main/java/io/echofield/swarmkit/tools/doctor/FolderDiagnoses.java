@@ -6,12 +6,13 @@ import io.echofield.swarmkit.app.membership.LostKeys;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
+import io.echofield.swarmkit.tools.show.Plural;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,7 +102,7 @@ public final class FolderDiagnoses {
             folder + " has " + free / 1_000_000 + " MB left",
             "free some space; find large files",
             "du -xh " + ShellWord.of(mount(folder).toString()) + " | sort -h | tail");
-      } else if (isOpen(folder)) {
+      } else if (permissions(folder).stream().anyMatch(OF_OTHERS::contains)) {
         return Diagnosis.fix(
             FOLDER,
             "other users may look into " + folder,
@@ -127,13 +128,13 @@ public final class FolderDiagnoses {
     return mount;
   }
 
-  private static boolean isOpen(Path file) throws IOException {
+  private static Set<PosixFilePermission> permissions(Path file) throws IOException {
     try {
-      return Files.getPosixFilePermissions(file).stream().anyMatch(OF_OTHERS::contains);
+      return Files.getPosixFilePermissions(file);
     } catch (UnsupportedOperationException e) {
       // The file system has no permissions. The agent required --unprotected-data for that at its
       // start.
-      return false;
+      return Set.of();
     }
   }
 
@@ -179,11 +180,10 @@ public final class FolderDiagnoses {
     if (Files.notExists(folders.keys())) {
       return Diagnosis.ok(KEYS, "are created by the first start");
     }
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(folders.keys())) {
-      int count = 0;
+    try {
+      List<Path> files = FolderListing.of(folders.keys());
       for (Path file : files) {
-        count++;
-        if (!isPrivate(file)) {
+        if (!OF_OWNER.containsAll(permissions(file))) {
           return Diagnosis.fix(
               KEYS,
               file + " may be read by others",
@@ -197,18 +197,9 @@ public final class FolderDiagnoses {
               "ls -l " + ShellWord.of(file.toString()));
         }
       }
-      return Diagnosis.ok(
-          KEYS, (count == 1 ? "1 file" : count + " files") + " that only the owner reads");
+      return Diagnosis.ok(KEYS, Plural.of(files.size(), "file") + " that only the owner reads");
     } catch (IOException e) {
       return Diagnosis.fix(KEYS, "cannot be read: " + e.getMessage(), "check the disk", "dmesg");
-    }
-  }
-
-  private static boolean isPrivate(Path file) throws IOException {
-    try {
-      return OF_OWNER.containsAll(Files.getPosixFilePermissions(file));
-    } catch (UnsupportedOperationException e) {
-      return true;
     }
   }
 }
