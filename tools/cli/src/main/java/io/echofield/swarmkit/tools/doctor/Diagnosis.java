@@ -1,6 +1,10 @@
 package io.echofield.swarmkit.tools.doctor;
 
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.Row;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -37,6 +41,13 @@ public record Diagnosis(String what, Verdict verdict, String found, String next,
 
   public static Diagnosis fix(String what, String found, String next, String command) {
     return new Diagnosis(what, Verdict.FIX, found, next, command);
+  }
+
+  /** Ends a document of {@code doctor} with the results. It fails if the user must fix one. */
+  public static ApiAnswer answer(Row document, List<Diagnosis> exams) {
+    boolean good = exams.stream().noneMatch(exam -> exam.verdict == Verdict.FIX);
+    document.with("good", good).with("exams", exams.stream().map(Diagnosis::document).toList());
+    return new ApiAnswer(good ? Exit.OK : Exit.FAILED, document);
   }
 
   /** Returns the result as a part of {@code echofield.doctor/1}. */

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.core.text.Texts;
@@ -119,12 +120,9 @@ public final class DoctorCommand extends Subcommand {
     List<Diagnosis> judged =
         RootCauses.first(
             isService(folder) ? exams.stream().map(StartAdvice::forService).toList() : exams);
-    boolean fix = judged.stream().anyMatch(exam -> exam.verdict() == Diagnosis.Verdict.FIX);
-    Map<String, Object> document = Documents.of("doctor");
-    document.put("running", running.isPresent());
+    Row document = Documents.of("doctor").with("running", running.isPresent());
     document.put("data_dir", folder.map(Path::toString).orElse(""));
-    document.put("good", !fix);
-    document.put("exams", judged.stream().map(Diagnosis::document).toList());
+    ApiAnswer answer = Diagnosis.answer(document, judged);
     if (archive != null) {
       write(
           document,
@@ -134,7 +132,6 @@ public final class DoctorCommand extends Subcommand {
           folder);
       document.put("archive", archive.toString());
     }
-    ApiAnswer answer = new ApiAnswer(fix ? Exit.FAILED : Exit.OK, document);
     int exit = print(answer, "exams", DoctorFormatter::lines);
     if (archive != null) {
       HintPrinter.print(

@@ -43,21 +43,12 @@ public final class RemoteDoctor {
     Map<String, AnswerFields> answers = new TreeMap<>();
     report.fields().keySet().forEach(call -> answers.put(call, report.doc(call)));
     List<Diagnosis> exams = RootCauses.first(AgentDiagnoses.of(answers, report.number("time")));
-    boolean fix = exams.stream().anyMatch(exam -> exam.verdict() == Diagnosis.Verdict.FIX);
-    Row document =
-        Documents.of("doctor")
-            .with("node", output.text("node"))
-            .with("running", true)
-            .with("good", !fix)
-            .with("exams", exams.stream().map(Diagnosis::document).toList());
+    Row document = Documents.of("doctor").with("node", output.text("node")).with("running", true);
     if (exams.stream().anyMatch(exam -> !exam.command().isEmpty())) {
       HintPrinter.print(
           globals, List.of("The commands below are for " + output.text("node") + "."));
     }
-    return AnswerPrinter.print(
-        globals,
-        new ApiAnswer(fix ? Exit.FAILED : Exit.OK, document),
-        "exams",
-        DoctorFormatter::lines);
+    ApiAnswer answer = Diagnosis.answer(document, exams);
+    return AnswerPrinter.print(globals, answer, "exams", DoctorFormatter::lines);
   }
 }
