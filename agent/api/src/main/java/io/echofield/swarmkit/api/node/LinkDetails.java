@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.api.node;
 
-import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.RadioState;
 import io.echofield.swarmkit.link.SetAside;
 import java.math.BigDecimal;
@@ -19,15 +18,7 @@ public record LinkDetails(
     Optional<Boolean> limitsKnown,
     Optional<AirtimeUse> airtime,
     Optional<Radio> radio,
-    List<Refused> setAside) {
-  /** Frames that the link refused for good; see {@link SetAside}. */
-  public record Refused(String what, long frames, long bytes, String reason, String next) {
-    static List<Refused> of(Link link) {
-      return link.setAside().stream()
-          .map(one -> new Refused(one.what(), one.frames(), one.bytes(), one.reason(), one.next()))
-          .toList();
-    }
-  }
+    List<SetAside> setAside) {
 
   /** How much of a shared channel this node has used. */
   public record AirtimeUse(

@@ -44,7 +44,7 @@ final class LinkDocuments {
         Optional.of(wasUp(link.status())),
         link.airtime().map(LinkDocuments::airtime),
         link.radio().map(LinkDocuments::radio),
-        LinkDetails.Refused.of(link));
+        List.copyOf(link.setAside()));
   }
 
   /**
@@ -100,7 +100,7 @@ final class LinkDocuments {
             .map(peer -> new OutboxDetails.Lacking(node.nameOf(peer.getKey()), peer.getValue()))
             .toList(),
         pending.oldest().stream().map(this::entry).toList(),
-        LinkDetails.Refused.of(link));
+        List.copyOf(link.setAside()));
   }
 
   private OutboxDetails.Pending entry(StoredEntry stored) {

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.api.node;
 
 import io.echofield.swarmkit.api.task.EntryRow;
+import io.echofield.swarmkit.link.SetAside;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,7 +19,7 @@ public record OutboxDetails(
     Optional<String> reason,
     List<Lacking> peers,
     List<Pending> entries,
-    List<LinkDetails.Refused> setAside) {
+    List<SetAside> setAside) {
   /** A peer, and how many entries it has not confirmed. */
   public record Lacking(String node, long notShown) {}
 

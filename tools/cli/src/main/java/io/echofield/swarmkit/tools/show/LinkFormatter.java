@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.alerts.AlertFields;
 import io.echofield.swarmkit.feature.encryption.EncryptionFields;
+import io.echofield.swarmkit.link.SetAside;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -151,9 +152,9 @@ public final class LinkFormatter {
     return table.lines();
   }
 
-  private static List<String> setAside(List<LinkDetails.Refused> refused, Colours colours) {
+  private static List<String> setAside(List<SetAside> refused, Colours colours) {
     Lines lines = new Lines();
-    for (LinkDetails.Refused aside : refused) {
+    for (SetAside aside : refused) {
       String size = Plural.of(aside.frames(), "frame") + ", " + Lists.bytes(aside.bytes());
       String why = Table.printable(Lines.joined("; ", aside.reason(), aside.next()));
       lines.section(List.of(colours.red("set aside") + ": " + size + ": " + why));
