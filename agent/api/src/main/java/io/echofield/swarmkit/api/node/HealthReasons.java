@@ -52,14 +52,20 @@ final class HealthReasons {
         name, state, troubles, node.faults(), MessageCatalog.of(progress.week()));
   }
 
-  /** Returns the unwell readings, and those on which a rule is about to act. */
-  private SortedMap<String, Reading> troubles() {
+  /** Returns the readings and details of this node by name, with the reported state if any. */
+  static SortedMap<String, Reading> readings(SwarmNode node) {
     SortedMap<String, Reading> all = new TreeMap<>();
     Findings found = node.found();
     Stream.concat(
             Stream.concat(found.details().stream(), found.readings().stream()),
             node.report().map(HealthReport::readings).orElse(List.of()).stream())
         .forEach(reading -> all.put(reading.name(), reading));
+    return all;
+  }
+
+  /** Returns the unwell readings, and those on which a rule is about to act. */
+  private SortedMap<String, Reading> troubles() {
+    SortedMap<String, Reading> all = readings(node);
     all.values()
         .removeIf(
             reading ->

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.api.node;
 
 import io.echofield.swarmkit.api.AgentInfo;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.problem.NodeSnapshot;
 import io.echofield.swarmkit.api.problem.Problem;
 import io.echofield.swarmkit.core.heal.ActionRun;
@@ -9,14 +10,12 @@ import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
 import io.echofield.swarmkit.core.heal.HealingState;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
-import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.sync.LinkView;
-import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.link.LinkStatus;
 import java.math.BigDecimal;
 import java.util.Comparator;
@@ -95,10 +94,7 @@ final class Metrics {
     }
     out.single(
         "echofield_health_score", "This node's health, from 0 (worst) to 100.", report.score());
-    SortedMap<String, Reading> readings = new TreeMap<>();
-    node.found().details().forEach(reading -> readings.put(reading.name(), reading));
-    node.found().readings().forEach(reading -> readings.put(reading.name(), reading));
-    report.readings().forEach(reading -> readings.put(reading.name(), reading));
+    SortedMap<String, Reading> readings = HealthReasons.readings(node);
     out.begin(
         "echofield_health_reading",
         "Results of health checks, in the unit at the end of the name.");
@@ -180,9 +176,7 @@ final class Metrics {
     named.forEach(
         (peer, view) ->
             view.peer()
-                .map(Peer::heardWallMillis)
-                .filter(WallTime::isPossible)
-                .map(heard -> Math.max(0, snapshot.nowMillis() - heard) / 1_000)
+                .flatMap(known -> Documents.age(known.heardWallMillis(), snapshot.nowMillis()))
                 .ifPresent(age -> out.sample(age, "peer", peer)));
   }
 

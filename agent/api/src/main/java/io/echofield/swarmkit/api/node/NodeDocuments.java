@@ -225,9 +225,10 @@ final class NodeDocuments {
             .of(node.self())
             .filter(spell -> !spell.state().equals(HealthState.OK.word()))
             .flatMap(spell -> Documents.knownTime(spell.sinceMillis()));
+    // The other values are in the report too, but this node knows newer ones of itself.
     NodeRow.Reported reported =
-        reported(
-            node.report(),
+        new NodeRow.Reported(
+            node.report().map(HealthReport::score),
             ledger(),
             node.ledger().index().listNext()
                 ? Optional.of(node.ledger().index().openTasks())
@@ -274,20 +275,11 @@ final class NodeDocuments {
   }
 
   private static NodeRow.Reported reported(Optional<HealthReport> report) {
-    return reported(
-        report,
+    return new NodeRow.Reported(
+        report.map(HealthReport::score),
         report.map(known -> HexFormat.of().toHexDigits(known.ledgerPrefix()).substring(0, 8)),
         report.map(HealthReport::tasksOpen),
         report.map(HealthReport::uptimeSeconds));
-  }
-
-  /** The other values are in the report too, but this node knows newer ones of itself. */
-  private static NodeRow.Reported reported(
-      Optional<HealthReport> report,
-      Optional<String> ledger,
-      Optional<Long> tasksOpen,
-      Optional<Long> uptime) {
-    return new NodeRow.Reported(report.map(HealthReport::score), ledger, tasksOpen, uptime);
   }
 
   private static NodeRow.Profile profile(Optional<NodeProfile> profile) {
