@@ -121,7 +121,7 @@ public final class AgentApi implements DeclaredCalls {
             a -> folded(this::nodeList)),
         answering(
             CallSignature.of("node.match").forMachines(),
-            a -> ask(node -> nodeMatch(node, MachineChoice.of(a)))),
+            a -> client.ask(node -> nodeMatch(node, MachineChoice.of(a)))),
         answering(
             CallSignature.of("node.forget", NODE).changing("forget the node"), this::nodeForget),
         answering(
@@ -186,8 +186,8 @@ public final class AgentApi implements DeclaredCalls {
         answering(
             CallSignature.of("ledger.hash")
                 .supported("`ledger`, equal on all nodes with the same `tasks`"),
-            a -> folded(() -> ask(AgentApi::ledgerHash))),
-        answering(CallSignature.of("ledger.heads"), a -> ask(AgentApi::ledgerHeads)),
+            a -> folded(() -> client.ask(AgentApi::ledgerHash))),
+        answering(CallSignature.of("ledger.heads"), a -> client.ask(AgentApi::ledgerHeads)),
         answering(
             CallSignature.of("ledger.compact").changingRepeatably("compact the ledger"),
             a -> ledgerCompact()));
@@ -260,11 +260,11 @@ public final class AgentApi implements DeclaredCalls {
   }
 
   private ApiAnswer nodes(Function<NodeDocuments, ApiAnswer> document) {
-    return ask(node -> document.apply(documents(node)));
+    return client.ask(node -> document.apply(documents(node)));
   }
 
   private ApiAnswer links(Function<LinkDocuments, ApiAnswer> document) {
-    return ask(
+    return client.ask(
         node -> document.apply(new LinkDocuments(node, documents(node).links(), driver.links())));
   }
 
@@ -295,7 +295,7 @@ public final class AgentApi implements DeclaredCalls {
     driver
         .storeNotices()
         .forEach(fault -> outside.add(ProblemCode.STORE_FAULT.reason().with("cause", fault)));
-    return ask(
+    return client.ask(
         node -> {
           NodeSnapshot snapshot = snapshot(node);
           return answer.apply(snapshot, Problems.of(snapshot, outside));
@@ -326,7 +326,7 @@ public final class AgentApi implements DeclaredCalls {
    */
   public Optional<FleetHistory.Kept> glance() {
     known.endWhatIsOver();
-    return ask(node -> memory.glance(node, statuses(), System.currentTimeMillis()));
+    return client.ask(node -> memory.glance(node, statuses(), System.currentTimeMillis()));
   }
 
   private List<LinkStatus> statuses() {
@@ -371,7 +371,7 @@ public final class AgentApi implements DeclaredCalls {
   }
 
   private ApiAnswer healthShow(Arguments arguments) {
-    return ask(
+    return client.ask(
         node -> {
           Optional<String> name =
               arguments.optionalText("node").filter(n -> !n.equals(info.node().text()));
@@ -385,7 +385,7 @@ public final class AgentApi implements DeclaredCalls {
   private ApiAnswer whyHealth() {
     client.untilTrue(node -> node.ledger().index().recentNext());
     List<TaskSortKey> newest =
-        ask(
+        client.ask(
             node ->
                 node.ledger()
                     .index()
@@ -418,8 +418,8 @@ public final class AgentApi implements DeclaredCalls {
 
   private ApiAnswer nodeForget(Arguments arguments) {
     String name = arguments.text("node");
-    Author peer = ask(node -> new Lookup(node).node(name, info.node()));
-    String shown = ask(node -> node.nameOf(peer));
+    Author peer = client.ask(node -> new Lookup(node).node(name, info.node()));
+    String shown = client.ask(node -> node.nameOf(peer));
     ApiAnswer done = client.command(new Command.ForgetPeer(peer), "node.forget");
     if (!done.isError()) {
       done.document().put("node", shown);
@@ -470,9 +470,5 @@ public final class AgentApi implements DeclaredCalls {
         .with("stopping", true)
         .with("pid", ProcessHandle.current().pid())
         .ok();
-  }
-
-  private <T> T ask(Function<SwarmNode, T> question) {
-    return client.ask(question);
   }
 }
