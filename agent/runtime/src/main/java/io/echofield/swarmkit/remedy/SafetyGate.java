@@ -14,7 +14,6 @@ import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
-import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -381,8 +380,7 @@ public final class SafetyGate implements ExecutionGate {
     if (!situation.clockTrusted() && (notAfter != 0 || dated)) {
       return Optional.of(new Wait(WaitCode.WAIT_CLOCK.reason()));
     }
-    boolean over = notAfter != 0 && wallMillis > HybridTime.BASE_MILLIS + notAfter * 1_000;
-    return over ? Optional.of(new Refuse(EXPIRED)) : Optional.empty();
+    return task.spec().isExpired(wallMillis) ? Optional.of(new Refuse(EXPIRED)) : Optional.empty();
   }
 
   private static Optional<Verdict> brakes(

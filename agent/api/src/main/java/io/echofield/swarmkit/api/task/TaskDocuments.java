@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
@@ -158,9 +159,9 @@ public final class TaskDocuments {
   TaskShow show(TaskView task, boolean isArchived) {
     TaskShow.Execution execution =
         new TaskShow.Execution(
-            Optional.of(task)
-                .filter(any -> task.spec().notAfterSeconds() > 0)
-                .map(TaskOrder::expiresMillis)
+            Optional.of(task.spec())
+                .filter(spec -> spec.notAfterSeconds() > 0)
+                .map(Spec::expiresMillis)
                 .map(Documents::time),
             task.spec().attemptsMax(),
             task.body().exclusive(),

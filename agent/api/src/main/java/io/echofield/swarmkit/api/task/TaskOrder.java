@@ -3,7 +3,6 @@ package io.echofield.swarmkit.api.task;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.Optional;
 
 /**
@@ -24,16 +23,9 @@ final class TaskOrder {
 
   /** Returns whether the task's time ran out before it was done, so that no node starts it. */
   boolean expired(TaskView task) {
-    return isOver(task) && !task.settled() && task.status() != TaskStatus.RUNNING;
-  }
-
-  /** Returns whether the task's latest start time has passed. */
-  boolean isOver(TaskView task) {
-    return task.spec().notAfterSeconds() != 0 && nowMillis > expiresMillis(task);
-  }
-
-  static long expiresMillis(TaskView task) {
-    return HybridTime.BASE_MILLIS + task.spec().notAfterSeconds() * 1_000;
+    return task.spec().isExpired(nowMillis)
+        && !task.settled()
+        && task.status() != TaskStatus.RUNNING;
   }
 
   /**

@@ -68,7 +68,7 @@ final class TaskReasons {
       return failed(task, TaskCode.TASK_GIVEN_UP).with("cause", failure(task, task.reason()));
     } else if (order.expired(task)) {
       return about(task, TaskCode.TASK_EXPIRED)
-          .with("expires", Documents.time(TaskOrder.expiresMillis(task)));
+          .with("expires", Documents.time(task.spec().expiresMillis()));
     } else if (!TaskOrder.begins(task)) {
       return held(task, task.holder().orElseThrow());
     }
@@ -177,8 +177,9 @@ final class TaskReasons {
         task.target()
             .map(target -> " --on " + names.typed(target))
             .orElse(labels.isEmpty() ? " --any" : labels);
+    boolean isOver = task.spec().isExpired(nowMillis);
     Reason failure =
-        about(task, StoredFailure.read(task.body().action(), stored, order.isOver(task)))
+        about(task, StoredFailure.read(task.body().action(), stored, isOver))
             .with("add", "echofield task add " + task.body().action() + where);
     return failure.is(StoredFailure.FAILED_NO_OPERATOR)
         ? failure.with("operators", operators())

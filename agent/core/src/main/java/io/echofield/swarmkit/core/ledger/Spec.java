@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.ledger;
 
+import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -26,6 +27,16 @@ public record Spec(
 
   public Spec {
     parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
+  }
+
+  /** Returns the latest start by the wall clock; call only if there is one. */
+  public long expiresMillis() {
+    return HybridTime.BASE_MILLIS + notAfterSeconds * 1_000;
+  }
+
+  /** Whether there is a latest start, and it has passed. */
+  public boolean isExpired(long wallMillis) {
+    return notAfterSeconds != 0 && wallMillis > expiresMillis();
   }
 
   /** Returns a first version without expiry, for one attempt. */

@@ -10,7 +10,6 @@ import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
-import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -176,10 +175,9 @@ public final class BlockingJobs {
 
   /** Whether a task waits for nothing but a free machine. */
   private boolean isReady(TaskView task) {
-    long notAfter = task.spec().notAfterSeconds();
     return !task.settled()
         && !RepairNote.isWaiting(task)
-        && (notAfter == 0 || nowMillis <= HybridTime.BASE_MILLIS + notAfter * 1_000)
+        && !task.spec().isExpired(nowMillis)
         && task.after().stream().allMatch(this::isDone);
   }
 

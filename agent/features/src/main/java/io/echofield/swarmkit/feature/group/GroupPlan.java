@@ -14,7 +14,6 @@ import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.event.Command;
-import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.remedy.Orders;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -70,8 +69,7 @@ record GroupPlan(
       RecordType.part(InternalTasks.GROUP_PART, "a part of a list of machines");
 
   boolean isExpired() {
-    long notAfter = spec.notAfterSeconds();
-    return notAfter != 0 && System.currentTimeMillis() > HybridTime.BASE_MILLIS + notAfter * 1_000;
+    return spec.isExpired(System.currentTimeMillis());
   }
 
   boolean isRoll() {

@@ -54,12 +54,11 @@ final class DeadTasks {
     if (task.settled() || !task.counts()) {
       return;
     }
-    long notAfter = task.spec().notAfterSeconds();
     if (task.target().filter(target -> node.roster().revoked().containsKey(target)).isPresent()) {
       add(task.id().key(), Groups.REMOVED);
     } else if (!isWaiting(task)) {
       return;
-    } else if (notAfter != 0 && surelyMillis > HybridTime.BASE_MILLIS + notAfter * 1_000) {
+    } else if (task.spec().isExpired(surelyMillis)) {
       add(task.id().key(), Groups.EXPIRED);
     } else if (earlier(task).flatMap(node.ledger()::task).filter(this::blocks).isPresent()) {
       add(task.id().key(), Groups.BLOCKED);

@@ -9,7 +9,6 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
-import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
 import java.nio.ByteBuffer;
@@ -85,8 +84,7 @@ public record Transfer(TaskView task, TransferKind kind) {
   }
 
   boolean isExpired(long wallMillis) {
-    long seconds = task.spec().notAfterSeconds();
-    return seconds != 0 && wallMillis > HybridTime.BASE_MILLIS + seconds * 1_000;
+    return task.spec().isExpired(wallMillis);
   }
 
   boolean isPaid() {
