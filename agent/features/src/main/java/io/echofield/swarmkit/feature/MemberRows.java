@@ -19,12 +19,7 @@ public final class MemberRows {
             member ->
                 new Row()
                     .with("node", core.nameOf(member))
-                    .with(
-                        "reachable",
-                        core.board()
-                            .view(member, now)
-                            .filter(peer -> peer.state().isThere())
-                            .isPresent()))
+                    .with("reachable", core.board().viewIfThere(member, now).isPresent()))
         .toList();
   }
 }

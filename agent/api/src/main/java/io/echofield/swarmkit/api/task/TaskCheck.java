@@ -114,10 +114,7 @@ final class TaskCheck {
   }
 
   private boolean isAway(Author target) {
-    return node.board()
-        .view(target, node.now().wallMillis())
-        .filter(peer -> peer.state().isThere())
-        .isEmpty();
+    return node.board().viewIfThere(target, node.now().wallMillis()).isEmpty();
   }
 
   private boolean isPaused(Author target) {

@@ -48,9 +48,7 @@ final class TaskOrder {
 
   /** Returns whether a node still has to start the task, or to try it again. */
   static boolean begins(TaskView task) {
-    return !task.settled()
-        && task.status() != TaskStatus.CLAIMED
-        && task.status() != TaskStatus.RUNNING;
+    return !task.settled() && !task.isTaken();
   }
 
   /** Returns the task that must be done first; empty if there is none, or if it is unknown here. */

@@ -81,10 +81,7 @@ final class PauseSender {
   private static Row row(SwarmNode core, Author machine, Optional<MemberAnswer> answer) {
     boolean isThere =
         machine.equals(core.self())
-            || core.board()
-                .view(machine, System.currentTimeMillis())
-                .filter(peer -> peer.state().isThere())
-                .isPresent();
+            || core.board().viewIfThere(machine, System.currentTimeMillis()).isPresent();
 
     return new Row()
         .with("node", core.nameOf(machine))

@@ -56,7 +56,7 @@ final class DeadTasks {
     }
     if (task.target().filter(target -> node.roster().revoked().containsKey(target)).isPresent()) {
       add(task.id().key(), Groups.REMOVED);
-    } else if (!isWaiting(task)) {
+    } else if (task.isTaken()) {
       return;
     } else if (task.spec().isExpired(surelyMillis)) {
       add(task.id().key(), Groups.EXPIRED);
@@ -68,10 +68,6 @@ final class DeadTasks {
   private boolean blocks(TaskView earlier) {
     return reasons.containsKey(earlier.id().key())
         || (earlier.settled() && earlier.status() != TaskStatus.DONE);
-  }
-
-  static boolean isWaiting(TaskView task) {
-    return task.status() != TaskStatus.CLAIMED && task.status() != TaskStatus.RUNNING;
   }
 
   /** Returns the task that must be done before this one. */

@@ -130,7 +130,7 @@ final class FloorSurvey {
       earlier.ifPresent(awaited::add);
       task.flatMap(TransferKind::outputOf).ifPresent(awaited::add);
       earlier
-          .filter(first -> DeadTasks.isWaiting(task.get()) && ledger.task(first).isEmpty())
+          .filter(first -> !task.get().isTaken() && ledger.task(first).isEmpty())
           .ifPresent(first -> behindUnknown.put(key, first));
     }
     return page.size() < PAGE_TASKS;
