@@ -3,6 +3,7 @@ package io.echofield.swarmkit.api.task;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.api.NodeClient;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskId;
@@ -11,7 +12,6 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,15 +39,7 @@ public final class TaskRequests {
   private final NodeClient client;
 
   /** The answers to the latest requests, oldest first. Guarded by itself. */
-  private final Map<Bytes, CompletableFuture<TaskAdded>> known =
-      new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<Bytes, CompletableFuture<TaskAdded>> eldest) {
-          return size() > KNOWN_MAX;
-        }
-      };
+  private final Map<Bytes, CompletableFuture<TaskAdded>> known = BoundedMap.fifo(KNOWN_MAX);
 
   TaskRequests(NodeClient client) {
     this.client = client;

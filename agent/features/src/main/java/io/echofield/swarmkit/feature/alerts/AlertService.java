@@ -45,7 +45,7 @@ public final class AlertService implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AlertService.class);
   private static final long LOOK_MILLIS = 5_000;
 
-  private static final long CLOSE_SECONDS_MAX = 3;
+  private static final long CLOSE_MILLIS_MAX = 3_000;
   private static final long WORKING_NANOS = TimeUnit.MINUTES.toNanos(2);
 
   /** A slower destination's result is collected at the next poll. */
@@ -313,13 +313,8 @@ public final class AlertService implements AutoCloseable {
       thread.execute(this::finish);
     }
     thread.shutdown();
-    try {
-      if (!thread.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
-        thread.shutdownNow();
-      }
-    } catch (InterruptedException e) {
+    if (!Daemons.awaitEnd(thread, CLOSE_MILLIS_MAX)) {
       thread.shutdownNow();
-      Thread.currentThread().interrupt();
     }
   }
 }

@@ -2,10 +2,10 @@ package io.echofield.swarmkit.feature.pause;
 
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.machine.FileText;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -61,11 +61,9 @@ public final class Pauses {
   public SortedMap<String, Pause> ofChecks() throws IOException {
     SortedMap<String, Pause> pauses = new TreeMap<>();
     String begin = node.getFileName() + "-";
-    try (DirectoryStream<Path> files = Files.newDirectoryStream(node.getParent(), begin + "*")) {
-      for (Path file : files) {
-        String check = file.getFileName().toString().substring(begin.length());
-        read(file).ifPresent(pause -> pauses.put(check, pause));
-      }
+    for (Path file : FolderListing.of(node.getParent(), begin + "*")) {
+      String check = file.getFileName().toString().substring(begin.length());
+      read(file).ifPresent(pause -> pauses.put(check, pause));
     }
     return pauses;
   }

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.Progress;
@@ -38,7 +39,6 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.slf4j.LoggerFactory;
 
@@ -72,15 +72,10 @@ public final class ArchiveFolder implements Archive {
 
   /** Returns the volumes, the newest first. */
   List<Path> volumes() throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .filter(file -> NAME.matcher(file.getFileName().toString()).matches())
-          .sorted(Comparator.reverseOrder())
-          .toList();
-    }
+    return FolderListing.orEmpty(folder).stream()
+        .filter(file -> NAME.matcher(file.getFileName().toString()).matches())
+        .sorted(Comparator.reverseOrder())
+        .toList();
   }
 
   /** Returns the numbers of the floors up to this one that have no volume here. */

@@ -39,7 +39,7 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   private static final long AGAIN_MILLIS = 2_000;
 
   private static final long FAILED_MILLIS = 30_000;
-  private static final long CLOSE_SECONDS_MAX = 5;
+  private static final long CLOSE_MILLIS_MAX = 5_000;
 
   /** Brings the node up to date. */
   interface Job {
@@ -172,12 +172,8 @@ final class LedgerWatch implements AfterCommitHook, AutoCloseable {
   @Override
   public void close() {
     thread.shutdownNow();
-    try {
-      if (!thread.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
-        LOG.warn("stop=shared-settings reason=\"timed out\"");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    if (!Daemons.awaitEnd(thread, CLOSE_MILLIS_MAX) && !Thread.currentThread().isInterrupted()) {
+      LOG.warn("stop=shared-settings reason=\"timed out\"");
     }
   }
 }
