@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -17,8 +18,13 @@ public final class NodeAnswers {
    * @throws IllegalStateException if no answer comes within 30 s
    */
   public static <T> T await(CompletableFuture<T> future) {
+    return await(future, WAIT_MILLIS);
+  }
+
+  /** The same with another time limit. */
+  public static <T> T await(Future<T> future, long millisMax) {
     try {
-      return future.get(WAIT_MILLIS, TimeUnit.MILLISECONDS);
+      return future.get(millisMax, TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       if (e.getCause() instanceof RuntimeException cause) {
         throw cause;
@@ -26,7 +32,7 @@ public final class NodeAnswers {
       throw new IllegalStateException(e.getCause());
     } catch (TimeoutException e) {
       throw new IllegalStateException(
-          "the node did not answer within " + WAIT_MILLIS / 1_000 + " s", e);
+          "the node did not answer within " + millisMax / 1_000 + " s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted", e);

@@ -181,7 +181,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
   }
 
   /** Returns the result; empty if it takes longer. */
-  private static <T> Optional<T> result(Future<T> future, long waitNanos) {
+  static <T> Optional<T> result(Future<T> future, long waitNanos) {
     try {
       return Optional.of(future.get(waitNanos, TimeUnit.NANOSECONDS));
     } catch (TimeoutException e) {

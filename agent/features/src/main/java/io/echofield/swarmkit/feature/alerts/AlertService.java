@@ -27,12 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,7 +47,7 @@ public final class AlertService implements AutoCloseable {
   private static final long WORKING_NANOS = TimeUnit.MINUTES.toNanos(2);
 
   /** A slower destination's result is collected at the next poll. */
-  private static final long TELL_SECONDS_MAX = 2;
+  private static final long TELL_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
   /** More alerts than this, or any that waited longer than a week, become one message. */
   private static final int SINGLY_MAX = 5;
@@ -119,15 +117,13 @@ public final class AlertService implements AutoCloseable {
       }
       dispatcher.deliver(this::isOver);
       workedNanos = System.nanoTime();
-    } catch (TimeoutException | ExecutionException | RuntimeException e) {
+    } catch (RuntimeException e) {
       // The store is down or the node is stopping: the next poll continues here.
       LOG.debug("notices=wait reason=\"{}\"", e.toString());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 
-  private void declare() throws InterruptedException, ExecutionException, TimeoutException {
+  private void declare() {
     if (declarations.isPresent()) {
       List<Command> missing =
           timed.askUntilReady(
@@ -141,7 +137,7 @@ public final class AlertService implements AutoCloseable {
     }
   }
 
-  private void sendDue() throws InterruptedException, ExecutionException, TimeoutException {
+  private void sendDue() {
     settle();
     OptionalLong open = dispatcher.openSinceNanos();
     AlertPlan plan =
@@ -186,8 +182,7 @@ public final class AlertService implements AutoCloseable {
         .anyMatch(status -> status.isBroken(nowMillis));
   }
 
-  private void say(List<DueAlert> alerts, Instant now)
-      throws InterruptedException, ExecutionException, TimeoutException {
+  private void say(List<DueAlert> alerts, Instant now) {
     tried.keySet().retainAll(alerts.stream().map(DueAlert::key).toList());
     boolean old =
         alerts.stream()
@@ -206,32 +201,29 @@ public final class AlertService implements AutoCloseable {
 
   /** Sends a message; returns whether a destination has accepted it by now. */
   @CanIgnoreReturnValue
-  private boolean tell(List<DueAlert> alerts, Alert outgoing)
-      throws InterruptedException, ExecutionException, TimeoutException {
+  private boolean tell(List<DueAlert> alerts, Alert outgoing) {
     sending = Optional.of(new Sending(alerts, outgoing, dispatcher.tell(outgoing)));
     return settle();
   }
 
   /** Records the message in flight if it was accepted; returns whether it was. */
   @CanIgnoreReturnValue
-  private boolean settle() throws InterruptedException, ExecutionException, TimeoutException {
+  private boolean settle() {
     if (sending.isEmpty()) {
       return false;
     }
     Sending message = sending.get();
-    boolean accepted;
-    try {
-      accepted = message.accepted().get(TELL_SECONDS_MAX, TimeUnit.SECONDS);
-    } catch (TimeoutException e) {
+    Optional<Boolean> result = AlertDispatcher.result(message.accepted(), TELL_NANOS_MAX);
+    if (result.isEmpty()) {
       return false;
     }
     sending = Optional.empty();
-    if (accepted) {
+    if (result.get()) {
       for (DueAlert each : message.alerts()) {
         told(each, message.outgoing());
       }
     }
-    return accepted;
+    return result.get();
   }
 
   private Alert outgoing(List<DueAlert> alerts, String text, Instant now) {
@@ -255,8 +247,7 @@ public final class AlertService implements AutoCloseable {
         DashboardAddress.link(context, machines));
   }
 
-  private void told(DueAlert alert, Alert outgoing)
-      throws InterruptedException, ExecutionException, TimeoutException {
+  private void told(DueAlert alert, Alert outgoing) {
     LOG.warn("alarm incident={} text=\"{}\"", alert.number(), outgoing.text());
     Command record = watch.sent(alert, outgoing.text());
     file.write(watch.waiting());
@@ -269,10 +260,7 @@ public final class AlertService implements AutoCloseable {
   private boolean isOver(String action) {
     try {
       return timed.ask(swarmNode -> isOver(swarmNode, action));
-    } catch (TimeoutException | ExecutionException e) {
-      return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) {
       return false;
     }
   }
@@ -298,10 +286,8 @@ public final class AlertService implements AutoCloseable {
         settle();
       }
       rules.settle(0);
-    } catch (TimeoutException | ExecutionException e) {
+    } catch (RuntimeException e) {
       LOG.debug("notices=not-recorded reason=\"{}\"", e.toString());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 

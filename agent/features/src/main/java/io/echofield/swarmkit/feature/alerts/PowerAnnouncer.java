@@ -1,10 +1,12 @@
 package io.echofield.swarmkit.feature.alerts;
 
+import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.core.alert.AlertTasks;
 import io.echofield.swarmkit.core.alert.Announcement;
 import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -13,9 +15,6 @@ import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +26,7 @@ final class PowerAnnouncer implements ExecutionHook {
   private static final Logger LOG = LoggerFactory.getLogger(PowerAnnouncer.class);
 
   /** The machine must not stay on because the ledger cannot be written. */
-  private static final long ANSWER_SECONDS_MAX = 5;
+  private static final long ANSWER_MILLIS_MAX = 5_000;
 
   private final FeatureContext context;
 
@@ -61,19 +60,15 @@ final class PowerAnnouncer implements ExecutionHook {
     NodeDriver driver = context.driver();
     try {
       Optional<Long> session =
-          driver
-              .query(node -> session(node, action, restarts))
-              .get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+          NodeAnswers.await(
+              driver.query(node -> session(node, action, restarts)), ANSWER_MILLIS_MAX);
       if (session.isPresent()) {
-        driver
-            .command(
-                AlertTasks.presence(driver.query(SwarmNode::self).join(), state, 0, session.get()))
-            .get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+        Command record =
+            AlertTasks.presence(driver.query(SwarmNode::self).join(), state, 0, session.get());
+        NodeAnswers.await(driver.command(record), ANSWER_MILLIS_MAX);
       }
-    } catch (ExecutionException | TimeoutException | RuntimeException e) {
+    } catch (RuntimeException e) {
       LOG.info("power=not-announced reason=\"{}\"", e.toString());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
     }
   }
 

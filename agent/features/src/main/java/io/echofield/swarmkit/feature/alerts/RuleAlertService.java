@@ -16,10 +16,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +29,7 @@ final class RuleAlertService {
   private static final Logger LOG = LoggerFactory.getLogger(RuleAlertService.class);
 
   /** A slower destination's result is collected at the next poll. */
-  private static final long TELL_SECONDS_MAX = 1;
+  private static final long TELL_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
   /** Further messages wait for the next poll, so that incidents do not wait for them. */
   private static final int MESSAGES_MAX = 5;
@@ -69,7 +67,7 @@ final class RuleAlertService {
   }
 
   /** Sends what is due. Call every few seconds, once the index is up to date. */
-  void work() throws InterruptedException, ExecutionException, TimeoutException {
+  void work() {
     if (!sends) {
       return;
     }
@@ -85,7 +83,7 @@ final class RuleAlertService {
     }
     for (Message message : sending.isEmpty() ? due.get() : List.<Message>of()) {
       sending = Optional.of(new Sending(message, dispatcher.tell(message.alert())));
-      if (!settle(TELL_SECONDS_MAX)) {
+      if (!settle(TELL_NANOS_MAX)) {
         return;
       }
     }
@@ -115,15 +113,15 @@ final class RuleAlertService {
 
   /** Records what was accepted; returns whether the message in flight was, within this time. */
   @CanIgnoreReturnValue
-  boolean settle(long seconds) throws InterruptedException, ExecutionException, TimeoutException {
+  boolean settle(long nanos) {
     boolean accepted = false;
     if (sending.isPresent()) {
       Message message = sending.get().message();
-      try {
-        accepted = sending.get().accepted().get(seconds, TimeUnit.SECONDS);
-      } catch (TimeoutException e) {
+      Optional<Boolean> result = AlertDispatcher.result(sending.get().accepted(), nanos);
+      if (result.isEmpty()) {
         return false;
       }
+      accepted = result.get();
       sending = Optional.empty();
       if (accepted) {
         LOG.info("alert of=rule text=\"{}\"", message.alert().text());

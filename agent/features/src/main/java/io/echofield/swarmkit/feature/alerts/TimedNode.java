@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.alerts;
 
+import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
@@ -7,18 +8,15 @@ import io.echofield.swarmkit.driver.NodeDriver;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 /**
  * Queries and commands the node with a timeout, so that a hung disk does not hold up the alerts.
- * One thread.
+ * Fails as {@link NodeAnswers#await} does. One thread.
  */
 final class TimedNode {
-  private static final long ANSWER_SECONDS_MAX = 10;
+  private static final long ANSWER_MILLIS_MAX = 10_000;
 
   private final NodeDriver driver;
 
@@ -29,14 +27,12 @@ final class TimedNode {
     this.driver = driver;
   }
 
-  <T> T ask(Function<SwarmNode, T> question)
-      throws InterruptedException, ExecutionException, TimeoutException {
-    return driver.query(question).get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS);
+  <T> T ask(Function<SwarmNode, T> question) {
+    return NodeAnswers.await(driver.query(question), ANSWER_MILLIS_MAX);
   }
 
   /** Repeats a query that reads a part of the ledger each time. */
-  <T> T askUntilReady(Function<SwarmNode, Optional<T>> question)
-      throws InterruptedException, ExecutionException, TimeoutException {
+  <T> T askUntilReady(Function<SwarmNode, Optional<T>> question) {
     Optional<T> answer = Optional.empty();
     while (answer.isEmpty()) {
       answer = ask(question);
@@ -45,10 +41,10 @@ final class TimedNode {
   }
 
   /** Writes into the ledger; returns whether that was possible. */
-  boolean write(Command command) throws InterruptedException, ExecutionException, TimeoutException {
+  boolean write(Command command) {
     Future<Reply.Result> answer = writing.computeIfAbsent(command, driver::command);
     try {
-      return answer.get(ANSWER_SECONDS_MAX, TimeUnit.SECONDS) instanceof Reply.Accepted;
+      return NodeAnswers.await(answer, ANSWER_MILLIS_MAX) instanceof Reply.Accepted;
     } finally {
       if (answer.isDone()) {
         writing.remove(command);
