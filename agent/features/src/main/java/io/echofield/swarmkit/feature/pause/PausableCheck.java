@@ -15,11 +15,13 @@ import java.util.TreeMap;
  * them and nobody is alarmed; {@code NAME_pause} tells all nodes why.
  */
 public final class PausableCheck implements HealthCheck {
-  private final String name;
+  /** Empty for the whole node. */
+  private final Optional<String> name;
+
   private final HealthCheck check;
   private final Pauses pauses;
 
-  public PausableCheck(String name, HealthCheck check, Pauses pauses) {
+  PausableCheck(Optional<String> name, HealthCheck check, Pauses pauses) {
     this.name = name;
     this.check = check;
     this.pauses = pauses;
@@ -27,20 +29,7 @@ public final class PausableCheck implements HealthCheck {
 
   /** Returns a check that only reports whether the whole node is paused. */
   public static HealthCheck ofNode(Pauses pauses) {
-    return new HealthCheck() {
-      @Override
-      public List<Reading> run(long deadlineNanos) {
-        return look(deadlineNanos).readings();
-      }
-
-      @Override
-      public Findings look(long deadlineNanos) {
-        return pauses
-            .ofNode()
-            .map(pause -> found(Maintenance.PAUSE, pause, pauses))
-            .orElseGet(() -> Findings.of(List.of()));
-      }
-    };
+    return new PausableCheck(Optional.empty(), deadlineNanos -> List.of(), pauses);
   }
 
   @Override
@@ -51,12 +40,11 @@ public final class PausableCheck implements HealthCheck {
   @Override
   public Findings look(long deadlineNanos) throws CheckException {
     Optional<Pause> pause = pauses.of(name);
-    return pause.isPresent()
-        ? found(name + "_" + Maintenance.PAUSE, pause.get(), pauses)
-        : check.look(deadlineNanos);
+    return pause.isPresent() ? found(pause.get()) : check.look(deadlineNanos);
   }
 
-  private static Findings found(String reading, Pause pause, Pauses pauses) {
+  private Findings found(Pause pause) {
+    String reading = name.map(one -> one + "_").orElse("") + Maintenance.PAUSE;
     SortedMap<String, String> reasons = new TreeMap<>();
     String words = pause.words(pauses.now());
     if (!words.isEmpty()) {

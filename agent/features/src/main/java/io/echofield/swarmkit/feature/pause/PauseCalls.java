@@ -19,6 +19,7 @@ import io.echofield.swarmkit.setting.Wording;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -105,26 +106,24 @@ final class PauseCalls {
       pause.ifPresent(given -> put(sent, given));
       return sent.with("machines", new PauseSender(node).send(choice, service, pause));
     }
-    Row document = Documents.of(call).with("node", node.name().text()).with("paused", paused);
-    if (service.isPresent()) {
-      String check = check(service.get());
-      document.put("service", check);
-      document.put("changed", paused ? pauses.of(check).isEmpty() : pauses.end(check));
-      if (paused) {
-        Pause pause = pause(arguments);
-        pauses.begin(check, pause);
-        put(document, pause);
-      }
-    } else if (paused) {
-      document.put("changed", pauses.ofNode().isEmpty());
+    Optional<String> check = service.map(this::check);
+    Row document =
+        Documents.of(call)
+            .with("node", node.name().text())
+            .with("paused", paused)
+            .with("service", check);
+    if (paused) {
+      document.put("changed", pauses.of(check).isEmpty());
       Pause pause = pause(arguments);
-      pauses.begin(pause);
+      pauses.begin(check, pause);
       put(document, pause);
-      announce(Announcement.State.PAUSED, pause);
+      if (check.isEmpty()) {
+        announce(Announcement.State.PAUSED, pause);
+      }
     } else {
-      boolean changed = pauses.end();
-      for (String check : pauses.ofChecks().keySet()) {
-        changed |= pauses.end(check);
+      boolean changed = pauses.end(check);
+      for (Optional<String> one : within(check)) {
+        changed |= pauses.end(one);
       }
       document.put("changed", changed);
     }
@@ -148,15 +147,20 @@ final class PauseCalls {
       if (check.isEmpty()) {
         announce(Announcement.State.PAUSED, pause.get());
       }
-    } else if (check.isPresent()) {
-      boolean unused = pauses.end(check.get());
     } else {
-      boolean unused = pauses.end();
-      for (String one : pauses.ofChecks().keySet()) {
-        unused = request.pause().isEmpty() && !pauses.isLocal(Optional.of(one)) && pauses.end(one);
+      boolean unused = pauses.end(check);
+      for (Optional<String> one : within(check)) {
+        unused = request.pause().isEmpty() && !pauses.isLocal(one) && pauses.end(one);
       }
     }
     Reply.Result unused = node.driver().command(new Command.CheckNow()).join();
+  }
+
+  /** Returns the paused checks that resume with the whole node; none for a single check. */
+  private List<Optional<String>> within(Optional<String> check) throws IOException {
+    return check.isPresent()
+        ? List.of()
+        : pauses.ofChecks().keySet().stream().map(Optional::of).toList();
   }
 
   /** Returns the check with this name or of this service. */

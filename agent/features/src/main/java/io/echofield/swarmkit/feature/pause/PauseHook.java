@@ -8,7 +8,7 @@ import java.util.Optional;
 public record PauseHook(Pauses pauses) implements ExecutionHook {
   @Override
   public HealthCheck check(String name, HealthCheck check) {
-    return new PausableCheck(name, check, pauses);
+    return new PausableCheck(Optional.of(name), check, pauses);
   }
 
   @Override

@@ -43,8 +43,8 @@ public final class Pauses {
     this.clock = clock;
   }
 
-  private Path file(String check) {
-    return node.resolveSibling(node.getFileName() + "-" + check);
+  private Path file(Optional<String> check) {
+    return node.resolveSibling(node.getFileName() + check.map("-"::concat).orElse(""));
   }
 
   /** Returns the pause of the whole node. */
@@ -52,8 +52,8 @@ public final class Pauses {
     return read(node);
   }
 
-  /** Returns the pause of one check. */
-  public Optional<Pause> of(String check) {
+  /** Returns the pause of a check, or else of the node. */
+  public Optional<Pause> of(Optional<String> check) {
     return read(file(check));
   }
 
@@ -113,13 +113,8 @@ public final class Pauses {
     }
   }
 
-  /** Pauses the whole node. */
-  public void begin(Pause pause) throws IOException {
-    write(node, pause.text());
-  }
-
-  /** Pauses one check, and with it the rules that use its readings. */
-  public void begin(String check, Pause pause) throws IOException {
+  /** Pauses a check with the rules that use its readings, or else the node. */
+  public void begin(Optional<String> check, Pause pause) throws IOException {
     write(file(check), pause.text());
   }
 
@@ -135,12 +130,12 @@ public final class Pauses {
 
   /** Begins the pause of a check, or else of the node, for an operator on another machine. */
   void beginRequested(Optional<String> check, Pause pause) throws IOException {
-    write(check.map(this::file).orElse(node), REQUESTED + pause.text());
+    write(file(check), REQUESTED + pause.text());
   }
 
   /** Whether a check, or else the node, has a pause that was begun on this machine. */
   boolean isLocal(Optional<String> check) throws IOException {
-    Path file = check.map(this::file).orElse(node);
+    Path file = file(check);
     return read(file).isPresent()
         && !(Files.isReadable(file)
             && FileText.readLenient(file, FILE_BYTES_MAX).startsWith(REQUESTED));
@@ -152,13 +147,8 @@ public final class Pauses {
     AtomicFile.write(hidden, file, content.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Ends the pause of the whole node; returns whether there was one. */
-  public boolean end() throws IOException {
-    return AtomicFile.delete(node);
-  }
-
-  /** Ends the pause of one check; returns whether there was one. */
-  public boolean end(String check) throws IOException {
+  /** Ends the pause of a check, or else of the node; returns whether there was one. */
+  public boolean end(Optional<String> check) throws IOException {
     return AtomicFile.delete(file(check));
   }
 

@@ -29,7 +29,7 @@ class PausesTest {
   @Test
   void aPauseEndsAutomatically() throws Exception {
     Pause pause = new Pause(Optional.of(NOON.plusSeconds(7_200)), "new pump");
-    pauses.begin(pause);
+    pauses.begin(Optional.empty(), pause);
     assertThat(new Pauses(folder, () -> now).ofNode()).contains(pause);
     now = NOON.plusSeconds(7_199);
     assertThat(pauses.ofNode()).isPresent();
@@ -45,16 +45,17 @@ class PausesTest {
     assertThat(pauses.ofNode()).contains(new Pause(Optional.empty(), ""));
     Files.writeString(folder.resolve("STOP"), "until next week\n\0");
     assertThat(pauses.ofNode()).isPresent();
-    assertThat(pauses.end()).isTrue();
+    assertThat(pauses.end(Optional.empty())).isTrue();
     assertThat(pauses.ofNode()).isEmpty();
   }
 
   @Test
   void aPausedCheckDoesNotRunAndSaysHowLong() throws Exception {
     Reading down = new Reading("web_up", 0, HealthState.CRITICAL);
-    PausableCheck check = new PausableCheck("web", deadline -> List.of(down), pauses);
+    PausableCheck check = new PausableCheck(Optional.of("web"), deadline -> List.of(down), pauses);
     assertThat(check.run(0)).containsExactly(down);
-    pauses.begin("web", new Pause(Optional.of(NOON.plusSeconds(90)), "new certificate"));
+    pauses.begin(
+        Optional.of("web"), new Pause(Optional.of(NOON.plusSeconds(90)), "new certificate"));
     Findings found = check.look(0);
     assertThat(found.readings()).containsExactly(new Reading("web_pause", 2_000, HealthState.OK));
     assertThat(found.reasons().get("web_pause")).endsWith(": new certificate");
