@@ -31,11 +31,6 @@ public record SharedText(
     scripts = Collections.unmodifiableSortedMap(new TreeMap<>(scripts));
   }
 
-  /** Has no scripts. */
-  public SharedText(String id, long number, String label, String by, String yaml) {
-    this(id, number, label, by, yaml, new TreeMap<>());
-  }
-
   /** Returns what stands for the name of a file before a line and a column. */
   public String source() {
     return "settings " + number + " (" + by + ")";

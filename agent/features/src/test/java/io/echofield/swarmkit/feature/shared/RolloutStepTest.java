@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.shared;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class RolloutStepTest {
@@ -46,6 +47,6 @@ class RolloutStepTest {
   }
 
   private static SharedText text(int number, String label) {
-    return new SharedText("id-" + number, number, label, "base", "health: {}");
+    return new SharedText("id-" + number, number, label, "base", "health: {}", new TreeMap<>());
   }
 }

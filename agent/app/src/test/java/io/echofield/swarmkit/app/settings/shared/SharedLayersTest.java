@@ -358,7 +358,8 @@ class SharedLayersTest {
     for (int round = 0; round < 300; round++) {
       String[] changed = words.clone();
       changed[random.nextInt(words.length)] = words[random.nextInt(words.length)];
-      SharedText text = new SharedText("1", 1, "", "base", String.join(" ", changed));
+      SharedText text =
+          new SharedText("1", 1, "", "base", String.join(" ", changed), new TreeMap<>());
       Settings merged = SharedLayers.over(own, List.of(text)).settings();
 
       assertThat(merged.checks().named()).noneMatch(check -> check.subject() instanceof Plugin);
@@ -382,7 +383,8 @@ class SharedLayersTest {
   private SettingsResult.Loaded over(String own, String... shared) throws IOException {
     List<SharedText> texts = new ArrayList<>();
     for (String yaml : shared) {
-      SharedText text = new SharedText("id" + texts.size(), texts.size() + 1L, "", "base", yaml);
+      SharedText text =
+          new SharedText("id" + texts.size(), texts.size() + 1L, "", "base", yaml, new TreeMap<>());
       assertThat(SharedLayers.fault(text)).isEmpty();
       texts.add(text);
     }
