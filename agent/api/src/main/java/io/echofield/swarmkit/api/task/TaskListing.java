@@ -100,7 +100,7 @@ final class TaskListing {
     TaskFilter filter = filter(arguments);
     Optional<TaskSortKey> after =
         arguments.optionalText("after").map(text -> client.ask(node -> place(text, node)));
-    TaskSearch.Found found =
+    ListPage<TaskSortKey> found =
         arguments
             .optionalText("search")
             .filter(text -> !text.isBlank())
@@ -108,8 +108,8 @@ final class TaskListing {
             .orElseGet(() -> page(filter, after, limit));
     List<TaskRow> rows = new ArrayList<>();
     client.inSlices(
-        found.places(), (node, slice) -> rows.addAll(documents.apply(node).rows(slice, filter)));
-    return new ListPage<>(rows, found.next().map(TaskSortKey::toString));
+        found.tasks(), (node, slice) -> rows.addAll(documents.apply(node).rows(slice, filter)));
+    return new ListPage<>(rows, found.next());
   }
 
   private TaskFilter filter(Arguments arguments) {
@@ -120,12 +120,10 @@ final class TaskListing {
         !arguments.flag("hide_internal"));
   }
 
-  private TaskSearch.Found page(TaskFilter filter, Optional<TaskSortKey> after, int limit) {
+  private ListPage<TaskSortKey> page(TaskFilter filter, Optional<TaskSortKey> after, int limit) {
     List<TaskSortKey> page =
         client.askList(node -> node.ledger().index().page(filter, after, limit + 1));
-    return page.size() > limit
-        ? new TaskSearch.Found(page.subList(0, limit), Optional.of(page.get(limit - 1)))
-        : new TaskSearch.Found(page, Optional.empty());
+    return TaskSearch.first(page, limit);
   }
 
   /**

@@ -27,15 +27,8 @@ final class TaskSearch {
     this.client = client;
   }
 
-  /**
-   * The result of a search.
-   *
-   * @param places in the order of lists
-   * @param next where to continue; empty if nothing is left
-   */
-  record Found(List<TaskSortKey> places, Optional<TaskSortKey> next) {}
-
-  Found find(String text, TaskFilter filter, Optional<TaskSortKey> after, int max) {
+  /** Returns the places in the order of lists. */
+  ListPage<TaskSortKey> find(String text, TaskFilter filter, Optional<TaskSortKey> after, int max) {
     SearchTerms words = terms(text);
     List<TaskSortKey> found = new ArrayList<>();
     Optional<TaskSortKey> last = after;
@@ -48,14 +41,19 @@ final class TaskSearch {
             page.subList(at, Math.min(page.size(), at + NodeClient.SLICE_TASKS));
         found.addAll(client.ask(node -> having(words, slice, node)));
       }
-      if (found.size() > max) {
-        return new Found(found.subList(0, max), Optional.of(found.get(max - 1)));
-      } else if (page.size() < PAGE_TASKS) {
-        return new Found(found, Optional.empty());
+      if (found.size() > max || page.size() < PAGE_TASKS) {
+        return first(found, max);
       }
       last = Optional.of(page.get(page.size() - 1));
     }
-    return new Found(found, last);
+    return new ListPage<>(found, last.map(TaskSortKey::toString));
+  }
+
+  /** Returns the first places, and where to continue if there are more. */
+  static ListPage<TaskSortKey> first(List<TaskSortKey> places, int max) {
+    return places.size() > max
+        ? new ListPage<>(places.subList(0, max), Optional.of(places.get(max - 1).toString()))
+        : new ListPage<>(places, Optional.empty());
   }
 
   SearchTerms terms(String text) {
