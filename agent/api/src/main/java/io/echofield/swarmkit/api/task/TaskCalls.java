@@ -182,17 +182,10 @@ public final class TaskCalls {
     return addTask(new Arguments(own), node);
   }
 
-  /**
-   * Returns an error if a node is known not to run a task; else perhaps a {@code notice}. On the
-   * node's thread.
-   */
-  public ApiAnswer check(Command.AddTask task, Author target, SwarmNode node) {
-    TaskCheck.Found found =
-        new TaskCheck(node, actions)
-            .check(new Command.AddTask(task.action(), target, task.spec(), task.exclusive()));
-    return found.bad()
-        ? ApiAnswer.error(found.exit(), found.fault(), found.next())
-        : Documents.of("task.check").withNonEmpty("notice", found.notice()).ok();
+  /** Returns whether a node can run a task, as far as is known. On the node's thread. */
+  public TaskCheck.Found check(Command.AddTask task, Author target, SwarmNode node) {
+    return new TaskCheck(node, actions)
+        .check(new Command.AddTask(task.action(), target, task.spec(), task.exclusive()));
   }
 
   private ActionList actions(Arguments arguments) {

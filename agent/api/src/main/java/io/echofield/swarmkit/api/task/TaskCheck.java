@@ -32,7 +32,7 @@ import java.util.TreeSet;
  * Checks before a task is added whether its node can run it, as far as this node knows. Missing
  * knowledge is no fault: other nodes may run another version. Called on the node's thread.
  */
-final class TaskCheck {
+public final class TaskCheck {
   private static final String ALL = "echofield task actions";
   private static final String ANYWAY = "or add it anyway with --unchecked";
 
@@ -52,7 +52,7 @@ final class TaskCheck {
    * @param next what to type after a fault
    * @param notice what people should know although the task can be added, or empty
    */
-  record Found(int exit, String fault, String next, String notice) {
+  public record Found(int exit, String fault, String next, String notice) {
     static final Found GOOD = notice("");
 
     /** Returns a fault in the task itself. */
@@ -69,7 +69,7 @@ final class TaskCheck {
       return new Found(Exit.OK, "", "", text);
     }
 
-    boolean bad() {
+    public boolean bad() {
       return !fault.isEmpty();
     }
   }

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature.group;
 
-import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
@@ -10,6 +9,7 @@ import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskChanged;
+import io.echofield.swarmkit.api.task.TaskCheck.Found;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -265,7 +265,7 @@ final class GroupCreation {
       List<Author> machines,
       boolean strict,
       List<String> notices) {
-    Map<Author, ApiAnswer> found = new LinkedHashMap<>();
+    Map<Author, Found> found = new LinkedHashMap<>();
     client.inSlices(
         machines,
         (node, slice) ->
@@ -274,26 +274,26 @@ final class GroupCreation {
     Author self = client.ask(SwarmNode::self);
     boolean isUpgrade = task.action().equals(Upgrades.ACTION);
     boolean isNamed = choice.names().contains(context.name().text());
-    if (found.size() > 1 && found.containsKey(self) && found.get(self).isError() && !isNamed) {
-      ApiAnswer own = found.remove(self);
-      notices.add("left out: " + own.text("error") + (isUpgrade ? "; " + own.text("next") : ""));
+    if (found.size() > 1 && found.containsKey(self) && found.get(self).bad() && !isNamed) {
+      Found own = found.remove(self);
+      notices.add("left out: " + own.fault() + (isUpgrade ? "; " + own.next() : ""));
     }
     List<Author> unable =
-        found.keySet().stream().filter(machine -> found.get(machine).isError()).toList();
+        found.keySet().stream().filter(machine -> found.get(machine).bad()).toList();
     if (unable.size() == found.size()) {
-      found.get(unable.get(0)).orRefuse();
+      Found first = found.get(unable.get(0));
+      throw new CallRefusal(first.exit(), first.fault(), first.next());
     } else if (strict && !unable.isEmpty()) {
-      ApiAnswer first = found.get(unable.get(0));
+      Found first = found.get(unable.get(0));
       throw new CallRefusal(
           first.exit(),
-          first.text("error") + ", so the roll would stop there",
-          (isUpgrade ? first.text("next") + "; " : "") + leaveOut(unable));
+          first.fault() + ", so the roll would stop there",
+          (isUpgrade ? first.next() + "; " : "") + leaveOut(unable));
     }
-    unable.forEach(
-        machine -> notices.add(found.get(machine).text("error") + ", so its task may fail"));
+    unable.forEach(machine -> notices.add(found.get(machine).fault() + ", so its task may fail"));
     found.values().stream()
-        .filter(answer -> answer.document().containsKey("notice"))
-        .map(answer -> answer.text("notice"))
+        .map(one -> one.notice())
+        .filter(notice -> !notice.isEmpty())
         .distinct()
         .forEach(notices::add);
     return List.copyOf(found.keySet());
