@@ -107,7 +107,7 @@ public final class EntryDocuments {
 
     @Override
     public Said note(Body.Note note) {
-      return new Said("note", note.text(), new StoredTexts(names).note(note.text()));
+      return new Said("note", note.text(), TaskSentences.plain(note.text(), names));
     }
 
     @Override

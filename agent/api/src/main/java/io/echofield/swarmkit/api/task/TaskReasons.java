@@ -310,13 +310,15 @@ final class TaskReasons {
         .orElse(known);
   }
 
+  private List<PeerView> able(TaskView task) {
+    return peers.stream()
+        .filter(view -> view.peer().filter(peer -> node.hasLabelsOf(peer, task)).isPresent())
+        .toList();
+  }
+
   /** Returns the reachable peers with a task's labels, if all of them are paused. */
   private List<String> pausedTakers(TaskView task) {
-    List<PeerView> takers =
-        peers.stream()
-            .filter(view -> view.state().isThere())
-            .filter(view -> view.peer().filter(peer -> node.hasLabelsOf(peer, task)).isPresent())
-            .toList();
+    List<PeerView> takers = able(task).stream().filter(view -> view.state().isThere()).toList();
     return takers.stream().allMatch(view -> pauses.ofMachine(view).isPresent())
         ? takers.stream().map(PeerView::label).toList()
         : List.of();
@@ -327,10 +329,7 @@ final class TaskReasons {
     if (here.filter(why -> why.is(WaitCode.WAIT_LABEL)).isEmpty()) {
       return open;
     }
-    List<PeerView> able =
-        peers.stream()
-            .filter(view -> view.peer().filter(peer -> node.hasLabelsOf(peer, task)).isPresent())
-            .toList();
+    List<PeerView> able = able(task);
     return able.isEmpty()
         ? open.with("unlabelled", task.body().labels())
         : able.stream()

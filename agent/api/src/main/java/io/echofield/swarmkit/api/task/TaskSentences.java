@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.api.NodeNames;
+import io.echofield.swarmkit.api.record.RecordFacts;
+import io.echofield.swarmkit.core.alert.AlertTasks;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -119,7 +121,7 @@ final class TaskSentences implements Body.Visitor<String> {
 
   @Override
   public String note(Body.Note note) {
-    return "noted" + because(new StoredTexts(names).note(note.text()));
+    return "noted" + because(plain(note.text(), names));
   }
 
   @Override
@@ -135,6 +137,11 @@ final class TaskSentences implements Body.Visitor<String> {
   @Override
   public String roster(Body.RosterItem roster) {
     return "changed the members";
+  }
+
+  /** Returns a stored note with names in place of keys, and with its reading in words. */
+  static String plain(String note, NodeNames names) {
+    return RecordFacts.withNames(AlertTasks.plain(RepairNote.plain(note)), names);
   }
 
   /** Returns what follows the verb. */

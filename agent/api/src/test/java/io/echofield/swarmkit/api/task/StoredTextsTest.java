@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StoredTextsTest {
   private static final String VAN = "0a0b0c0d0e0f";
 
-  private final StoredTexts texts =
-      new StoredTexts(new NodeNames(new Author(Bytes.ofHex(VAN)), List.of(), any -> "van"));
+  private final NodeNames names =
+      new NodeNames(new Author(Bytes.ofHex(VAN)), List.of(), any -> "van");
 
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -36,7 +36,7 @@ class StoredTextsTest {
           lasts; van is still silent | van is still silent
           """)
   void aNoteHasNeitherKeysNorBareValues(String stored, String shown) {
-    assertThat(texts.note(stored)).isEqualTo(shown);
+    assertThat(TaskSentences.plain(stored, names)).isEqualTo(shown);
   }
 
   @Test
