@@ -46,10 +46,7 @@ record EarlierRolls(FeatureContext context, NodeClient client, GroupRunner runne
         if (!ranOut) {
           requireAtRest(other, roll);
         }
-        List<GroupMember> open =
-            ranOut
-                ? roll.in(GroupMember.State.EXPIRED)
-                : roll.members().stream().filter(one -> one.state().isOpen()).toList();
+        List<GroupMember> open = ranOut ? roll.in(GroupMember.State.EXPIRED) : roll.open();
         if (!open.isEmpty() && open.stream().allMatch(one -> machines.contains(one.machine()))) {
           replaced.add(other);
         }
@@ -62,7 +59,7 @@ record EarlierRolls(FeatureContext context, NodeClient client, GroupRunner runne
   private static boolean ranOutOfTime(GroupReader group, Roll roll) {
     return roll.failure().filter(one -> !one.hasTask()).isPresent()
         && group.notes().stop().stream().allMatch(RollStop.Cause.EXPIRED::is)
-        && roll.members().stream().noneMatch(roll::holdsBatch);
+        && !roll.isHeld();
   }
 
   private static boolean isSameOrder(GroupPlan one, GroupPlan other) {
@@ -84,7 +81,7 @@ record EarlierRolls(FeatureContext context, NodeClient client, GroupRunner runne
     } else if (!roll.next().isEmpty()
         || !roll.missing().isEmpty()
         || roll.receives()
-        || roll.members().stream().anyMatch(roll::holdsBatch)) {
+        || roll.isHeld()) {
       throw new CallRefusal(
           Exit.FAILED,
           earlier + " is still running",

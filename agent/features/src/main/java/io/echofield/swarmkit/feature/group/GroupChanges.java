@@ -34,9 +34,7 @@ final class GroupChanges {
 
   TaskChanged cancel(String reason) {
     String fitting = Utf8.clip(reason, Body.REASON_BYTES_MAX);
-    boolean isNew =
-        group.notes().cancel().isEmpty()
-            && roll.members().stream().anyMatch(one -> one.state() != GroupMember.State.DONE);
+    boolean isNew = group.notes().cancel().isEmpty() && !roll.isDone();
     if (isNew) {
       // First, so that no further batch begins.
       writer.note(group, GroupNotes.cancelled(fitting));

@@ -34,7 +34,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -103,27 +102,17 @@ final class GroupDocuments {
             && !isHalted
             && (roll.receives()
                 || roll.in(State.BEHIND).stream().anyMatch(GroupMember::isReachable));
-    if (continues
-        || stops
-        || follows
-        || mayRestart()
-        || roll.members().stream().anyMatch(roll::holdsBatch)) {
+    if (continues || stops || follows || mayRestart() || roll.isHeld()) {
       return "running";
-    } else if (group.notes().cancel().isPresent() && !has(state -> state == State.DONE, true)) {
+    } else if (group.notes().cancel().isPresent() && !roll.isDone()) {
       return "cancelled";
     } else if (group.notes().stop().isPresent()
-        || has(
-            state ->
-                state == State.FAILED
-                    || state == State.EXPIRED
-                    || state == State.BLOCKED
-                    || state == State.OTHER_BUILD,
-            false)) {
+        || !roll.in(State.FAILED, State.EXPIRED, State.BLOCKED, State.OTHER_BUILD).isEmpty()) {
       return "failed";
-    } else if (has(State::isOpen, false)) {
+    } else if (!roll.open().isEmpty()) {
       return "open";
     }
-    return has(state -> state == State.DONE, true) ? "done" : "cancelled";
+    return roll.isDone() ? "done" : "cancelled";
   }
 
   private boolean mayRestart() {
@@ -138,11 +127,6 @@ final class GroupDocuments {
                 gone.stream()
                     .flatMap(one -> node.board().peer(one.machine()).stream())
                     .anyMatch(peer -> nowMillis - peer.heardWallMillis() < RESTART_MILLIS));
-  }
-
-  private boolean has(Predicate<State> test, boolean all) {
-    Stream<State> states = roll.members().stream().map(GroupMember::state);
-    return all ? states.allMatch(test) : states.anyMatch(test);
   }
 
   /** {@code forPeople}: with a word that is no status. */
@@ -276,7 +260,7 @@ final class GroupDocuments {
           + ", to continue; echofield task cancel "
           + id
           + ", to give up";
-    } else if (has(state -> state == State.FAILED, false)) {
+    } else if (!roll.in(State.FAILED).isEmpty()) {
       return "echofield task retry " + id + ", to run the failed ones again";
     }
     boolean asks =

@@ -84,6 +84,11 @@ record GroupMember(int index, Author machine, State state, boolean hasTask, Cont
     return state == State.WAITING && !hasTask;
   }
 
+  /** Whether its task has ended without being done. */
+  boolean hasEndedUndone() {
+    return hasTask && !state.isOpen() && state != State.DONE;
+  }
+
   /** Whether it has a task that has not ended. */
   boolean isUnderWay() {
     return hasTask && state.isOpen();

@@ -16,8 +16,12 @@ import java.util.stream.Stream;
  * @param skipped the indexes of the machines that a person has let the roll pass
  */
 record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skipped) {
-  List<GroupMember> in(State state) {
-    return members.stream().filter(one -> one.state() == state).toList();
+  List<GroupMember> in(State... states) {
+    return members.stream().filter(one -> List.of(states).contains(one.state())).toList();
+  }
+
+  List<GroupMember> open() {
+    return members.stream().filter(one -> one.state().isOpen()).toList();
   }
 
   /**
@@ -26,8 +30,7 @@ record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skip
    */
   Optional<GroupMember> failure() {
     return members.stream()
-        .filter(
-            one -> batch > 0 && one.hasTask() && !one.state().isOpen() && one.state() != State.DONE)
+        .filter(one -> batch > 0 && one.hasEndedUndone())
         .filter(one -> one.state() == State.FAILED || !isSkipped(one))
         .findFirst()
         .or(
@@ -66,9 +69,7 @@ record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skip
     List<GroupMember> due = members.stream().filter(GroupMember::isDue).toList();
     if (batch == 0) {
       return due;
-    } else if (failure().isPresent()
-        || !missing().isEmpty()
-        || members.stream().anyMatch(this::holdsBatch)) {
+    } else if (failure().isPresent() || !missing().isEmpty() || isHeld()) {
       return List.of();
     }
     List<GroupMember> reachable =
@@ -95,22 +96,16 @@ record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skip
   }
 
   /** Whether the next batch waits for a machine's task. */
-  boolean holdsBatch(GroupMember one) {
-    return one.isUnderWay()
-        && one.isReachable()
-        && !(isSkipped(one) && one.state() == State.UNCONFIRMED);
+  boolean isHeld() {
+    return members.stream()
+        .filter(one -> one.isUnderWay() && one.isReachable())
+        .anyMatch(one -> !(isSkipped(one) && one.state() == State.UNCONFIRMED));
   }
 
   /** Returns the machines that {@code task retry} lets the roll pass: it cannot run them again. */
   List<Integer> toSkip() {
     Stream<GroupMember> ended =
-        members.stream()
-            .filter(
-                one ->
-                    one.hasTask()
-                        && !one.state().isOpen()
-                        && one.state() != State.DONE
-                        && one.state() != State.FAILED);
+        members.stream().filter(one -> one.hasEndedUndone() && one.state() != State.FAILED);
     Stream<GroupMember> silent =
         members.stream().filter(one -> one.index() < present && one.contact() == Contact.AWAY);
     return Stream.of(ended, silent, missing().stream())

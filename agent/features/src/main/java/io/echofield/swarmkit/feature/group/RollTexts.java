@@ -47,11 +47,10 @@ record RollTexts(FeatureContext context, ScriptTexts scripts) implements Executi
    */
   String retried(GroupReader group, Roll roll) {
     boolean wasTold = group.notes().stop().filter(RollStop.Cause.UNTRIED::is).isPresent();
-    List<GroupMember> open = roll.members().stream().filter(one -> one.state().isOpen()).toList();
     return GroupNotes.accepting(
         Stream.concat(
             texts(group, roll.in(GroupMember.State.FAILED)),
-            texts(group, open).filter(text -> wasTold || group.notes().accepts(text))));
+            texts(group, roll.open()).filter(text -> wasTold || group.notes().accepts(text))));
   }
 
   private Stream<String> texts(GroupReader group, List<GroupMember> machines) {
