@@ -3,7 +3,6 @@ package io.echofield.swarmkit.api.record;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -46,7 +45,7 @@ public record MemberAnswer(State state, String detail) {
   }
 
   private static Optional<MemberAnswer> of(Entry entry) {
-    String[] words = (entry.body() instanceof Body.Note note ? note.text() : "").split(": ", 2);
+    String[] words = entry.noteText().split(": ", 2);
     return Stream.of(State.values())
         .filter(state -> state.word().equals(words[0]))
         .findFirst()

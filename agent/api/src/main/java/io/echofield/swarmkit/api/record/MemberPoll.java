@@ -3,7 +3,6 @@ package io.echofield.swarmkit.api.record;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -81,6 +80,6 @@ public final class MemberPoll {
     return questions.stream()
         .flatMap(key -> node.ledger().reader().history(key, 0, ENTRIES_MAX).stream())
         .map(StoredEntry::entry)
-        .filter(entry -> entry.body() instanceof Body.Note note && note.text().equals(answer));
+        .filter(entry -> entry.noteText().equals(answer));
   }
 }

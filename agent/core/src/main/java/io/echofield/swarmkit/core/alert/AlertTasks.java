@@ -6,7 +6,6 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.id.Utf8;
-import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.event.Command;
@@ -233,8 +232,7 @@ public final class AlertTasks {
     List<Author> shutDown = new ArrayList<>();
     HybridTime told = task.create().hlc();
     for (Entry remark : task.remarks()) {
-      String text = remark.body() instanceof Body.Note note ? note.text() : "";
-      String[] parts = text.split("; ", 3);
+      String[] parts = remark.noteText().split("; ", 3);
       String list = parts[0];
       if (list.startsWith(JOINED)) {
         machines(list.substring(JOINED.length())).forEach(each -> machines.put(each, 0L));

@@ -167,7 +167,7 @@ final class UnsentAlerts {
     List<String> notes =
         task.remarks().stream()
             .filter(remark -> trusts(node, remark.author()))
-            .map(remark -> remark.body() instanceof Body.Note note ? note.text() : "")
+            .map(Entry::noteText)
             .toList();
     if (notes.contains(SENT_ALL)) {
       covered.merge(source(alert), alert.at(), (one, two) -> one.compareTo(two) > 0 ? one : two);

@@ -54,6 +54,11 @@ public record Entry(
         : Optional.of(new TaskKey(task.slice(0, TaskKey.BYTES)));
   }
 
+  /** Returns the text of a note; an empty one for any other entry. */
+  public String noteText() {
+    return body instanceof Body.Note note ? note.text() : "";
+  }
+
   /** Returns the signature; call only if {@link #signed}. */
   public Bytes signature() {
     return canonical.slice(canonical.size() - 64, canonical.size());

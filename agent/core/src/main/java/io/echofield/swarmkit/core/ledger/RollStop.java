@@ -53,7 +53,7 @@ public record RollStop(int number, String cause) {
   /** Whether a failed task has stopped the roll of this head, and nobody has continued it. */
   public static boolean isByFailure(TaskView head) {
     return head.remarks().stream()
-        .map(remark -> remark.body() instanceof Body.Note note ? note.text() : "")
+        .map(Entry::noteText)
         .filter(text -> of(text).isPresent() || text.startsWith(CONTINUED))
         .reduce((earlier, later) -> later)
         .flatMap(RollStop::of)

@@ -27,7 +27,7 @@ public final class ScheduleNote {
   public static Optional<String> schedule(TaskView task) {
     return task.remarks().stream()
         .filter(remark -> remark.author().equals(task.creator()))
-        .map(remark -> TEXT.matcher(remark.body() instanceof Body.Note note ? note.text() : ""))
+        .map(remark -> TEXT.matcher(remark.noteText()))
         .filter(Matcher::matches)
         .map(found -> found.group(1))
         .findFirst();

@@ -89,7 +89,7 @@ final class RepairEventFinder {
           FleetEvent.of(at, "degraded", List.of(name), name + " " + note.text() + ".", false));
     }
     // By this note, not by the task: several notes may arrive together.
-    String noted = entry.body() instanceof Body.Note note ? note.text() : "";
+    String noted = entry.noteText();
     Optional<String> cured = RepairNote.curedIn(noted).map(RepairNote::plainSeen);
     Optional<String> back = RepairNote.backIn(noted).map(RepairNote::plainSeen);
     if (cured.isEmpty() && back.isEmpty() && !RepairNote.isFired(noted)) {

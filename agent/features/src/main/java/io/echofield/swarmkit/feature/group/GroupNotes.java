@@ -104,23 +104,19 @@ final class GroupNotes {
             .hex();
   }
 
-  private static String text(Entry note) {
-    return ((Body.Note) note.body()).text();
-  }
-
   boolean namesTexts() {
     return texts.isPresent();
   }
 
   /** Whether this text of a shared script may run. Only a roll names its texts. */
   boolean accepts(String script) {
-    return texts.map(note -> text(note).contains(mark(script))).orElse(true);
+    return texts.map(note -> note.noteText().contains(mark(script))).orElse(true);
   }
 
   /** Like {@link #accepts}, for a machine whose signed task may arrive before a head signature. */
   boolean mayAccept(String script) {
     return accepts(script)
-        || unverified.stream().anyMatch(note -> text(note.entry()).contains(mark(script)));
+        || unverified.stream().anyMatch(note -> note.entry().noteText().contains(mark(script)));
   }
 
   /** Returns the note that stops the roll. */
@@ -199,12 +195,12 @@ final class GroupNotes {
 
   private void release(StoredEntry stored) {
     Entry entry = stored.entry();
-    Matcher note = CONTINUED.matcher(text(entry));
-    if (text(entry).startsWith(TEXTS)) {
+    Matcher note = CONTINUED.matcher(entry.noteText());
+    if (entry.noteText().startsWith(TEXTS)) {
       texts = texts.map(known -> known.hlc().compareTo(entry.hlc()) > 0 ? known : entry);
       return;
-    } else if (text(entry).startsWith(RUNS)) {
-      runs.add(text(entry));
+    } else if (entry.noteText().startsWith(RUNS)) {
+      runs.add(entry.noteText());
       return;
     } else if (!note.matches()) {
       approved = true;

@@ -181,10 +181,7 @@ record FileCalls(FeatureContext node, TransferParts parts) {
 
   /** Whether a remark may be about an action that wrote a report on its machine. */
   private static boolean namesReport(Entry remark) {
-    String text =
-        remark.body() instanceof Body.Result result
-            ? result.text()
-            : remark.body() instanceof Body.Note note ? note.text() : "";
+    String text = remark.body() instanceof Body.Result result ? result.text() : remark.noteText();
     return text.contains("/diagnostics-") || text.contains("restart");
   }
 }
