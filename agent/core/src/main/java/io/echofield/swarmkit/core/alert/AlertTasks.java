@@ -41,7 +41,7 @@ public final class AlertTasks {
   static final List<ActionName> ACTIONS = List.of(NOTICES, INCIDENT, PRESENCE);
 
   /** Machines in one task or note; further ones go into further notes. */
-  static final int MACHINES_MAX = 30;
+  private static final int MACHINES_MAX = 30;
 
   private static final int TEXT_BYTES_MAX = 200;
 
@@ -122,13 +122,13 @@ public final class AlertTasks {
       String subject,
       String offered,
       long sinceMillis,
-      List<Author> first,
+      List<Author> machines,
       boolean over,
       String text) {
     SortedMap<String, String> facts = new TreeMap<>();
     facts.put("incident", number);
     facts.put("kind", kind.word());
-    facts.put("machines", text(first));
+    facts.put("machines", text(machines.subList(0, Math.min(MACHINES_MAX, machines.size()))));
     facts.put("since", String.valueOf(sinceMillis / 1_000));
     facts.put("alarm", Utf8.clip(text, TEXT_BYTES_MAX));
     if (!subject.isEmpty()) {
@@ -167,7 +167,8 @@ public final class AlertTasks {
     return new Command.AddNote(incidentTask, LASTS + "; " + text);
   }
 
-  private static String text(Collection<Author> machines) {
+  /** Returns a list of machines as records store it. */
+  public static String text(Collection<Author> machines) {
     return String.join(" ", machines.stream().map(Author::toString).toList());
   }
 
@@ -265,7 +266,7 @@ public final class AlertTasks {
   }
 
   /** Returns the key IDs in a text; anything else in it is ignored. */
-  private static List<Author> machines(String text) {
+  public static List<Author> machines(String text) {
     List<Author> machines = new ArrayList<>();
     for (String word : text.split(" ", -1)) {
       if (word.matches("[0-9a-f]{" + 2 * Author.BYTES + "}")) {

@@ -218,7 +218,7 @@ public final class AlertWatch {
                 alert.subject(),
                 offeredRepair(alert),
                 alert.sinceMillis(),
-                machines.subList(0, Math.min(AlertTasks.MACHINES_MAX, machines.size())),
+                machines,
                 alert.untilMillis() > 0,
                 text);
           }
@@ -262,9 +262,6 @@ public final class AlertWatch {
     if (alert.kind() != Kind.CRITICAL || alert.machines().isEmpty()) {
       return "";
     }
-    return alert.machines().get(0).stalled().stream()
-        .map(StalledTask::subject)
-        .findFirst()
-        .orElse("");
+    return alert.machines().get(0).stalled().map(StalledTask::subject).orElse("");
   }
 }

@@ -98,7 +98,7 @@ final class PendingIncidents {
         each.subject(),
         "",
         each.sinceMillis(),
-        machines.subList(0, Math.min(AlertTasks.MACHINES_MAX, machines.size())),
+        machines,
         missing.isEmpty(),
         "");
   }

@@ -5,8 +5,8 @@ import io.echofield.swarmkit.api.record.MemberAnswer;
 import io.echofield.swarmkit.api.record.RecordFacts;
 import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.api.record.StoredRecord;
+import io.echofield.swarmkit.core.alert.AlertTasks;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -20,8 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * An operator's request that machines pause or resume. It travels in a finished task, and each
@@ -48,7 +46,7 @@ record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pa
 
   Command.RecordTask record() {
     SortedMap<String, String> facts = new TreeMap<>();
-    facts.put("machines", machines.stream().map(Author::toString).collect(Collectors.joining(" ")));
+    facts.put("machines", AlertTasks.text(machines));
     facts.put("paused", pause.isPresent() ? "yes" : "no");
     facts.put("service", Utf8.clip(service.orElse(""), SERVICE_BYTES_MAX));
     facts.put(
@@ -67,10 +65,7 @@ record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pa
             .filter(text -> text.matches("[0-9]{1,11}"))
             .map(text -> Instant.ofEpochSecond(Long.parseLong(text)));
     return new PauseRequest(
-        Stream.of(facts.getOrDefault("machines", "").split(" "))
-            .filter(key -> key.matches("[0-9a-f]{" + 2 * Author.BYTES + "}"))
-            .map(key -> new Author(Bytes.ofHex(key)))
-            .toList(),
+        AlertTasks.machines(facts.getOrDefault("machines", "")),
         Optional.ofNullable(facts.get("service")),
         Optional.of(new Pause(until, facts.getOrDefault("reason", "").replaceAll("\\s+", " ")))
             .filter(any -> "yes".equals(facts.get("paused"))));
