@@ -55,7 +55,10 @@ final class IncidentTexts {
   private String begun(DueAlert alert, Instant now) {
     String names = names(alert.machines());
     boolean one = alert.machines().size() == 1;
+    AlertedMachine first = alert.machines().get(0);
     String since = since(alert, now);
+    String battery = one ? battery(first, "; its battery was at ") : "";
+    Optional<String> wish = first.stalled().map(IncidentTexts::wish);
     String text =
         switch (alert.kind()) {
           case SILENT -> {
@@ -72,52 +75,31 @@ final class IncidentTexts {
                         + (alert.over().isEmpty() || OwnLinks.has(alert.over())
                             ? ""
                             : ", last heard over " + alert.over());
-            yield where + (one ? battery(alert.machines().get(0), "; its battery was at ") : "");
+            yield where + battery;
           }
-          case OFF ->
-              names
-                  + " switched itself off at "
-                  + since
-                  + battery(alert.machines().get(0), ", battery ");
+          case OFF -> names + " switched itself off at " + since + battery(first, ", battery ");
           case SHUTDOWN ->
               names
                   + " shut down at "
                   + since
                   + (one ? " and has not come back" : " and have not come back")
-                  + (one ? battery(alert.machines().get(0), "; its battery was at ") : "");
+                  + battery;
           case LATE ->
               names + " should be back since " + since + ", and nothing has been heard of it";
           case CRITICAL ->
-              critical(alert)
-                  + (alert.machines().get(0).flaps() ? ", on and off since " : ", since ")
-                  + since;
-          case STUCK ->
-              names
-                  + ": "
-                  + alert
-                      .machines()
-                      .get(0)
-                      .stalled()
-                      .map(IncidentTexts::wish)
-                      .orElse("a task needs you");
+              critical(alert) + (first.flaps() ? ", on and off since " : ", since ") + since;
+          case STUCK -> names + ": " + wish.orElse("a task needs you");
         };
     String often =
         alert.times() >= OFTEN && alert.kind() != Kind.STUCK
             ? "; this happened " + alert.times() + " times within a day"
             : "";
     String others = alert.others().isEmpty() ? "" : "; back: " + names(alert.others());
-    String wish =
+    String next =
         alert.kind() == Kind.CRITICAL
-            ? alert
-                .machines()
-                .get(0)
-                .stalled()
-                .map(IncidentTexts::wish)
-                .or(() -> advice(alert))
-                .map("; "::concat)
-                .orElse("")
+            ? wish.or(() -> advice(alert)).map("; "::concat).orElse("")
             : "";
-    return AlertText.fit(text + often + others + wish, TEXT_CHARACTERS_MAX);
+    return AlertText.fit(text + often + others + next, TEXT_CHARACTERS_MAX);
   }
 
   /** Returns what to do about lost files or a ledger that outgrows heap or disk. */
