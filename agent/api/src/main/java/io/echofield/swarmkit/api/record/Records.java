@@ -68,6 +68,12 @@ public record Records(NodeClient client) {
    */
   public <T extends MessageLite> void write(RecordType<T> type, String subject, T value) {
     Author self = client.ask(SwarmNode::self);
+    // A machine that has just joined gets the roster a moment later.
+    MemberAnswer.await(
+        () ->
+            client.ask(
+                node ->
+                    !node.ledger().mayWrite(self) && !node.roster().revoked().containsKey(self)));
     if (!client.ask(node -> node.ledger().mayWrite(self) && type.isWriter(node, self))) {
       throw new CallRefusal(
           Exit.DENIED,
