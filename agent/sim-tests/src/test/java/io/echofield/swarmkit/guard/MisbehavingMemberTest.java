@@ -90,7 +90,7 @@ class MisbehavingMemberTest {
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("ways")
+  @MethodSource("misconducts")
   void theOtherNodesStayHealthyWhenAMemberMisbehaves(Misconduct misconduct) {
     GuardedSwarm swarm = new GuardedSwarm();
     TaskId before = swarm.operator.add(swarm.target, REPAIR).orElseThrow();
