@@ -42,6 +42,7 @@ import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.PendingEntries;
+import io.echofield.swarmkit.core.sync.engine.Reachability;
 import io.echofield.swarmkit.core.sync.engine.SyncEngine;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
@@ -267,12 +268,12 @@ public final class SwarmNode {
     return node.engine.reach().feeds(link);
   }
 
-  /** {@link SyncEngine#hopTo(LinkName, Author, long)}. */
+  /** {@link Reachability#hopTo(LinkName, Author, long)}. */
   public Optional<Hop> hopTo(LinkName link, Author member) {
     return node.engine.reach().hopTo(link, member, node.now.monoMillis());
   }
 
-  /** {@link SyncEngine#hopTo(Author, Predicate, long)}. */
+  /** {@link Reachability#hopTo(Author, Predicate, long)}. */
   public Optional<Hop> hopTo(Author member, Predicate<LinkName> usable) {
     return node.engine.reach().hopTo(member, usable, node.now.monoMillis());
   }
@@ -411,7 +412,7 @@ public final class SwarmNode {
     return node.settings.links().contains(link);
   }
 
-  /** {@link SyncEngine#hearsSeldom}. */
+  /** {@link Reachability#hearsSeldom}. */
   public boolean hearsSeldom() {
     return node.engine.reach().hearsSeldom();
   }

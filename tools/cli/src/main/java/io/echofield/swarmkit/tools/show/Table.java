@@ -78,10 +78,6 @@ public final class Table {
     return this;
   }
 
-  public boolean isEmpty() {
-    return rows.isEmpty();
-  }
-
   /**
    * Returns the heading and the rows, without line separators and trailing spaces.
    *

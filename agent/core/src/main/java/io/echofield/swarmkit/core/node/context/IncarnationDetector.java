@@ -42,7 +42,7 @@ public final class IncarnationDetector {
 
   /**
    * A duplicate node counts as gone this long after its last message. Longer than the pause between
-   * two new sessions ({@code SyncEngine.LEAP_PAUSE_MILLIS}), so that the alarm stays on while both
+   * two new sessions ({@code Sessions.LEAP_PAUSE_MILLIS}), so that the warning stays on while both
    * run.
    */
   public static final long QUIET_MILLIS = 900_000;
