@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 
 /** Alerts from real agents, to a webhook. {@link IncidentsIT} has the long form. */
 @Needs.Nothing
-class DueAlertIT extends InLab {
+class AlertIT extends InLab {
   /** A node sends no alert in the first minute after its link came up. */
   private static final Duration ALERT_MAX = Duration.ofMinutes(2);
 

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The expected values were written by release 3775dedd. */
-class ReleasedAlarmsTest {
+class ReleasedAlertsTest {
   private static final Author VAN = new Author(Bytes.ofHex("0a0b0c0d0e00"));
   private static final List<Author> BOTH = List.of(VAN, new Author(Bytes.ofHex("0a0b0c0d0e01")));
   private static final long MILLIS = 1_800_000_000_000L;
