@@ -3,7 +3,6 @@ package io.echofield.swarmkit.app;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
@@ -16,6 +15,7 @@ import io.echofield.swarmkit.app.membership.keys.RosterComposer;
 import io.echofield.swarmkit.app.membership.keys.RosterFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
 import io.echofield.swarmkit.app.membership.keys.SwarmKeys;
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
@@ -26,7 +26,10 @@ import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.fixtures.Mosquitto;
 import io.echofield.swarmkit.security.Ed25519Signer;
@@ -170,8 +173,14 @@ class KeyChangeIT {
       await(PATIENCE)
           .until(() -> problems(base).matches(".*code=frames-of-removed[^}]*nodes=\\[old].*"));
       add(base, "base", "after the change");
-      // Commands refuse it there.
-      add(old.node().api(), "old", "from outside");
+      // Calls refuse it there, so it goes straight to the core.
+      Command outside =
+          new Command.AddTask(
+              new ActionName("notify"),
+              keys.get("old").author(),
+              Spec.of(Map.of("text", "from outside")),
+              false);
+      assertThat(old.node().driver().command(outside).join()).isInstanceOf(Reply.Accepted.class);
       await(PATIENCE).until(() -> done(base) == 2);
       try (Agent van = start("van", link)) {
         await(PATIENCE).until(() -> done(van) == 2);
@@ -225,13 +234,10 @@ class KeyChangeIT {
   }
 
   private static void add(Agent agent, String on, String text) {
-    add(agent.api(), on, text);
-  }
-
-  private static void add(AgentCalls agent, String on, String text) {
     ApiAnswer answer =
-        agent.call(
-            "task.add", Map.of("action", "notify", "on", on, "params", Map.of("text", text)));
+        agent
+            .api()
+            .call("task.add", Map.of("action", "notify", "on", on, "params", Map.of("text", text)));
     assertThat(answer.exit()).as("%s", answer).isEqualTo(Exit.OK);
   }
 
