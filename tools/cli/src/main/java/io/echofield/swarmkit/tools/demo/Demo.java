@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.demo;
 
+import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.show.Colours;
 import java.io.IOException;
 import java.util.Map;
@@ -19,7 +20,7 @@ public final class Demo implements AutoCloseable {
   private volatile Optional<StoryServer> web = Optional.empty();
 
   /** Creates only the temporary folder. */
-  public Demo(DemoOptions options, Screen screen, Colours colours) throws DemoException {
+  public Demo(DemoOptions options, Screen screen, Colours colours) {
     this.options = options;
     this.swarm = new DemoSwarm(options.nodes(), options.brokerPerNode());
     this.story = new DemoStory(swarm, options, screen, colours);
@@ -29,9 +30,9 @@ public final class Demo implements AutoCloseable {
    * Runs the demo. Returns when the swarm has converged. Without {@link DemoOptions#endsByItself},
    * continues until the thread is interrupted.
    *
-   * @throws DemoException if a process ended or nothing progressed within the limit
+   * @throws Failure if a process ended or nothing progressed within the limit
    */
-  public void run() throws DemoException, InterruptedException {
+  public void run() throws InterruptedException {
     story.run();
     if (!options.endsByItself()) {
       story.watch();

@@ -104,8 +104,6 @@ public final class DemoCommand extends Subcommand {
     try {
       ChildBroker.requireInstalled();
       demo = new Demo(options(), screen(), colours());
-    } catch (DemoException e) {
-      throw new Failure(Exit.FAILED, e.getMessage(), "", e);
     } catch (BrokerException e) {
       throw BrokerCommands.failure(e);
     }
@@ -145,13 +143,13 @@ public final class DemoCommand extends Subcommand {
     try {
       demo.run();
       return Exit.OK;
-    } catch (DemoException e) {
+    } catch (Failure e) {
       // Ctrl-C also reaches the nodes, which may end before this process has handled the signal.
       if (interrupted.await(300, TimeUnit.MILLISECONDS)) {
         Thread.sleep(Long.MAX_VALUE);
       }
-      if (!e.isLate()) {
-        throw new Failure(Exit.FAILED, e.getMessage(), "", e);
+      if (e.exit() != Exit.DEGRADED) {
+        throw e;
       }
       AnswerPrinter.complain(globals, e.getMessage(), e);
       return Exit.DEGRADED;

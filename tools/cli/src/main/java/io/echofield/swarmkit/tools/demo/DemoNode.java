@@ -8,6 +8,7 @@ import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskHistory;
 import io.echofield.swarmkit.api.task.TaskList;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
+import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.File;
 import java.io.IOException;
@@ -83,12 +84,12 @@ final class DemoNode {
   /**
    * Returns the node's own account of its state; without data if it has not started yet.
    *
-   * @throws DemoException if its process has ended
+   * @throws Failure if its process has ended
    */
-  DemoSnapshot photo() throws DemoException {
+  DemoSnapshot photo() {
     if (process != null && !process.isAlive()) {
-      throw new DemoException(
-          name + " ended with code " + process.exitValue() + ": " + lastWords(), false);
+      throw new Failure(
+          Exit.FAILED, name + " ended with code " + process.exitValue() + ": " + lastWords(), "");
     }
     AnswerFields status = ask("status", Map.of());
     if (status.fields().isEmpty()) {
@@ -136,23 +137,23 @@ final class DemoNode {
    * Adds a task and returns its ID; empty if the node did not answer. Repeating the call then adds
    * no second task.
    *
-   * @throws DemoException if the node refuses it
+   * @throws Failure if the node refuses it
    */
-  Optional<String> addNotify(String on, String text) throws DemoException {
+  Optional<String> addNotify(String on, String text) {
     Map<String, Object> arguments = new HashMap<>();
     arguments.put("action", "notify");
     arguments.put("on", on);
     arguments.put("params", Map.of("text", text));
     ApiAnswer answer =
         door()
-            .orElseThrow(() -> new DemoException(name + " cannot be found", false))
+            .orElseThrow(() -> new Failure(Exit.FAILED, name + " cannot be found", ""))
             .call("task.add", arguments);
     if (answer.isUnanswered() || answer.exit() == Exit.UNAVAILABLE) {
       return Optional.empty();
     }
     if (answer.isError()) {
-      throw new DemoException(
-          name + " refused a task: " + AnswerFields.of(answer).text("error"), false);
+      throw new Failure(
+          Exit.FAILED, name + " refused a task: " + AnswerFields.of(answer).text("error"), "");
     }
     return AnswerFields.of(answer).as(TaskAdded.class).id();
   }
@@ -224,14 +225,15 @@ final class DemoNode {
   }
 
   /** Returns the command that starts this program: the launcher of the distribution. */
-  static List<String> program() throws DemoException {
+  static List<String> program() {
     String home = System.getProperty("echofield.home", "");
     File launcher = new File(home, "bin/echofield");
     if (home.isEmpty() || !launcher.canExecute()) {
-      throw new DemoException(
+      throw new Failure(
+          Exit.FAILED,
           "the demo starts its nodes by bin/echofield, and there is none: start it by"
               + " tools/echofield",
-          false);
+          "");
     }
     return List.of(launcher.getPath());
   }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.demo;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.machine.FolderListing;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,8 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
-import java.util.Timer;
-import java.util.TimerTask;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A small service for the demo. While it runs, it serves orders, each of them a file. One node
@@ -21,7 +23,7 @@ final class DemoShop implements AutoCloseable {
   private final Path folder;
   private final Path orders;
   private final Path pid;
-  private final Timer customers = new Timer("customers", true);
+  private final ScheduledExecutorService customers = Daemons.timer("customers");
   private int ordered;
 
   private DemoShop(Path folder) {
@@ -40,15 +42,9 @@ final class DemoShop implements AutoCloseable {
         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
         .start()
         .waitFor();
-    shop.customers.schedule(
-        new TimerTask() {
-          @Override
-          public void run() {
-            shop.order();
-          }
-        },
-        0,
-        ORDER_EVERY_MILLIS);
+    Future<?> unused =
+        shop.customers.scheduleWithFixedDelay(
+            shop::order, 0, ORDER_EVERY_MILLIS, TimeUnit.MILLISECONDS);
     return shop;
   }
 
@@ -102,7 +98,7 @@ final class DemoShop implements AutoCloseable {
       Files.createFile(orders.resolve("order-" + ordered++));
     } catch (IOException e) {
       // The demo has ended and deleted the folder.
-      customers.cancel();
+      customers.shutdown();
     }
   }
 
@@ -127,7 +123,7 @@ final class DemoShop implements AutoCloseable {
 
   @Override
   public void close() {
-    customers.cancel();
+    customers.shutdown();
     try {
       kill();
     } catch (IOException e) {

@@ -1,7 +1,9 @@
 package io.echofield.swarmkit.tools.demo;
 
+import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.TimeText;
@@ -55,9 +57,9 @@ final class DemoStory {
   /**
    * Runs all steps. Returns when the swarm has converged.
    *
-   * @throws DemoException if a process ended or nothing progressed within the limit
+   * @throws Failure if a process ended or nothing progressed within the limit
    */
-  void run() throws DemoException, InterruptedException {
+  void run() throws InterruptedException {
     start();
     addTogether();
     repair();
@@ -66,7 +68,7 @@ final class DemoStory {
   }
 
   /** Updates the table until the thread is interrupted. */
-  void watch() throws DemoException, InterruptedException {
+  void watch() throws InterruptedException {
     say(
         "The demo continues until Ctrl-C, which removes everything. Try: echofield status -n demo-a");
     while (true) {
@@ -75,7 +77,7 @@ final class DemoStory {
     }
   }
 
-  private void start() throws DemoException, InterruptedException {
+  private void start() throws InterruptedException {
     int count = swarm.nodes().size();
     String brokers = options.brokerPerNode() ? "each" : "the first";
     say("Starting " + count + " nodes on this machine, " + brokers + " with a broker.");
@@ -96,7 +98,7 @@ final class DemoStory {
     return "mosquitto_sub -h 127.0.0.1 -p " + port + " -t '" + DemoSwarm.SWARM + "/health/#' -v";
   }
 
-  private void addTogether() throws DemoException, InterruptedException {
+  private void addTogether() throws InterruptedException {
     List<DemoNode> nodes = swarm.nodes();
     for (int i = 0; i < nodes.size(); i++) {
       DemoNode on = nodes.get((i + 1) % nodes.size());
@@ -109,14 +111,14 @@ final class DemoStory {
   }
 
   /** Kills a service of one node. The first node observes how that node restarts it. */
-  private void repair() throws DemoException, InterruptedException {
+  private void repair() throws InterruptedException {
     String keeper = swarm.keeper().name();
     DemoNode witness = swarm.first();
     long killed = millis();
     try {
       swarm.shop().kill();
     } catch (IOException e) {
-      throw new DemoException("cannot kill the shop: " + e.getMessage(), e);
+      throw new Failure(Exit.FAILED, "cannot kill the shop: " + e.getMessage(), "", e);
     }
     say("Killed the small shop that " + keeper + " keeps open. Its orders pile up.");
     // On a slow machine the whole outage may pass between two looks.
@@ -150,7 +152,7 @@ final class DemoStory {
         .findFirst();
   }
 
-  private void cut() throws DemoException, InterruptedException {
+  private void cut() throws InterruptedException {
     String name = swarm.last().name();
     long endMillis = millis() + options.cutMillis();
     swarm.cut();
@@ -176,7 +178,7 @@ final class DemoStory {
     keep(split);
   }
 
-  private void heal() throws DemoException, InterruptedException {
+  private void heal() throws InterruptedException {
     swarm.heal();
     report.cutMillis = options.cutMillis();
     long healed = millis();
@@ -195,7 +197,7 @@ final class DemoStory {
   }
 
   private void add(DemoNode from, DemoNode on, String side, String text)
-      throws DemoException, InterruptedException {
+      throws InterruptedException {
     StepTimeout progress = new StepTimeout(millis());
     Optional<String> id = from.addNotify(on.name(), text);
     while (id.isEmpty()) {
@@ -245,7 +247,7 @@ final class DemoStory {
   }
 
   private List<DemoSnapshot> await(String what, Predicate<List<DemoSnapshot>> condition)
-      throws DemoException, InterruptedException {
+      throws InterruptedException {
     StepTimeout progress = new StepTimeout(millis());
     while (true) {
       List<DemoSnapshot> photos = look(any -> false);
@@ -256,7 +258,7 @@ final class DemoStory {
     }
   }
 
-  private List<DemoSnapshot> look(Predicate<List<DemoSnapshot>> isConverged) throws DemoException {
+  private List<DemoSnapshot> look(Predicate<List<DemoSnapshot>> isConverged) {
     List<DemoSnapshot> photos = swarm.photos();
     report.end(photos, isConverged.test(photos), millis());
     changed.run();
@@ -267,16 +269,17 @@ final class DemoStory {
   /**
    * Waits for the next look.
    *
-   * @throws DemoException if nothing progressed within the limit
+   * @throws Failure if nothing progressed within the limit
    */
   private void pause(StepTimeout progress, List<DemoSnapshot> photos, String waitingFor)
-      throws DemoException, InterruptedException {
+      throws InterruptedException {
     long limitMillis = options.stallMillisMax();
     if (limitMillis > 0 && progress.stalledMillis(swarm.facts(photos), millis()) > limitMillis) {
-      throw new DemoException(
+      throw new Failure(
+          Exit.DEGRADED,
           "not converged: no progress for %s; waited until %s"
               .formatted(TimeText.tenths(limitMillis), waitingFor),
-          true);
+          "");
     }
     TimeUnit.MILLISECONDS.sleep(LOOK_EVERY_MILLIS);
   }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.demo;
 
+import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
 import io.echofield.swarmkit.app.membership.keys.SwarmGenesis;
@@ -12,6 +13,7 @@ import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,7 +72,7 @@ final class DemoSwarm implements AutoCloseable {
   /**
    * @param brokerPerNode whether each node runs a broker; otherwise only the first one does
    */
-  DemoSwarm(int count, boolean brokerPerNode) throws DemoException {
+  DemoSwarm(int count, boolean brokerPerNode) {
     program = DemoNode.program();
     try {
       for (int i = 0; brokerPerNode && i < count; i++) {
@@ -80,7 +82,7 @@ final class DemoSwarm implements AutoCloseable {
       // The agents find this file first, so they ignore the links of this machine's own node.
       Files.writeString(folder.resolve("echo_config.yaml"), CONFIGURATION);
     } catch (IOException e) {
-      throw new DemoException("cannot make a temporary folder: " + e.getMessage(), e);
+      throw new Failure(Exit.FAILED, "cannot make a temporary folder: " + e.getMessage(), "", e);
     }
     for (int i = 0; i < count; i++) {
       nodes.add(new DemoNode(NAMES + (char) ('a' + i), folder));
@@ -114,7 +116,7 @@ final class DemoSwarm implements AutoCloseable {
    * folders. The roster lets every member run harmless actions on every other one. The authority's
    * key is not stored.
    */
-  void makeKeys() throws DemoException {
+  void makeKeys() {
     SecureRandom random = new SecureRandom();
     try {
       List<Member> members = new ArrayList<>();
@@ -134,21 +136,21 @@ final class DemoSwarm implements AutoCloseable {
         swarm.install(keys(node));
       }
     } catch (KeyException e) {
-      throw new DemoException("cannot make keys: " + e.getMessage(), e);
+      throw new Failure(Exit.FAILED, "cannot make keys: " + e.getMessage(), "", e);
     }
   }
 
-  void startFirst() throws DemoException {
+  void startFirst() {
     start(first(), ports.isEmpty() ? List.of("--broker") : brokerAndLinks(first()));
   }
 
-  private TcpProxy layCable(int port) throws DemoException {
+  private TcpProxy layCable(int port) {
     try {
       TcpProxy cable = TcpProxy.to(port);
       cables.add(cable);
       return cable;
     } catch (IOException e) {
-      throw new DemoException("cannot lay a cable: " + e.getMessage(), e);
+      throw new Failure(Exit.FAILED, "cannot lay a cable: " + e.getMessage(), "", e);
     }
   }
 
@@ -156,7 +158,7 @@ final class DemoSwarm implements AutoCloseable {
    * Returns flags for the node's own broker and for its links: one to the node before it, which
    * connects all nodes in a ring, and one to the first node, which is running already.
    */
-  private List<String> brokerAndLinks(DemoNode node) throws DemoException {
+  private List<String> brokerAndLinks(DemoNode node) {
     int own = nodes.indexOf(node);
     List<String> flags = new ArrayList<>(List.of("--broker", "127.0.0.1:" + ports.get(own)));
     SortedSet<Integer> others = new TreeSet<>(List.of(0, (own + nodes.size() - 1) % nodes.size()));
@@ -171,13 +173,13 @@ final class DemoSwarm implements AutoCloseable {
   }
 
   /** Starts the other nodes. Only the last one connects through the cable. */
-  void startOthers(int brokerPort) throws DemoException, InterruptedException {
+  void startOthers(int brokerPort) throws InterruptedException {
     Path keeping;
     try {
       shop = DemoShop.open(folder);
       keeping = shop.configuration();
     } catch (IOException e) {
-      throw new DemoException("cannot open a shop: " + e.getMessage(), e);
+      throw new Failure(Exit.FAILED, "cannot open a shop: " + e.getMessage(), "", e);
     }
     int cabled = ports.isEmpty() ? layCable(brokerPort).port() : 0;
     for (DemoNode node : nodes.subList(1, nodes.size())) {
@@ -199,17 +201,17 @@ final class DemoSwarm implements AutoCloseable {
     cables.forEach(TcpProxy::cut);
   }
 
-  void heal() throws DemoException {
+  void heal() {
     try {
       for (TcpProxy cable : cables) {
         cable.heal();
       }
     } catch (IOException e) {
-      throw new DemoException("cannot heal the cable: " + e.getMessage(), e);
+      throw new Failure(Exit.FAILED, "cannot heal the cable: " + e.getMessage(), "", e);
     }
   }
 
-  List<DemoSnapshot> photos() throws DemoException {
+  List<DemoSnapshot> photos() {
     List<DemoSnapshot> photos = new ArrayList<>();
     for (DemoNode node : nodes) {
       photos.add(node.photo());
@@ -244,11 +246,11 @@ final class DemoSwarm implements AutoCloseable {
     delete(folder);
   }
 
-  private void start(DemoNode node, List<String> flags) throws DemoException {
+  private void start(DemoNode node, List<String> flags) {
     try {
       node.start(program, Stream.concat(FLAGS.stream(), flags.stream()).toList());
     } catch (IOException e) {
-      throw new DemoException("cannot start " + node.name() + ": " + e.getMessage(), e);
+      throw new Failure(Exit.FAILED, "cannot start " + node.name() + ": " + e.getMessage(), "", e);
     }
   }
 
