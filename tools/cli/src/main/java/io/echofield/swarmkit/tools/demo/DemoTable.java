@@ -18,15 +18,8 @@ final class DemoTable {
 
   static FittedText of(List<DemoSnapshot> photos, Colours colours) {
     FrameTable table =
-        new FrameTable()
-            .column("NODE")
-            .column("STATE")
-            .column("TASKS")
-            .column("DONE", true, 3)
-            .column("PENDING", true, 5)
-            .column("LINK", false, 4)
-            .column("PEERS", false, 2)
-            .column("LEDGER", false, 1);
+        new FrameTable("NODE", "STATE", "TASKS", ">DONE", ">PENDING", "LINK", "PEERS", "LEDGER")
+            .dropToFit("LEDGER", "PEERS", "DONE", "LINK", "PENDING");
     List<String> all = DemoSnapshot.tasksOf(photos).stream().map(TaskRow::id).toList();
     for (DemoSnapshot photo : photos) {
       NodeStatus status = photo.status();

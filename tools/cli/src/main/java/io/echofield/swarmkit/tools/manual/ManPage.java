@@ -111,25 +111,20 @@ public final class ManPage {
     if (text.startsWith(".") || text.startsWith("'")) {
       escaped.append("\\&");
     }
-    text.codePoints()
-        .forEach(
-            character -> {
-              switch (character) {
-                case '\\' -> escaped.append("\\(rs");
-                case '-' -> escaped.append("\\-");
-                case '\'' -> escaped.append("\\(aq");
-                case '`' -> escaped.append("\\(ga");
-                case '^' -> escaped.append("\\(ha");
-                case '~' -> escaped.append("\\(ti");
-                default -> {
-                  if (character < 128) {
-                    escaped.append((char) character);
-                  } else {
-                    escaped.append(Texts.format("\\[u%04X]", character));
-                  }
-                }
-              }
-            });
+    text.codePoints().forEach(character -> escaped.append(escaped(character)));
     return escaped.toString();
+  }
+
+  private static String escaped(int character) {
+    return switch (character) {
+      case '\\' -> "\\(rs";
+      case '-' -> "\\-";
+      case '\'' -> "\\(aq";
+      case '`' -> "\\(ga";
+      case '^' -> "\\(ha";
+      case '~' -> "\\(ti";
+      default ->
+          character < 128 ? Character.toString(character) : Texts.format("\\[u%04X]", character);
+    };
   }
 }

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.tools.show;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A table for a screen that is redrawn. No line is wider than the screen.
@@ -21,38 +20,34 @@ public final class FrameTable {
 
   private final List<Column> columns = new ArrayList<>();
   private final List<List<String>> rows = new ArrayList<>();
+  private List<String> dropped = List.of();
 
   /**
    * A column.
    *
    * @param isRight whether the texts are right-aligned, like numbers
-   * @param dropped rank in which columns are omitted, from 1; 0 if the column always stays
    * @param isSentence whether to shorten texts at the end; otherwise in the middle
    */
-  private record Column(String heading, boolean isRight, int dropped, boolean isSentence) {
+  private record Column(String heading, boolean isRight, boolean isSentence) {
     String cut(String text, int width) {
       return isSentence ? Columns.cutAtEnd(text, width) : Columns.cutInMiddle(text, width);
     }
   }
 
-  /** Adds a column that is never omitted. */
-  public FrameTable column(String heading) {
-    return column(heading, false, 0);
-  }
-
   /**
-   * Adds a column that may be omitted.
-   *
-   * @param dropped rank in which columns are omitted, from 1
+   * Starts a table with these headings. One that begins with {@code >} is right-aligned. A last one
+   * that begins with {@code ~} is for sentences, and gets the remaining width.
    */
-  public FrameTable column(String heading, boolean isRight, int dropped) {
-    columns.add(new Column(heading, isRight, dropped, false));
-    return this;
+  public FrameTable(String... headings) {
+    for (String heading : headings) {
+      String plain = heading.replaceFirst("^[>~]", "");
+      columns.add(new Column(plain, heading.startsWith(">"), heading.startsWith("~")));
+    }
   }
 
-  /** Adds the last column, for sentences. It gets the remaining width. */
-  FrameTable sentence(String heading) {
-    columns.add(new Column(heading, false, 0, true));
+  /** Names the columns that may be omitted, the least important one first. */
+  public FrameTable dropToFit(String... headings) {
+    dropped = List.of(headings);
     return this;
   }
 
@@ -73,15 +68,10 @@ public final class FrameTable {
       shown.add(i);
     }
     int[] widths = widths();
-    while (width(shown, least(widths)) > width) {
-      Optional<Integer> least =
-          shown.stream()
-              .filter(i -> columns.get(i).dropped() > 0)
-              .min(Comparator.comparing(i -> columns.get(i).dropped()));
-      if (least.isEmpty()) {
-        break;
+    for (String heading : dropped) {
+      if (width(shown, least(widths)) > width) {
+        shown.removeIf(i -> columns.get(i).heading().equals(heading));
       }
-      shown.remove(least.get());
     }
     shorten(shown, widths, width);
     List<String> lines = new ArrayList<>(rows.size() + 1);

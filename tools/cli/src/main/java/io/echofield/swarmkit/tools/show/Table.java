@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.show;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
  */
 public final class Table {
   private static final int GAP = 2;
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}]");
 
   /** Replaces the end of a shortened text. */
   private static final String CUT = "..";
@@ -158,14 +160,6 @@ public final class Table {
 
   /** Replaces each control character by {@code ?}. */
   public static String printable(String text) {
-    StringBuilder printable = new StringBuilder(text.length());
-    text.codePoints()
-        .forEach(
-            c ->
-                printable.appendCodePoint(
-                    Character.isISOControl(c) || Character.getType(c) == Character.FORMAT
-                        ? '?'
-                        : c));
-    return printable.toString();
+    return INVISIBLE.matcher(text).replaceAll("?");
   }
 }

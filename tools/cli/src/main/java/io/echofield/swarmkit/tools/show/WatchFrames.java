@@ -155,14 +155,8 @@ public final class WatchFrames {
   /** Lists machines with a problem first, and the others as far as they fit. */
   private List<String> health(List<NodeRow> nodes, int columns, int room, Instant now) {
     FrameTable table =
-        new FrameTable()
-            .column("NODE")
-            .column("STATE")
-            .column("SINCE", false, 4)
-            .column("HEARD", true, 3)
-            .column("SCORE", true, 1)
-            .column("LINK", false, 2)
-            .sentence("REASON");
+        new FrameTable("NODE", "STATE", "SINCE", ">HEARD", ">SCORE", "LINK", "~REASON")
+            .dropToFit("SCORE", "LINK", "HEARD", "SINCE");
     List<NodeRow> sorted = nodes.stream().sorted(Comparator.comparing(FleetLines::isWell)).toList();
     List<NodeRow> shown = fitting(sorted, room);
     for (NodeRow node : shown) {
@@ -196,14 +190,8 @@ public final class WatchFrames {
       return List.of("no tasks");
     }
     FrameTable table =
-        new FrameTable()
-            .column("ID", false, 3)
-            .column("ACTION")
-            .column("TEXT", false, 1)
-            .column("STATUS")
-            .column("NODE", false, 5)
-            .column("AGE", true, 2)
-            .sentence("REMARK");
+        new FrameTable("ID", "ACTION", "TEXT", "STATUS", "NODE", ">AGE", "~REMARK")
+            .dropToFit("TEXT", "AGE", "ID", "NODE");
     tasks.stream()
         .limit(Math.max(1, room - 1))
         .forEach(
@@ -224,13 +212,8 @@ public final class WatchFrames {
       return List.of("no links");
     }
     FrameTable table =
-        new FrameTable()
-            .column("LINK")
-            .column("STATE")
-            .column("SINCE", false, 3)
-            .column("PENDING", true, 4)
-            .column("PEERS", true, 2)
-            .sentence("REASON");
+        new FrameTable("LINK", "STATE", "SINCE", ">PENDING", ">PEERS", "~REASON")
+            .dropToFit("PEERS", "SINCE", "PENDING");
     links.stream()
         .sorted(Comparator.comparing(LinkRow::isUp))
         .limit(Math.max(1, room - 1))

@@ -10,11 +10,8 @@ class FrameTableTest {
   private static final Colours PLAIN = new Colours(false);
 
   private final FrameTable table =
-      new FrameTable()
-          .column("NODE")
-          .column("STATE")
-          .column("OWED", true, 2)
-          .column("LEDGER", false, 1)
+      new FrameTable("NODE", "STATE", ">OWED", "LEDGER")
+          .dropToFit("LEDGER", "OWED")
           .row("weather-station-0007", "ok", 12, "6a4ace3b")
           .row("van-1", "critical", 0, "b32d3878");
 
