@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.doctor;
 
 import java.math.BigDecimal;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The output of a monitoring plugin: one line with performance data after a bar, and an exit code.
@@ -27,42 +28,41 @@ public final class PluginResult {
     }
   }
 
+  private final Optional<AlertRange> warning;
+  private final Optional<AlertRange> critical;
   private final StringBuilder data = new StringBuilder();
 
-  /** Adds a value: {@code 'label'=value[unit];warn;crit;min;max}. */
-  public PluginResult data(
-      String label,
-      String value,
-      String unit,
-      Optional<AlertRange> warning,
-      Optional<AlertRange> critical,
-      String least,
-      String most) {
-    String plain = label.replaceAll("[^A-Za-z0-9_.-]", "_");
+  /** Starts a result that is judged by the user's thresholds. */
+  public PluginResult(Optional<AlertRange> warning, Optional<AlertRange> critical) {
+    this.warning = warning;
+    this.critical = critical;
+  }
+
+  /** Adds performance data. {@code value}: in the form {@code value[unit];warn;crit;min;max}. */
+  public void data(String label, String value) {
+    data.append(' ').append(label.replaceAll("[^A-Za-z0-9_.-]", "_")).append('=').append(value);
+  }
+
+  /** Adds a number from 0 on, without thresholds. */
+  public void count(String label, long value) {
+    data(label, value + ";;;0");
+  }
+
+  /**
+   * Adds the number that is checked, from 0 to {@code most}, which may be empty. Returns its state
+   * by the thresholds, or {@code usual} if there are none.
+   */
+  public State judge(String label, long value, String most, State usual) {
     String ranges =
-        ";%s;%s;%s;%s"
-            .formatted(
-                warning.map(AlertRange::text).orElse(""),
-                critical.map(AlertRange::text).orElse(""),
-                least,
-                most);
-    data.append(' ').append(plain).append('=').append(value).append(unit);
-    data.append(ranges.replaceFirst(";+$", ""));
-    return this;
-  }
-
-  /** Adds a number without thresholds. */
-  public PluginResult data(String label, long value) {
-    return data(label, Long.toString(value), "", Optional.empty(), Optional.empty(), "0", "");
-  }
-
-  /** Returns the state of a value by its thresholds. */
-  public static State judge(
-      BigDecimal value, Optional<AlertRange> warning, Optional<AlertRange> critical) {
-    if (critical.filter(range -> range.alerts(value)).isPresent()) {
+        warning.map(AlertRange::text).orElse("") + ";" + critical.map(AlertRange::text).orElse("");
+    data(label, value + ";" + ranges + ";0" + (most.isEmpty() ? "" : ";" + most));
+    Predicate<AlertRange> alerts = range -> range.alerts(BigDecimal.valueOf(value));
+    if (warning.isEmpty() && critical.isEmpty()) {
+      return usual;
+    } else if (critical.filter(alerts).isPresent()) {
       return State.CRITICAL;
     }
-    return warning.filter(range -> range.alerts(value)).isPresent() ? State.WARNING : State.OK;
+    return warning.filter(alerts).isPresent() ? State.WARNING : State.OK;
   }
 
   /**

@@ -23,7 +23,6 @@ import io.echofield.swarmkit.tools.doctor.PluginResult.State;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.HealthFormatter;
 import io.echofield.swarmkit.tools.show.Table;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -71,9 +70,6 @@ final class CheckCommand extends Subcommand {
   private static final List<String> REACHABLE = List.of("ok", "degraded", "critical");
   private static final String TIMEOUT = "--timeout";
   private static final Map<String, String> OF_PLUGINS = Map.of("-c", "--critical", "-t", TIMEOUT);
-  private static final Optional<AlertRange> NONE = Optional.empty();
-
-  private final PluginResult result = new PluginResult();
 
   @Parameters(paramLabel = "WHAT", description = "what to check")
   private What what;
@@ -90,8 +86,7 @@ final class CheckCommand extends Subcommand {
       description = "range outside which the result is CRITICAL")
   private String criticalText;
 
-  private Optional<AlertRange> warning = NONE;
-  private Optional<AlertRange> critical = NONE;
+  private PluginResult result;
 
   /**
    * Replaces the short options that monitoring plugins share by ours: other commands use these
@@ -124,8 +119,10 @@ final class CheckCommand extends Subcommand {
   @Override
   public Integer call() {
     try {
-      warning = Optional.ofNullable(warningText).map(AlertRange::parse);
-      critical = Optional.ofNullable(criticalText).map(AlertRange::parse);
+      result =
+          new PluginResult(
+              Optional.ofNullable(warningText).map(AlertRange::parse),
+              Optional.ofNullable(criticalText).map(AlertRange::parse));
     } catch (IllegalArgumentException e) {
       return unknown(globals, e.getMessage());
     }
@@ -150,17 +147,6 @@ final class CheckCommand extends Subcommand {
   private int health(Overview overview, AgentCalls agent) {
     NodeRow self = self(overview);
     NodeHealth health = AnswerFields.of(agent, "health.show").as(NodeHealth.class);
-    long score = self.reported().score().orElse(100);
-    result.data("score", "" + score, "", warning, critical, "0", "100");
-    List<String> bad = new ArrayList<>();
-    for (ReadingRow reading : health.readings()) {
-      String name = reading.name();
-      String value = reading.value().toString();
-      result.data(name, value, name.endsWith("_pct") ? "%" : "", NONE, NONE, "", "");
-      if (!reading.isOk()) {
-        bad.add(HealthFormatter.clause(reading));
-      }
-    }
     String state = self.state();
     State usual =
         switch (state) {
@@ -168,8 +154,17 @@ final class CheckCommand extends Subcommand {
           case "degraded" -> State.WARNING;
           default -> State.OK;
         };
+    State judged = result.judge("score", self.reported().score().orElse(100), "100", usual);
+    List<String> bad = new ArrayList<>();
+    for (ReadingRow reading : health.readings()) {
+      String name = reading.name();
+      result.data(name, reading.value() + (name.endsWith("_pct") ? "%" : ""));
+      if (!reading.isOk()) {
+        bad.add(HealthFormatter.clause(reading));
+      }
+    }
     String text = self.node() + " is " + state + (bad.isEmpty() ? "" : ": ");
-    return say(judge(score, usual), text + String.join(", ", bad));
+    return say(judged, text + String.join(", ", bad));
   }
 
   private static NodeRow self(Overview overview) {
@@ -178,15 +173,16 @@ final class CheckCommand extends Subcommand {
 
   private int swarm(Overview overview) {
     long needs = overview.needs();
-    result.data("needs", "" + needs, "", warning, critical, "0", "");
-    overview.counts().forEach(result::data);
+
     boolean worst =
         overview.problems().stream()
             .filter(problem -> !problem.byItself())
             .anyMatch(problem -> problem.state().equals("critical"));
     State usual = needs == 0 ? State.OK : worst ? State.CRITICAL : State.WARNING;
+    State judged = result.judge("needs", needs, "", usual);
+    overview.counts().forEach(result::count);
     Overview.Headline headline = overview.headline();
-    int exit = say(judge(needs, usual), headline.needs() + " " + headline.text());
+    int exit = say(judged, headline.needs() + " " + headline.text());
     // Monitors show further lines as details; a bar in them would start performance data.
     for (ProblemRow problem :
         overview.problems().stream().limit(globals.isVerbose() ? DETAILS_MAX : 0).toList()) {
@@ -208,9 +204,9 @@ final class CheckCommand extends Subcommand {
             .filter(node -> !node.reported().ledger().orElse(own).equals(own))
             .map(NodeRow::node)
             .toList();
-    result.data("differing", "" + others.size(), "", warning, critical, "0", "");
+
     return say(
-        judge(others.size(), others.isEmpty() ? State.OK : State.WARNING),
+        result.judge("differing", others.size(), "", others.isEmpty() ? State.OK : State.WARNING),
         others.isEmpty()
             ? "all reachable nodes have the ledger " + own
             : "other tasks on " + String.join(", ", others));
@@ -223,11 +219,9 @@ final class CheckCommand extends Subcommand {
             .mapToLong(link -> link.oldestS().orElse(0L))
             .max()
             .orElse(0);
-    result.data("owed", "" + owed, "", warning, critical, "0", "");
-    result.data("oldest", "" + oldest, "s", NONE, NONE, "0", "");
-    return say(
-        judge(owed, State.OK),
-        owed == 1 ? "1 entry waits" : owed + " entries wait for other nodes");
+    State judged = result.judge("owed", owed, "", State.OK);
+    result.data("oldest", oldest + "s;;;0");
+    return say(judged, owed == 1 ? "1 entry waits" : owed + " entries wait for other nodes");
   }
 
   private int tasks(Overview overview, AgentCalls agent) {
@@ -239,23 +233,15 @@ final class CheckCommand extends Subcommand {
             .or(overview::tasks)
             .orElseGet(() -> JsonRecords.read(TaskCounts.class, Map.of()));
     long failed = tasks.failed();
-    result.data("failed", "" + failed, "", warning, critical, "0", "");
-    result.data("open", tasks.open());
-    result.data("claimed", tasks.claimed());
-    result.data("running", tasks.running());
-    result.data("done", tasks.done());
-    result.data("cancelled", tasks.cancelled());
+    State judged = result.judge("failed", failed, "", failed == 0 ? State.OK : State.WARNING);
+    result.count("open", tasks.open());
+    result.count("claimed", tasks.claimed());
+    result.count("running", tasks.running());
+    result.count("done", tasks.done());
+    result.count("cancelled", tasks.cancelled());
     String others =
         tasks.underWay().map(count -> count + " under way").orElse(tasks.open() + " open");
-    return say(
-        judge(failed, failed == 0 ? State.OK : State.WARNING), failed + " failed, " + others);
-  }
-
-  /** Returns the state by the user's thresholds, or {@code usual} if there are none. */
-  private State judge(long value, State usual) {
-    return warning.isEmpty() && critical.isEmpty()
-        ? usual
-        : PluginResult.judge(BigDecimal.valueOf(value), warning, critical);
+    return say(judged, failed + " failed, " + others);
   }
 
   private int say(State state, String text) {
@@ -269,7 +255,8 @@ final class CheckCommand extends Subcommand {
    * UNKNOWN.
    */
   static int unknown(Globals globals, String text) {
-    String line = new PluginResult().line("ECHOFIELD", State.UNKNOWN, text);
+    String line =
+        new PluginResult(Optional.empty(), Optional.empty()).line("ECHOFIELD", State.UNKNOWN, text);
     globals.terminal().out().println(Table.printable(line));
     return State.UNKNOWN.exit();
   }
