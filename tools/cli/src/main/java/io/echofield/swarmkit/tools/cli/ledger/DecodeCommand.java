@@ -13,7 +13,6 @@ import io.echofield.swarmkit.tools.cli.Subcommand;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -71,11 +70,7 @@ public final class DecodeCommand extends Subcommand {
 
   /** Prints one frame or entry; as JSON, one document for each. */
   private void show(String text) {
-    Map<String, Object> document = Documents.of("ledger.decode");
-    document.put("text", text);
-    int unused =
-        print(
-            new ApiAnswer(Exit.OK, document),
-            (doc, colours, now) -> (text + "\n").lines().toList());
+    ApiAnswer answer = Documents.of("ledger.decode").with("text", text).ok();
+    int unused = print(answer, (doc, colours, now) -> (text + "\n").lines().toList());
   }
 }

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.Settings;
@@ -16,7 +17,6 @@ import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.LedgerFormatter;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -172,29 +172,21 @@ public final class LedgerMaintenanceCommands {
 
       NodeStore.Compacted compacted =
           LedgerOpener.whileStopped(globals, settings, (care, line) -> care.compact(line::at));
-      Map<String, Object> document = Documents.of("ledger.compact");
-      document.put("bytes_before", compacted.bytesBefore());
-      document.put("bytes_after", compacted.bytesAfter());
-      return new ApiAnswer(Exit.OK, document);
+      return Documents.of("ledger.compact").with(compacted).ok();
     }
   }
 
   private static Map<String, Object> of(StoreCheck.Report report) {
-    Map<String, Object> document = new LinkedHashMap<>();
-    document.put("good", report.good());
-    document.put("compared", report.compared());
-    document.put("entries", report.entries());
-    document.put("tasks", report.tasks());
-    document.put("logs", report.logs());
-    document.put("batches", report.batches());
-    document.put("runs", report.runs());
-    document.put("missing", report.missing());
-    document.put("fault_count", report.faultCount());
-    document.put(
-        "faults",
-        report.faults().stream()
-            .map(fault -> new Row().with("place", fault.place()).with("what", fault.what()))
-            .toList());
-    return document;
+    return new Row()
+        .with("good", report.good())
+        .with("compared", report.compared())
+        .with("entries", report.entries())
+        .with("tasks", report.tasks())
+        .with("logs", report.logs())
+        .with("batches", report.batches())
+        .with("runs", report.runs())
+        .with("missing", report.missing())
+        .with("fault_count", report.faultCount())
+        .with("faults", report.faults().stream().map(JsonRecords::write).toList());
   }
 }

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.feature.carry.BundleFiles;
@@ -83,17 +84,13 @@ public final class SyncExportCommand extends Subcommand {
             globals,
             (care, line) ->
                 care.copies(line::at).export(target, globals.isYes(), bytesMax, unconfirmed));
-    Map<String, Object> document = Documents.of("sync.export");
-    document.put("files", written.files().stream().map(Path::toString).toList());
-    document.put("entries", written.entries());
-    document.put("bytes", written.bytes());
-    if (peer != null) {
-      document.put("for", peer);
-    }
-    return print(
-        new ApiAnswer(Exit.OK, document),
-        "files",
-        (doc, colours, now) -> SyncFormatter.exported(doc));
+    Row document =
+        Documents.of("sync.export")
+            .with("files", written.files().stream().map(Path::toString).toList())
+            .with("entries", written.entries())
+            .with("bytes", written.bytes())
+            .with("for", Optional.ofNullable(peer));
+    return print(document.ok(), "files", (doc, colours, now) -> SyncFormatter.exported(doc));
   }
 
   /** Refuses a read-only file system first: the error of a failed write advises on a full disk. */

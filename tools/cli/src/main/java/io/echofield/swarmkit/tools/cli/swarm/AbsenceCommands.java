@@ -27,36 +27,35 @@ public final class AbsenceCommands {
 
   private AbsenceCommands() {}
 
-  /** For one machine it begins the call that every released agent knows. */
-  private static AgentRequest begin(Subcommand command, MachineOptions machines, String call) {
-    return command.request(call).withIf(machines.isOne(), "node", machines.names());
-  }
+  /** A command about the machines that its parameter NODE or its options name. */
+  abstract static class OfMachines extends Subcommand {
+    @Mixin MachineOptions machines;
 
-  private static int send(
-      Subcommand command,
-      MachineOptions machines,
-      AgentRequest request,
-      String intent,
-      String listField,
-      AnswerFormatter page) {
-    return machines.isOne()
-        ? request.intent(intent.replace("%s", machines.names())).print(listField, page)
-        : machines.print(command.globals, request, intent, listField, page);
-  }
-
-  /**
-   * Adds the parameter NODE, which may be null, and returns the machines as a command names them.
-   */
-  private static String named(MachineOptions machines, String node) {
-    if (node != null) {
-      machines.add(node);
-    } else if (!machines.isGiven()) {
-      throw new Failure(
-          Exit.USAGE,
-          "name a machine, or use --all, --on or --label",
-          "see their names: echofield node list");
+    /** For one machine it begins the call that every released agent knows. */
+    AgentRequest begin(String call) {
+      return request(call).withIf(machines.isOne(), "node", machines.names());
     }
-    return machines.isOne() ? machines.names() : "NODE";
+
+    int send(AgentRequest request, String intent, String listField, AnswerFormatter page) {
+      return machines.isOne()
+          ? request.intent(intent.replace("%s", machines.names())).print(listField, page)
+          : machines.print(globals, request, intent, listField, page);
+    }
+
+    /**
+     * Adds the parameter NODE, which may be null, and returns the machines as a command names them.
+     */
+    String named(String node) {
+      if (node != null) {
+        machines.add(node);
+      } else if (!machines.isGiven()) {
+        throw new Failure(
+            Exit.USAGE,
+            "name a machine, or use --all, --on or --label",
+            "see their names: echofield node list");
+      }
+      return machines.isOne() ? machines.names() : "NODE";
+    }
   }
 
   /** {@code text}: null for the usual time. {@code ending}: how to end it now. */
@@ -102,14 +101,12 @@ public final class AbsenceCommands {
         "  echofield node away van-2 --until \"fri 18:00\"   or 18:00, tomorrow, 12h, 3d",
         "  echofield node away van-2 --until 2026-12-24    or 2026-12-24T18:00"
       })
-  public static final class Away extends Subcommand {
+  public static final class Away extends OfMachines {
     @Parameters(
         paramLabel = "NODE",
         arity = "0..1",
         description = "a name from node list; short for --on NODE")
     private String node;
-
-    @Mixin private MachineOptions machines;
 
     @Option(
         names = "--until",
@@ -119,12 +116,10 @@ public final class AbsenceCommands {
 
     @Override
     public Integer call() {
-      String name = named(machines, node);
+      String name = named(node);
       Instant time = time(until, name, "if " + name + " is back: echofield node back " + name);
       return send(
-          this,
-          machines,
-          begin(this, machines, "node.away").with("until", time.toString()),
+          begin("node.away").with("until", time.toString()),
           "declare %s away until " + ReturnTimeFormat.exact(time, ZoneId.systemDefault()),
           "",
           AlertFormatter::away);
@@ -138,22 +133,18 @@ public final class AbsenceCommands {
         "Type it when a machine is back before the time that was given to \"node away\"."
       },
       footer = "  echofield node back van-2")
-  public static final class Back extends Subcommand {
+  public static final class Back extends OfMachines {
     @Parameters(
         paramLabel = "NODE",
         arity = "0..1",
         description = "a name from node list; short for --on NODE")
     private String node;
 
-    @Mixin private MachineOptions machines;
-
     @Override
     public Integer call() {
-      String unused = named(machines, node);
+      String unused = named(node);
       return send(
-          this,
-          machines,
-          begin(this, machines, "node.back"),
+          begin("node.back"),
           "end the absence of %s",
           "",
           (doc, colours, now) -> AlertFormatter.back(doc));
@@ -174,15 +165,13 @@ public final class AbsenceCommands {
         "  echofield ack --all disk_pct              the same problem of all machines",
         "  echofield ack van-2 --undo                it needs a person again"
       })
-  public static final class Ack extends Subcommand {
+  public static final class Ack extends OfMachines {
     @Parameters(
         index = "0",
         arity = "0..1",
         paramLabel = "NODE",
         description = "a name from node list; none with --all, --on or --label")
     private String node;
-
-    @Mixin private MachineOptions machines;
 
     @Parameters(
         index = "1",
@@ -210,7 +199,7 @@ public final class AbsenceCommands {
       }
       boolean onlyProblem = machines.isGiven() && about == null;
       String problem = onlyProblem ? node : about;
-      String name = named(machines, onlyProblem ? null : node);
+      String name = named(onlyProblem ? null : node);
       Instant time = time(until, name, "to take it back: echofield ack " + name + " --undo");
       String what = (problem == null ? "the problems" : problem) + " of %s";
       String intent =
@@ -221,18 +210,13 @@ public final class AbsenceCommands {
                   + " known until "
                   + ReturnTimeFormat.exact(time, ZoneId.systemDefault());
       AgentRequest request =
-          begin(this, machines, "ack")
+          begin("ack")
               .with("until", time.toString())
               .with("undo", undo)
               .with("about", problem)
               .with("reason", reason);
       return send(
-          this,
-          machines,
-          request,
-          intent,
-          "problems",
-          (doc, colours, now) -> AlertFormatter.known(doc, colours));
+          request, intent, "problems", (doc, colours, now) -> AlertFormatter.known(doc, colours));
     }
   }
 }

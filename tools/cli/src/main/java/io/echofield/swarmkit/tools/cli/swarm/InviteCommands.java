@@ -126,12 +126,10 @@ public final class InviteCommands {
             Exit.USAGE,
             "name one invitation, or all of them",
             "echofield swarm members lists them; then echofield swarm withdraw ID, or --all");
-      } else if (globals.isDryRun()) {
-        return DryRun.say(
-            globals, all ? "withdraw all open invitations" : "withdraw the invitation " + which);
       }
       return request("swarm.withdraw")
           .with("which", all ? null : SecretText.bare(which))
+          .intent(all ? "withdraw all open invitations" : "withdraw the invitation " + which)
           .effort(AgentRequirement.RESTART)
           .print("invitations", (doc, colours, now) -> SwarmFormatter.withdrawn(doc));
     }

@@ -64,28 +64,20 @@ final class SwarmClosing {
       confirm(cutOff);
     }
     Map<String, Object> chosen = new LinkedHashMap<>(arguments);
-    if (!chosen.containsKey("encrypt") && !globals.isYes() && Prompt.isPossible(globals)) {
-      HintPrinter.print(
-          globals,
-          List.of(
-              "With encryption, brokers, shared folders and USB drives cannot read tasks.",
-              "It is recommended, unless machines of an earlier version must join."));
-      if (Prompt.yes(globals, "Encrypt the swarm?")) {
-        chosen.put("encrypt", true);
-      }
+    if (!chosen.containsKey("encrypt")
+        && isWanted(
+            "Encrypt the swarm?",
+            "With encryption, brokers, shared folders and USB drives cannot read tasks.",
+            "It is recommended, unless machines of an earlier version must join.")) {
+      chosen.put("encrypt", true);
     }
     if (!chosen.containsKey("keep")
         && !chosen.containsKey("no_authority")
-        && !globals.isYes()
-        && Prompt.isPossible(globals)) {
-      HintPrinter.print(
-          globals,
-          List.of(
-              "Each machine stores all finished tasks, unless the swarm forgets old ones; this",
-              "machine then archives them. Recommended, unless earlier versions must join."));
-      if (Prompt.yes(globals, "Keep only the newest 100,000 finished tasks?")) {
-        chosen.put("keep", USUAL_KEEP);
-      }
+        && isWanted(
+            "Keep only the newest 100,000 finished tasks?",
+            "Each machine stores all finished tasks, unless the swarm forgets old ones; this",
+            "machine then archives them. Recommended, unless earlier versions must join.")) {
+      chosen.put("keep", USUAL_KEEP);
     }
     ApiAnswer made = ProgressDisplay.call(globals, agent, CALL, chosen, () -> "closing the swarm");
     Optional<String> start = AgentChoice.startCommand(agent);
@@ -94,6 +86,15 @@ final class SwarmClosing {
         named(made, schema),
         "",
         (doc, colours, now) -> SwarmFormatter.created(doc, colours, start));
+  }
+
+  /** Explains a choice and asks for it; false if the command may not ask. */
+  private boolean isWanted(String question, String... explanation) {
+    if (globals.isYes() || !Prompt.isPossible(globals)) {
+      return false;
+    }
+    HintPrinter.print(globals, List.of(explanation));
+    return Prompt.yes(globals, question);
   }
 
   private static ApiAnswer named(ApiAnswer answer, String schema) {

@@ -89,7 +89,8 @@ public final class CommandLineRun {
     root.setExecutionStrategy(
         parsed -> {
           RepeatedOptions.check(parsed);
-          return help(globals.terminal(), parsed).orElseGet(() -> execute(parsed));
+          return help(globals.terminal(), parsed)
+              .orElseGet(() -> new CommandLine.RunLast().execute(parsed));
         });
     return root.execute(words.toArray(String[]::new));
   }
@@ -108,10 +109,6 @@ public final class CommandLineRun {
       words.set(words.indexOf("--version"), "version");
     }
     return words;
-  }
-
-  private static int execute(ParseResult parsed) {
-    return new CommandLine.RunLast().execute(parsed);
   }
 
   private static Optional<Integer> help(Terminal terminal, ParseResult parsed) {
