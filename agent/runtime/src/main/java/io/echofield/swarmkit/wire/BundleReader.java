@@ -34,9 +34,9 @@ public final class BundleReader {
 
   /** Receives the content in the order of the file. */
   public interface Visitor {
-    void manifest(BundleManifest manifest);
+    default void manifest(BundleManifest manifest) {}
 
-    void proof(HeadSig proof);
+    default void proof(HeadSig proof) {}
 
     void entries(List<Entry> entries);
   }

@@ -6,14 +6,11 @@ import io.echofield.swarmkit.app.membership.keys.RecoveryText;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.SwarmId;
-import io.echofield.swarmkit.core.ledger.Entry;
-import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.link.drop.FrameFile;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.BundleHead;
-import io.echofield.swarmkit.wire.BundleManifest;
 import io.echofield.swarmkit.wire.BundleReader;
 import io.echofield.swarmkit.wire.EnrolWire;
 import io.echofield.swarmkit.wire.EntryWire;
@@ -80,7 +77,7 @@ public final class CaptureDecoder {
     if (isBundle) {
       BundleReader.End end =
           new BundleReader(in, swarm, new EntryWire(new SwarmHash(swarm)))
-              .read(new Printer(out), keys);
+              .read(entries -> entries.forEach(entry -> out.accept(WireText.ofEntry(entry))), keys);
       return end instanceof BundleReader.Broken broken
           ? Optional.of(broken.reason())
           : Optional.empty();
@@ -117,22 +114,5 @@ public final class CaptureDecoder {
                     reason.equals(FrameCodec.WRONG_MAC)
                         ? "it is no frame of this swarm, or has a key that this node lacks"
                         : reason));
-  }
-
-  private record Printer(Consumer<String> out) implements BundleReader.Visitor {
-    @Override
-    public void manifest(BundleManifest manifest) {
-      // sync verify shows it
-    }
-
-    @Override
-    public void proof(HeadSig proof) {
-      // says nothing to people
-    }
-
-    @Override
-    public void entries(List<Entry> entries) {
-      entries.forEach(entry -> out.accept(WireText.ofEntry(entry)));
-    }
   }
 }

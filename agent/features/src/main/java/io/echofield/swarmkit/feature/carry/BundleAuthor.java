@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature.carry;
 
-import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
@@ -16,9 +15,6 @@ import java.util.function.Supplier;
  */
 public record BundleAuthor(
     Signer signer, SwarmId swarm, String name, Supplier<Optional<BundleKey>> key) {
-  BundleAuthor named(NodeId node) {
-    return new BundleAuthor(signer, swarm, node.text(), key);
-  }
 
   SwarmHash hash() {
     return new SwarmHash(swarm);

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.feature.carry;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.carry.BundleCache.Content;
@@ -32,7 +31,7 @@ final class BundleDirectory {
   private static final int KEY_DIGITS = 8;
 
   // fixed
-  private final NodeId node;
+
   private final BundleAuthor maker;
   private final LedgerSource stock;
   private final Progress progress;
@@ -42,7 +41,6 @@ final class BundleDirectory {
 
   /** {@code memory}: shared by all media of this node. */
   BundleDirectory(
-      NodeId node,
       BundleAuthor maker,
       LedgerSource stock,
       BundleImporter taker,
@@ -50,8 +48,8 @@ final class BundleDirectory {
       BooleanSupplier encrypts,
       Progress progress) {
     this.encrypts = encrypts;
-    this.node = node;
-    this.maker = maker.named(node);
+
+    this.maker = maker;
     this.stock = stock;
     this.progress = progress;
     this.ownKey = maker.signer().author().toString().substring(0, KEY_DIGITS);
@@ -128,7 +126,7 @@ final class BundleDirectory {
   }
 
   private String name(long number) {
-    return Texts.format("%s-%s.%d.bundle", node, ownKey, number);
+    return Texts.format("%s-%s.%d.bundle", maker.name(), ownKey, number);
   }
 
   private static void makeFolder(MediumFinder.Medium medium) throws IOException {

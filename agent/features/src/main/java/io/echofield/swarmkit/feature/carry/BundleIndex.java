@@ -62,7 +62,7 @@ final class BundleIndex {
   private final BundleCache memory;
 
   // while the medium is there
-  private final SortedMap<Place, Known> files = new TreeMap<>();
+  private final SortedMap<Place, Known> files = new TreeMap<>(Place.ORDER);
   private RefusedFiles refusals = new RefusedFiles();
 
   /**
@@ -78,16 +78,11 @@ final class BundleIndex {
   }
 
   /** A file's name, ordered as its author wrote the files. */
-  record Place(String key, long number, String name) implements Comparable<Place> {
+  record Place(String key, long number, String name) {
     private static final Comparator<Place> ORDER =
         Comparator.comparing(Place::key)
             .thenComparingLong(Place::number)
             .thenComparing(Place::name);
-
-    @Override
-    public int compareTo(Place other) {
-      return ORDER.compare(this, other);
-    }
   }
 
   private record Known(long size, long modifiedMillis, Content content) {
@@ -151,7 +146,7 @@ final class BundleIndex {
   }
 
   private static SortedMap<Place, BasicFileAttributes> list(Path folder) throws IOException {
-    SortedMap<Place, BasicFileAttributes> present = new TreeMap<>();
+    SortedMap<Place, BasicFileAttributes> present = new TreeMap<>(Place.ORDER);
     if (!Files.isDirectory(folder, LinkOption.NOFOLLOW_LINKS)) {
       return present;
     }

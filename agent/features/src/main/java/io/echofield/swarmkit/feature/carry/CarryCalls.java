@@ -7,13 +7,13 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Lookup;
 import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
@@ -22,8 +22,8 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
-import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.driver.StoreRefusedException;
+import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.wire.BundlePiece;
 import io.echofield.swarmkit.wire.EntryWire;
@@ -32,7 +32,6 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Answers calls about carried files: who wrote one, which of its entries are new, and which entries
@@ -43,22 +42,16 @@ public final class CarryCalls implements AgentCalls {
   /** Pages read for one answer: some ten milliseconds. */
   private static final int PAGES_MAX = 16;
 
-  private final NodeDriver driver;
-  private final NodeId self;
-  private final SwarmId swarm;
-  private final Optional<String> title;
+  private final FeatureContext context;
+  private final NodeClient client;
   private final EntryWire codec;
   private final CarryKeys keys;
 
-  /** {@code title}: the name of the swarm for people; empty in an open swarm. */
-  public CarryCalls(
-      NodeDriver driver, NodeId self, SwarmId swarm, Optional<String> title, CarryKeys keys) {
+  CarryCalls(FeatureContext context, CarryKeys keys) {
+    this.context = context;
+    this.client = new NodeClient(context.driver());
+    this.codec = new EntryWire(new SwarmHash(context.swarmId()));
     this.keys = keys;
-    this.driver = driver;
-    this.self = self;
-    this.swarm = swarm;
-    this.title = title;
-    this.codec = new EntryWire(new SwarmHash(swarm));
   }
 
   @Override
@@ -90,7 +83,8 @@ public final class CarryCalls implements AgentCalls {
 
   /** Returns whose signatures a file of this swarm must have. */
   private ApiAnswer maker(Arguments arguments) {
-    if (!arguments.text("swarm").equals(swarm.bytes().hex())) {
+    if (!arguments.text("swarm").equals(context.swarmId().bytes().hex())) {
+      Optional<String> title = context.swarmTitle();
       return ApiAnswer.error(
           Exit.DENIED,
           "%s is from another swarm; this node belongs to %s"
@@ -103,7 +97,7 @@ public final class CarryCalls implements AgentCalls {
     }
     Author author = new Author(Bytes.ofHex(arguments.text("maker")));
     boolean readable = arguments.optionalText("key_id").isEmpty() || key(arguments).isPresent();
-    return ask(
+    return client.ask(
         node -> {
           Row document =
               Documents.of("sync.maker")
@@ -125,11 +119,6 @@ public final class CarryCalls implements AgentCalls {
     return arguments.optionalText("key_id").map(Bytes::ofHex).flatMap(keys::find);
   }
 
-  /** Whether this node's own files must be encrypted. */
-  boolean encrypts() {
-    return keys.encrypts();
-  }
-
   /** Merges one record. */
   private ApiAnswer take(Arguments arguments) {
     Bytes record = Bytes.copyOf(Base64.getDecoder().decode(arguments.text("record")));
@@ -149,7 +138,7 @@ public final class CarryCalls implements AgentCalls {
       keys.encryptedRead();
     }
     List<Entry> entries = rosterOnly ? roster(piece.entries()) : piece.entries();
-    long fresh = entries.isEmpty() ? 0 : ask(node -> fresh(node, entries));
+    long fresh = entries.isEmpty() ? 0 : client.ask(node -> fresh(node, entries));
     Optional<LinkName> link = arguments.optionalText("link").map(LinkName::new);
     boolean known = fresh == 0 && piece.proof().isEmpty() && piece.heads().isEmpty();
     if (!known && !(rosterOnly && entries.isEmpty())) {
@@ -161,13 +150,13 @@ public final class CarryCalls implements AgentCalls {
               entries,
               rosterOnly ? List.of() : piece.proof().stream().toList(),
               rosterOnly ? List.of() : piece.heads().stream().toList());
-      if (NodeAnswers.await(driver.command(command)) instanceof Reply.Refused refused) {
+      if (NodeAnswers.await(context.driver().command(command)) instanceof Reply.Refused refused) {
         return ApiAnswer.error(Exit.CANNOT_CREATE, refused.reason(), "then import the file again");
       }
     }
     Row document = Documents.of("sync.take").with("entries", entries.size()).with("new", fresh);
     if (link.isPresent() && !entries.isEmpty()) {
-      document.put("arrivals", Ranges.document(ask(node -> arrivals(node, entries))));
+      document.put("arrivals", Ranges.document(client.ask(node -> arrivals(node, entries))));
     }
     return document.ok();
   }
@@ -180,7 +169,7 @@ public final class CarryCalls implements AgentCalls {
         entries.stream().filter(entry -> entry.body() instanceof Body.RosterItem).toList();
     return items.isEmpty()
         ? items
-        : ask(node -> items.stream().filter(entry -> node.roster().valid(entry)).toList());
+        : client.ask(node -> items.stream().filter(entry -> node.roster().valid(entry)).toList());
   }
 
   private static long fresh(SwarmNode node, List<Entry> entries) {
@@ -205,34 +194,28 @@ public final class CarryCalls implements AgentCalls {
    */
   private ApiAnswer lacking(Arguments arguments) {
     String name = arguments.text("node");
-    Author peer = ask(node -> new Lookup(node).node(name, self));
+    Author peer = client.ask(node -> new Lookup(node).node(name, context.name()));
     long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
     List<Long> lacking = new ArrayList<>();
     long next = after;
     for (int page = 0; page < PAGES_MAX; page++) {
       long from = next;
       List<StoredEntry> entries =
-          ask(node -> node.ledger().reader().arrivals(from, LedgerSource.PAGE_ENTRIES));
+          client.ask(node -> node.ledger().reader().arrivals(from, LedgerSource.PAGE_ENTRIES));
       if (entries.isEmpty()) {
         next = 0;
         break;
       }
-      ask(
-          node -> {
-            entries.stream()
-                .filter(entry -> !node.holds(peer, entry))
-                .forEach(entry -> lacking.add(entry.arrival()));
-            return true;
-          });
+      client.run(
+          node ->
+              entries.stream()
+                  .filter(entry -> !node.holds(peer, entry))
+                  .forEach(entry -> lacking.add(entry.arrival())));
       next = entries.get(entries.size() - 1).arrival();
     }
     return Documents.of("sync.lacking")
         .with("arrivals", Ranges.document(SeqRanges.ofAscending(lacking)))
         .with("next", next)
         .ok();
-  }
-
-  private <T> T ask(Function<SwarmNode, T> question) {
-    return NodeAnswers.await(driver.query(question));
   }
 }

@@ -19,14 +19,8 @@ final class CarryFeature implements Feature {
   CarryFeature(FeatureContext node, InboxStore store, CarryKeys keys) {
     this.node = node;
     this.store = store;
-    this.files =
-        new CarryCalls(node.driver(), node.name(), node.swarmId(), node.swarmTitle(), keys);
-    this.inboxes =
-        new Inboxes(
-            node.name(),
-            () -> new BundleAuthor(node.signer(), node.swarmId(), "", keys::forWriting),
-            node.driver(),
-            files);
+    this.files = new CarryCalls(node, keys);
+    this.inboxes = new Inboxes(node, keys, files);
   }
 
   @Override

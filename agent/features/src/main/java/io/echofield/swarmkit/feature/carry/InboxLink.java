@@ -1,10 +1,9 @@
 package io.echofield.swarmkit.feature.carry;
 
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.text.ShellWord;
-import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus;
@@ -74,12 +73,11 @@ public final class InboxLink extends RecordingLink {
   /**
    * {@code place}: absolute; never created here. {@code inUse}: shared by all inboxes of the node.
    */
-  public InboxLink(
+  InboxLink(
       LinkName name,
       Path place,
-      NodeId node,
-      BundleAuthor maker,
-      NodeDriver driver,
+      FeatureContext node,
+      CarryKeys keys,
       CarryCalls calls,
       MediaInUse inUse) {
     super(new LinkStatusRecorder(name, "inbox", place.toString()));
@@ -88,15 +86,16 @@ public final class InboxLink extends RecordingLink {
     this.inUse = inUse;
     this.mounts = new MediumFinder(place, Path.of("/proc"));
     BundleCache memory = new BundleCache();
-    LedgerSource stock = new RunningLedgerSource(driver);
+    LedgerSource stock = new RunningLedgerSource(node.driver());
+    BundleAuthor maker =
+        new BundleAuthor(node.signer(), node.swarmId(), node.name().text(), keys::forWriting);
     BundleImporter taker = new BundleImporter(calls, Optional.of(name), this::working);
     this.opener =
         at ->
             new CarriedMedium(
                 at,
-                new BundleDirectory(
-                    node, maker, stock, taker, memory, calls::encrypts, this::working),
-                driver,
+                new BundleDirectory(maker, stock, taker, memory, keys::encrypts, this::working),
+                node.driver(),
                 recorder);
   }
 
@@ -271,21 +270,15 @@ public final class InboxLink extends RecordingLink {
   }
 
   private void away(Optional<LinkName> other) {
-    enter(
-        other
-            .map(
-                user ->
-                    new CarriedMedium.Standing(
-                        State.AWAY,
-                        "the link %s already uses the medium at %s".formatted(user, place),
-                        "echofield link remove " + name))
-            .orElseGet(
-                () ->
-                    new CarriedMedium.Standing(
-                        State.AWAY,
-                        "nothing is mounted at " + place,
-                        "mount a USB drive there; to use the folder as it is: mkdir "
-                            + ShellWord.of(place.resolve(MediumFinder.FOLDER)))));
+    if (other.isPresent()) {
+      String reason = "the link %s already uses the medium at %s".formatted(other.get(), place);
+      enter(new CarriedMedium.Standing(State.AWAY, reason, "echofield link remove " + name));
+    } else {
+      String next =
+          "mount a USB drive there; to use the folder as it is: mkdir "
+              + ShellWord.of(place.resolve(MediumFinder.FOLDER));
+      enter(new CarriedMedium.Standing(State.AWAY, "nothing is mounted at " + place, next));
+    }
   }
 
   private void enter(CarriedMedium.Standing standing) {

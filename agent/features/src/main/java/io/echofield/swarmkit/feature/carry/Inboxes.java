@@ -1,8 +1,7 @@
 package io.echofield.swarmkit.feature.carry;
 
 import io.echofield.swarmkit.core.id.LinkName;
-import io.echofield.swarmkit.core.id.NodeId;
-import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.FeatureContext;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,33 +9,30 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /** The node's links to carried media, one for each place where they are mounted. Any thread. */
 public final class Inboxes {
   /** Longest wait for media in {@link #look}; commands wait 10 s for their answer. */
   private static final long LOOK_MILLIS_MAX = 4_000;
 
-  private final NodeId node;
-  private final Supplier<BundleAuthor> maker;
-  private final NodeDriver driver;
+  private final FeatureContext node;
+  private final CarryKeys keys;
   private final CarryCalls carry;
   private final MediaInUse mediaInUse = new MediaInUse();
   private final List<InboxLink> links = new CopyOnWriteArrayList<>();
 
-  /** Starts without any; {@code maker} signs the files that are written. */
-  public Inboxes(NodeId node, Supplier<BundleAuthor> maker, NodeDriver driver, CarryCalls carry) {
+  /** Starts without any. */
+  Inboxes(FeatureContext node, CarryKeys keys, CarryCalls carry) {
     this.node = node;
-    this.maker = maker;
-    this.driver = driver;
+    this.keys = keys;
     this.carry = carry;
   }
 
   /** Starts to read and write media that are mounted at this place. */
   public void add(LinkName name, Path place) {
-    InboxLink link = new InboxLink(name, place, node, maker.get(), driver, carry, mediaInUse);
+    InboxLink link = new InboxLink(name, place, node, keys, carry, mediaInUse);
     links.add(link);
-    driver.addLink(link);
+    node.driver().addLink(link);
   }
 
   /**

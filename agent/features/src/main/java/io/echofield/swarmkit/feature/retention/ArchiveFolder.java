@@ -4,7 +4,6 @@ import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
-import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
@@ -118,22 +117,13 @@ public final class ArchiveFolder implements Archive {
   void read(Path volume, Consumer<List<Entry>> task) throws IOException {
     List<Entry> run = new ArrayList<>();
     BundleReader.Visitor grouping =
-        new BundleReader.Visitor() {
-          @Override
-          public void manifest(BundleManifest manifest) {}
-
-          @Override
-          public void proof(HeadSig proof) {}
-
-          @Override
-          public void entries(List<Entry> entries) {
-            for (Entry entry : entries) {
-              if (!run.isEmpty() && !run.get(0).key().equals(entry.key())) {
-                task.accept(List.copyOf(run));
-                run.clear();
-              }
-              run.add(entry);
+        entries -> {
+          for (Entry entry : entries) {
+            if (!run.isEmpty() && !run.get(0).key().equals(entry.key())) {
+              task.accept(List.copyOf(run));
+              run.clear();
             }
+            run.add(entry);
           }
         };
     try (InputStream in = new BufferedInputStream(Files.newInputStream(volume), BUFFER_BYTES)) {
