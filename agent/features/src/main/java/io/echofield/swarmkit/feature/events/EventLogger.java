@@ -3,7 +3,7 @@ package io.echofield.swarmkit.feature.events;
 import io.echofield.swarmkit.api.node.AgentApi;
 import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.api.problem.FleetHistory;
-import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.FeatureContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -52,12 +52,12 @@ final class EventLogger {
   private boolean failing;
   private boolean undescribed;
 
-  EventLogger(Path folder, String node, AgentApi api, NodeDriver driver, CausesFile causes) {
-    this.api = api;
+  EventLogger(FeatureContext context, Path folder, CausesFile causes) {
+    this.api = context.api();
     this.causes = causes;
-    this.node = node;
+    this.node = context.name().text();
     this.files = new EventFiles(folder);
-    this.repairs = new RepairEventFinder(driver);
+    this.repairs = new RepairEventFinder(context.driver());
   }
 
   /** Records what has changed; the first call also reads the earlier events. One thread. */

@@ -34,13 +34,7 @@ final class EventsFeature implements Feature {
     CausesFile causes = new CausesFile(node.dataDir().resolve(CAUSES));
     node.api().recall(causes.read());
     if (node.isLive()) {
-      EventLogger started =
-          new EventLogger(
-              node.dataDir().resolve(FOLDER),
-              node.name().text(),
-              node.api(),
-              node.driver(),
-              causes);
+      EventLogger started = new EventLogger(node, node.dataDir().resolve(FOLDER), causes);
       logger = Optional.of(started);
       node.every("events", Duration.ZERO, POLL, started::poll);
     }

@@ -16,19 +16,7 @@ final class Points {
   private final int max;
   private final List<Point> points = new ArrayList<>();
 
-  private static final class Point {
-    final long place;
-    final long from;
-    long to;
-    ReadingSummary span;
-
-    Point(long place, long from, long to, ReadingSummary span) {
-      this.place = place;
-      this.from = from;
-      this.to = to;
-      this.span = span;
-    }
-  }
+  private record Point(long place, long from, long to, ReadingSummary span) {}
 
   Points(SampleTimes times, String name, long fromMillis, long toMillis, int max) {
     this.times = times;
@@ -55,8 +43,7 @@ final class Points {
     if (last == null || (last.place != place && points.size() < 2 * max)) {
       points.add(new Point(place, from, to, span));
     } else {
-      last.span = last.span.and(span, 0);
-      last.to = to;
+      points.set(points.size() - 1, new Point(last.place, last.from, to, last.span.and(span, 0)));
     }
   }
 

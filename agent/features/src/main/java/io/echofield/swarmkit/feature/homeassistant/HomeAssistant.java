@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.feature.homeassistant;
 
+import static io.echofield.swarmkit.link.LinkThread.monoMillis;
+
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.broker.BrokerAccess.ToolAccount;
 import io.echofield.swarmkit.broker.LocalClient;
@@ -121,10 +123,6 @@ final class HomeAssistant implements AutoCloseable {
     connections.forEach(SideConnection::close);
   }
 
-  private static long monoMillis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-  }
-
   /** The conversation at one broker. */
   private final class Talk implements SideConnection.Talk {
     private final HomeDevices devices;
@@ -162,7 +160,7 @@ final class HomeAssistant implements AutoCloseable {
 
     @Override
     public List<Retained> look() {
-      List<HomeDevices.Announcement> news = new ArrayList<>();
+      List<Retained> news = new ArrayList<>();
       try {
         Swarm swarm = NodeAnswers.await(context.driver().query(this::swarm));
         news.addAll(devices.look(swarm.known(), swarm.gone()::contains, monoMillis()));
@@ -174,7 +172,7 @@ final class HomeAssistant implements AutoCloseable {
         // The store is down or the node is stopping: there is nothing new to publish.
         LOG.debug("home-assistant=waits reason=\"{}\"", e.getMessage());
       }
-      return news.stream().map(said -> new Retained(said.topic(), said.payload())).toList();
+      return news;
     }
 
     private Swarm swarm(SwarmNode node) {

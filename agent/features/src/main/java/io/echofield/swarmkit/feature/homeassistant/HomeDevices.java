@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.node.DueRepairs;
+import io.echofield.swarmkit.link.mqtt.SideConnection.Retained;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -82,9 +83,6 @@ public final class HomeDevices {
    * @param page where browsers find its web page; empty if they do not
    */
   public record Member(String key, String page) {}
-
-  /** A message for the broker to retain; an empty one removes the device. */
-  public record Announcement(String topic, Bytes payload) {}
 
   /**
    * Knows no nodes yet.
@@ -215,9 +213,8 @@ public final class HomeDevices {
    * @param known nodes of the swarm by name, as this node knows them
    * @param gone returns whether the node with a key ID was forgotten or removed
    */
-  public List<Announcement> look(
-      Map<String, Member> known, Predicate<String> gone, long monoMillis) {
-    List<Announcement> announcements = new ArrayList<>();
+  public List<Retained> look(Map<String, Member> known, Predicate<String> gone, long monoMillis) {
+    List<Retained> announcements = new ArrayList<>();
     if (!isSettled(monoMillis)) {
       return announcements;
     }
@@ -232,7 +229,7 @@ public final class HomeDevices {
       String node = entry.getKey().substring(idBeginning.length());
       boolean left = !known.containsKey(node) && gone.test(entry.getValue().key());
       if (left || cleared.contains(node)) {
-        announcements.add(new Announcement(topic(entry.getKey()), Bytes.EMPTY));
+        announcements.add(new Retained(topic(entry.getKey()), Bytes.EMPTY));
         standing.remove(entry.getKey());
         sent.remove(node);
         told.remove(node);
@@ -250,14 +247,14 @@ public final class HomeDevices {
         id(node), node, member, newest.version(), healthBeginning + node, readings, expireSeconds);
   }
 
-  private void announce(DeviceText.Device device, List<Announcement> to) {
+  private void announce(DeviceText.Device device, List<Retained> to) {
     if (!again && device.equals(sent.get(device.node()))) {
       return;
     }
     Bytes payload = DeviceText.of(device);
     Standing there = standing.get(device.id());
     if (again || there == null || !there.payload().equals(payload)) {
-      to.add(new Announcement(topic(device.id()), payload));
+      to.add(new Retained(topic(device.id()), payload));
     }
     sent.put(device.node(), device);
   }

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.homeassistant.HomeDevices.Announcement;
+import io.echofield.swarmkit.link.mqtt.SideConnection.Retained;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,8 +61,8 @@ public final class ProblemSensor {
   }
 
   /** Returns the messages to publish now. */
-  public List<Announcement> look(long monoMillis) {
-    List<Announcement> messages = new ArrayList<>();
+  public List<Retained> look(long monoMillis) {
+    List<Retained> messages = new ArrayList<>();
     if (!sent.isEmpty() && monoMillis - lookedMillis < LOOK_MILLIS) {
       return messages;
     }
@@ -71,11 +71,11 @@ public final class ProblemSensor {
     if (answer.isEmpty()) {
       return messages;
     } else if (sent.isEmpty()) {
-      messages.add(new Announcement(beginning + "/config", device()));
+      messages.add(new Retained(beginning + "/config", device()));
     }
     Bytes state = state(answer.get());
     if (!state.equals(sent) || monoMillis - sentMillis >= REPEAT_MILLIS) {
-      messages.add(new Announcement(topic(), state));
+      messages.add(new Retained(topic(), state));
       sent = state;
       sentMillis = monoMillis;
     }

@@ -3,8 +3,8 @@ package io.echofield.swarmkit.feature.homeassistant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.feature.homeassistant.HomeDevices.Announcement;
 import io.echofield.swarmkit.feature.homeassistant.HomeDevices.Member;
+import io.echofield.swarmkit.link.mqtt.SideConnection.Retained;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -61,14 +61,14 @@ class HomeDevicesTest {
   }
 
   /** Publishes the messages of a publisher after a while, and returns them. */
-  private List<Announcement> look(HomeDevices publisher) {
+  private List<Retained> look(HomeDevices publisher) {
     now += HomeDevices.SETTLE_MILLIS;
-    List<Announcement> said = publisher.look(known, gone::contains, now);
+    List<Retained> said = publisher.look(known, gone::contains, now);
     said.forEach(each -> publish(each.topic(), each.payload()));
     return said;
   }
 
-  private List<Announcement> look() {
+  private List<Retained> look() {
     return look(devices);
   }
 
@@ -84,7 +84,7 @@ class HomeDevicesTest {
         ",\"disk_pct\":41,\"temp_c\":50.5,\"battery_pct\":80,\"outbox\":0,\"web_up\":1,"
             + "\"disk_free_mb\":500,\"wan_ms\":20,\"clock_off_min\":40,\"links_up\":2,"
             + "\"probe_depth_m\":3,\"version\":\"0.1.0\"");
-    assertThat(look()).extracting(Announcement::topic).containsExactly(VAN);
+    assertThat(look()).extracting(Retained::topic).containsExactly(VAN);
     assertThat(components().keySet())
         .containsExactlyInAnyOrder(
             "node-connected",
@@ -185,7 +185,7 @@ class HomeDevicesTest {
     known.clear();
     assertThat(look()).isEmpty();
     gone = Set.of("1a2b3c4d5e6f");
-    assertThat(look(publisher())).containsExactly(new Announcement(VAN, Bytes.EMPTY));
+    assertThat(look(publisher())).containsExactly(new Retained(VAN, Bytes.EMPTY));
     assertThat(look()).isEmpty();
     assertThat(broker).doesNotContainKey(VAN);
   }
@@ -195,7 +195,7 @@ class HomeDevicesTest {
     tell(",\"disk_pct\":41");
     look();
     publish(HEALTH, Bytes.EMPTY);
-    assertThat(look()).containsExactly(new Announcement(VAN, Bytes.EMPTY));
+    assertThat(look()).containsExactly(new Retained(VAN, Bytes.EMPTY));
     assertThat(look()).isEmpty();
     tell(",\"disk_pct\":41");
     assertThat(look()).hasSize(1);
