@@ -83,16 +83,12 @@ public final class ToolAccounts {
    * @return false if there is no such account
    */
   public synchronized boolean remove(String name) throws IOException {
-    List<ToolAccount> next = without(name);
-    if (next.size() == all.size()) {
+    List<ToolAccount> next = new ArrayList<>(all);
+    if (!next.removeIf(each -> each.name().equals(name))) {
       return false;
     }
     keep(next);
     return true;
-  }
-
-  private List<ToolAccount> without(String name) {
-    return new ArrayList<>(all.stream().filter(each -> !each.name().equals(name)).toList());
   }
 
   private void keep(List<ToolAccount> next) throws IOException {

@@ -141,7 +141,7 @@ public final class MembershipFile {
    */
   Map<String, Object> join(String text, List<String> links, boolean leave, boolean rename)
       throws AgentException, KeyException {
-    MembershipText membership = MembershipText.parse(text, EntryWire::new);
+    MembershipText membership = MembershipText.parse(text);
     Settings configured = agent.configured();
     for (String link : links) {
       LinkDraft unused = StoredSettings.draft(link, Origin.flag("--link"), configured.dataDir());

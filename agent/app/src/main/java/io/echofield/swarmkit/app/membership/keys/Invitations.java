@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.membership.keys;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.security.PrivateFiles;
 import java.nio.charset.StandardCharsets;
@@ -200,19 +201,16 @@ public final class Invitations {
     StringBuilder text = new StringBuilder(FIRST).append('\n');
     for (Invitation each : invitations) {
       List<String> joined = each.joined().stream().map(author -> author.bytes().hex()).toList();
-      text.append(each.secret().hex())
-          .append(' ')
-          .append(each.node().map(NodeId::text).orElse("*"))
-          .append(' ')
-          .append(each.uses())
-          .append(' ')
-          .append(each.expiresWallMillis())
-          .append(' ')
-          .append(joined.isEmpty() ? "-" : String.join(",", joined))
-          .append('\n');
+      text.append(
+          Texts.format(
+              "%s %s %d %d %s\n",
+              each.secret().hex(),
+              each.node().map(NodeId::text).orElse("*"),
+              each.uses(),
+              each.expiresWallMillis(),
+              joined.isEmpty() ? "-" : String.join(",", joined)));
     }
-    Bytes bytes = Bytes.copyOf(text.toString().getBytes(StandardCharsets.UTF_8));
-    PrivateFiles.write(file, bytes);
+    KeyText.write(file, text.toString());
   }
 
   private static Invitation invitation(String line) {

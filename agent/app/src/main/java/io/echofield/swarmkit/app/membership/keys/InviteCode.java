@@ -51,7 +51,7 @@ public record InviteCode(
 
   private static final int VERSION = 1;
   private static final int CHECK_MASK = 0x7f;
-  private static final int GROUP = 5;
+  private static final Pattern GROUP = Pattern.compile(".{5}(?=.)");
   private static final String DIGITS = "0123456789ABCDEFGHJKMNPQRSTVWXYZ";
 
   /** An address literal and a port. */
@@ -105,11 +105,8 @@ public record InviteCode(
     byte[] body = out.toByteArray();
     int counts = (VERSION << 12) | ((own.size() - newer) << 9) | (newer << 7);
     int head = counts | check(counts, body);
-    byte[] all = new byte[body.length + 2];
-    all[0] = (byte) (head >> 8);
-    all[1] = (byte) head;
-    System.arraycopy(body, 0, all, 2, body.length);
-    return word + "-" + grouped(Base32.encode(all, DIGITS));
+    byte[] all = ByteBuffer.allocate(2 + body.length).putShort((short) head).put(body).array();
+    return word + "-" + GROUP.matcher(Base32.encode(all, DIGITS)).replaceAll("$0-");
   }
 
   /**
@@ -194,14 +191,6 @@ public record InviteCode(
     crc.update(counts);
     crc.update(body);
     return (int) crc.getValue() & CHECK_MASK;
-  }
-
-  private static String grouped(String digits) {
-    StringBuilder text = new StringBuilder();
-    for (int at = 0; at < digits.length(); at += GROUP) {
-      text.append(at == 0 ? "" : "-").append(digits, at, Math.min(at + GROUP, digits.length()));
-    }
-    return text.toString();
   }
 
   private static byte[] decode(String text) {

@@ -11,8 +11,8 @@ import java.util.random.RandomGenerator;
 
 /** Creates and checks the signed requests of members that cannot read the swarm's frames. */
 public final class KeyRequests {
-  private static final byte[] DOMAIN =
-      "echofield key request v1\0".getBytes(StandardCharsets.US_ASCII);
+  private static final Bytes DOMAIN =
+      Bytes.copyOf("echofield key request v1\0".getBytes(StandardCharsets.US_ASCII));
 
   private final SwarmId swarm;
   private final Signer self;
@@ -39,20 +39,9 @@ public final class KeyRequests {
   }
 
   private Bytes signInput(KeyRequest request) {
-    Bytes author = request.author().bytes();
-    ByteBuffer input =
-        ByteBuffer.allocate(
-                DOMAIN.length
-                    + SwarmId.BYTES
-                    + author.size()
-                    + 2 * Integer.BYTES
-                    + KeyRequest.NONCE_BYTES)
-            .put(DOMAIN)
-            .put(swarm.bytes().toArray())
-            .put(author.toArray())
-            .putInt(request.rosterVersion())
-            .putInt(request.rosterItems())
-            .put(request.nonce().toArray());
-    return Bytes.copyOf(input.array());
+    ByteBuffer numbers = ByteBuffer.allocate(2 * Integer.BYTES);
+    numbers.putInt(request.rosterVersion()).putInt(request.rosterItems());
+    Bytes sender = swarm.bytes().concat(request.author().bytes());
+    return DOMAIN.concat(sender).concat(Bytes.copyOf(numbers.array())).concat(request.nonce());
   }
 }

@@ -2,14 +2,13 @@ package io.echofield.swarmkit.app.membership.keys;
 
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Entry;
-import io.echofield.swarmkit.core.ledger.EntryCodec;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
+import io.echofield.swarmkit.wire.EntryWire;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * A membership as a file: the key of a node that is a member already, the swarm's key, and the
@@ -69,25 +68,21 @@ public record MembershipText(
   /**
    * Parses the file.
    *
-   * @param codecs returns the entry codec of a swarm
    * @throws KeyException if the text has another form
    */
-  public static MembershipText parse(String text, Function<SwarmHash, EntryCodec> codecs)
-      throws KeyException {
+  public static MembershipText parse(String text) throws KeyException {
     List<String> names = new ArrayList<>(List.of(NODE, SEED, CELL, ROSTER));
     names.addAll(2, SwarmKeyFile.NAMES);
     KeyText fields = KeyText.parse(SOURCE, text, KIND, names, SwarmKeyFile.ENCRYPTED);
     try {
       ClosedSwarm swarm = SwarmKeyFile.swarm(fields);
+      EntryWire codec = new EntryWire(new SwarmHash(swarm.credentials().swarmId()));
       return new MembershipText(
           new NodeId(fields.text(NODE)),
           Ed25519Signer.ofSeed(fields.hex(SEED, Ed25519Signer.SEED_BYTES)),
           swarm,
           fields.text(CELL),
-          RosterFile.parse(
-              SOURCE,
-              fields.text(ROSTER),
-              codecs.apply(new SwarmHash(swarm.credentials().swarmId()))));
+          RosterFile.parse(SOURCE, fields.text(ROSTER), codec));
     } catch (IllegalArgumentException e) {
       // Leave out the original message: it may quote a secret.
       throw new KeyException(SOURCE + ": damaged: copy it again", e);

@@ -10,7 +10,6 @@ import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Fuzzer;
 import io.echofield.swarmkit.testing.Fuzzer.Target;
-import io.echofield.swarmkit.wire.EntryWire;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,7 +39,7 @@ class KeyTextFuzzTest {
             "a membership",
             List.of(membership(roster).text()),
             KeyException.class,
-            text -> MembershipText.parse(text, EntryWire::new)),
+            MembershipText::parse),
         Target.ofText(
             "a recovery file",
             List.of(new RecoveryText("North Sea", SWARM, SIGNER).text()),

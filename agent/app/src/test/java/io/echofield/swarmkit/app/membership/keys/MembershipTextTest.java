@@ -8,7 +8,6 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
-import io.echofield.swarmkit.wire.EntryWire;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +30,7 @@ class MembershipTextTest {
   @Test
   void aMembershipIsReadAsItWasWritten() throws Exception {
     String text = TEXT.text();
-    MembershipText read = MembershipText.parse(text, EntryWire::new);
+    MembershipText read = MembershipText.parse(text);
     assertThat(MembershipText.isOne(text)).isTrue();
     assertThat(read.text()).isEqualTo(text);
     assertThat(read.node()).isEqualTo(TEXT.node());
@@ -48,7 +47,7 @@ class MembershipTextTest {
             text.replace("05".repeat(32), "05".repeat(31)),
             text.replace("key-version: 3", "key-version: x"),
             text.substring(0, text.indexOf("roster")))) {
-      assertThatThrownBy(() -> MembershipText.parse(damaged, EntryWire::new))
+      assertThatThrownBy(() -> MembershipText.parse(damaged))
           .isInstanceOf(KeyException.class)
           .hasMessageContaining("membership file")
           .hasMessageNotContaining("0505");
