@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.links;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.multibindings.Multibinder;
+import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.DropLinkSetting;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.HttpLinkSetting;
@@ -9,12 +10,14 @@ import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MeshtasticLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security;
+import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.ProxySetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.membership.HubLogin;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.settings.links.PasswordFile;
+import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.broker.BrokerAccounts;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoding;
@@ -182,8 +185,7 @@ public final class LinkModule extends AbstractModule {
 
   /** Creates a link to an address that an operator shared; call {@link #forget} when it ends. */
   Link shared(LinkSetting setting) {
-    RecordingLink link =
-        setting.fold(broker -> through(proxies(settings.proxy()), broker), this::drop, this::http);
+    RecordingLink link = setting.fold(this::mqtt, this::drop, this::http);
     link.recorder.markFound();
     return link;
   }
@@ -193,7 +195,7 @@ public final class LinkModule extends AbstractModule {
     notices.remove(gone);
   }
 
-  private Link mqtt(MqttLinkSetting setting) {
+  private RecordingLink mqtt(MqttLinkSetting setting) {
     return through(proxies(settings.proxy()), setting);
   }
 
@@ -362,5 +364,10 @@ public final class LinkModule extends AbstractModule {
     } catch (IOException e) {
       throw new UncheckedIOException(e.getMessage(), e);
     }
+  }
+
+  /** Returns the setting of a link that this node has found, or that was shared with it. */
+  public LinkSetting setting(String address, LinkName name) throws AgentException {
+    return StoredSettings.draft(address, Origin.DEFAULT, settings.dataDir()).make().apply(name);
   }
 }

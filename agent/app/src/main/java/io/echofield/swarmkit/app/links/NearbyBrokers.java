@@ -4,13 +4,11 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
-import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.settings.links.BrokerSelection;
 import io.echofield.swarmkit.app.settings.links.BrokerSelection.Candidate;
 import io.echofield.swarmkit.app.settings.links.LinkNames;
-import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -300,10 +298,7 @@ public final class NearbyBrokers implements AutoCloseable {
 
   private void begin(BrokerSelection.Wanted wanted) {
     try {
-      LinkSetting setting =
-          StoredSettings.draft(wanted.link(), Origin.DEFAULT, settings.dataDir())
-              .make()
-              .apply(wanted.name());
+      LinkSetting setting = links.setting(wanted.link(), wanted.name());
       Link link = links.found(setting);
       LOG.info("link={} found={}", wanted.name(), setting.address());
       // The previous link of this name may still be closing.

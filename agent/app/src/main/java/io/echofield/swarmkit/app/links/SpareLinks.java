@@ -3,7 +3,6 @@ package io.echofield.swarmkit.app.links;
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.LinkSetting;
-import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.settings.links.LinkNames;
@@ -109,7 +108,7 @@ final class SpareLinks {
             .filter(free -> !dialled.containsValue(free) && !LinkNames.all(settings).contains(free))
             .findFirst()
             .orElseThrow();
-    LinkSetting setting = setting(metered().isPresent() ? url + "&metered=true" : url, name);
+    LinkSetting setting = links.setting(metered().isPresent() ? url + "&metered=true" : url, name);
     LOG.info("link={} shared={}", name, setting.address());
     driver.addLink(links.shared(setting), true);
     dialled.put(url, name);
@@ -135,7 +134,7 @@ final class SpareLinks {
       if (link != null && (next.replaces(earlier) || removed.contains(link.name().text()))) {
         LinkName name = link.name();
         String replacement = next.named(name).withTariffOf(earlier).text();
-        LinkSetting setting = setting(replacement, name);
+        LinkSetting setting = links.setting(replacement, name);
         stored.replacing(text, replacement).write(folders);
         LOG.info("link={} moved={}", name, setting.address());
         own.remove(earlier.place());
@@ -154,10 +153,6 @@ final class SpareLinks {
         .filter(name -> node.roster().members().stream().noneMatch(now -> now.name().equals(name)))
         .map(NodeId::text)
         .toList();
-  }
-
-  private LinkSetting setting(String text, LinkName name) throws AgentException {
-    return StoredSettings.draft(text, Origin.DEFAULT, settings.dataDir()).make().apply(name);
   }
 
   private void end(LinkName link) {

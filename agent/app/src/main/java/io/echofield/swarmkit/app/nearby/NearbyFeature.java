@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.app.nearby;
 
+import static io.echofield.swarmkit.link.LinkThread.monoMillis;
+
 import io.echofield.swarmkit.api.node.LinkList;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.Settings;
@@ -99,7 +101,7 @@ public final class NearbyFeature implements Feature {
             settings.links().stream().anyMatch(link -> link.tariff().isPresent()),
             carried,
             (member, taken) -> NeighbourLinks.name(settings, taken),
-            millis());
+            monoMillis());
     NeighbourLinks own =
         new NeighbourLinks(
             settings,
@@ -107,7 +109,7 @@ public final class NearbyFeature implements Feature {
             driver,
             links,
             from -> socket.filter(open -> open.isNeighbour(from)).isPresent());
-    networksMillis = millis() - NETWORKS_MILLIS;
+    networksMillis = monoMillis() - NETWORKS_MILLIS;
     while (!stopping) {
       try {
         if (socket.isEmpty()) {
@@ -136,7 +138,7 @@ public final class NearbyFeature implements Feature {
 
   private void look(Neighbours neighbours, NeighbourLinks own, Broadcasts network)
       throws IOException, AgentException {
-    long now = millis();
+    long now = monoMillis();
     int broker = brokerPort.getAsInt();
     if (cutOff || now - networksMillis >= NETWORKS_MILLIS) {
       networksMillis = now;
@@ -174,12 +176,12 @@ public final class NearbyFeature implements Feature {
 
   /** Takes notices until the next look is due, or a new hub makes it due. */
   private void listen(Neighbours neighbours, Broadcasts network) throws IOException {
-    long end = millis() + Neighbours.LOOK_MILLIS;
-    for (long now = millis(); now < end; now = millis()) {
+    long end = monoMillis() + Neighbours.LOOK_MILLIS;
+    for (long now = monoMillis(); now < end; now = monoMillis()) {
       Optional<Broadcasts.Heard> datagram = network.receive((int) (end - now));
       if (datagram.isPresent() && take(datagram.get(), neighbours)) {
         // The same hub is about to be heard at its other addresses.
-        end = Math.min(end, millis() + Neighbours.LOOK_MILLIS / 10);
+        end = Math.min(end, monoMillis() + Neighbours.LOOK_MILLIS / 10);
       }
     }
   }
@@ -190,7 +192,7 @@ public final class NearbyFeature implements Feature {
             .filter(
                 read ->
                     !read.member().equals(identity.signer().author())
-                        && datagrams.take(1, millis()));
+                        && datagrams.take(1, monoMillis()));
     SwarmId swarm = identity.swarm().swarmId();
     boolean valid =
         notice
@@ -202,16 +204,12 @@ public final class NearbyFeature implements Feature {
             .isPresent();
     Neighbours.Place place =
         new Neighbours.Place(datagram.network(), datagram.from().getHostAddress());
-    long now = millis();
+    long now = monoMillis();
     return valid && driver.query(node -> neighbours.heard(notice.get(), place, now)).join();
   }
 
   private static Bytes bytes(InetAddress address) {
     return Bytes.copyOf(address.getAddress());
-  }
-
-  private static long millis() {
-    return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
   }
 
   /** A van is often switched off between a station and the base. */

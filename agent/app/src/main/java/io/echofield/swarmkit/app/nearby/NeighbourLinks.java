@@ -5,7 +5,6 @@ import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.HttpLinkSetting;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting.Security;
-import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.links.BrokerHost;
@@ -15,7 +14,6 @@ import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.settings.links.LinkNames;
-import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.driver.NodeDriver;
@@ -146,17 +144,10 @@ final class NeighbourLinks {
   private void begin(Neighbours.Call call) throws AgentException {
     HubAnnouncement hub = call.hub();
     Security pinned = new Security.Pinned(hub.pin());
+    String broker = "mqtts://" + new HostPort(call.host(), hub.brokerPort()).text();
     LinkSetting setting =
         call.broker()
-            ? StoredSettings.draft(
-                    "mqtts://"
-                        + new HostPort(call.host(), hub.brokerPort()).text()
-                        + "?pin="
-                        + OwnAddresses.pinText(hub.pin()),
-                    Origin.DEFAULT,
-                    settings.dataDir())
-                .make()
-                .apply(call.link())
+            ? links.setting(broker + "?pin=" + OwnAddresses.pinText(hub.pin()), call.link())
             : new HttpLinkSetting(
                 call.link(),
                 call.host(),

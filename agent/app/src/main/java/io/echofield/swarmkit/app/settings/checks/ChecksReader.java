@@ -3,7 +3,6 @@ package io.echofield.swarmkit.app.settings.checks;
 import io.echofield.swarmkit.app.settings.value.Bounds;
 import io.echofield.swarmkit.app.settings.value.Layer;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
-import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.Section;
 import io.echofield.swarmkit.check.host.HostThresholds;
 import io.echofield.swarmkit.check.host.Limit;
@@ -124,8 +123,7 @@ public final class ChecksReader {
 
   private static long half(Section check, String key, long usual, Scale scale) {
     return check
-        .value(key, text -> ValueReader.decimal(text, scale.min(), scale.max(), scale.unit()))
-        .map(SourcedValue::value)
+        .given(key, text -> ValueReader.decimal(text, scale.min(), scale.max(), scale.unit()))
         .orElse(usual);
   }
 }

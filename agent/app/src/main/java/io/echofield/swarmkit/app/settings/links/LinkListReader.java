@@ -17,10 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Reads the list {@code links} of a file and the flat key {@code sync_path} beside it. */
 public final class LinkListReader {
+  private static final List<String> KINDS = List.of("mqtt", "files", "http", MeshtasticUri.KIND);
+
   private static final List<String> KINDS_OF_OTHER_VERSIONS = List.of("bundle");
 
   private final Path base;
@@ -61,23 +62,20 @@ public final class LinkListReader {
     Optional<SourcedValue<MqttUri>> mqtt = broker(link);
     Optional<SourcedValue<Path>> files = link.value("files", link.tolerant("files", this::path));
     KINDS_OF_OTHER_VERSIONS.forEach(link::unsupported);
-    if (link.entry("mqtt").isPresent()) {
+    if (isThere(link, "mqtt")) {
       mqtt(link, name, mqtt);
     }
-    if (link.entry("http").isPresent()) {
+    if (isThere(link, "http")) {
       http(link, name);
     }
-    boolean isRadio = isThere(link, MeshtasticUri.KIND);
-    if (isRadio) {
+    if (isThere(link, MeshtasticUri.KIND)) {
       meshtastic(link, name);
     }
     boolean otherKind = KINDS_OF_OTHER_VERSIONS.stream().anyMatch(kind -> isThere(link, kind));
-    boolean isMqtt = isThere(link, "mqtt");
-    boolean isFiles = isThere(link, "files");
-    boolean isHttp = isThere(link, "http");
-    if (Stream.of(isMqtt, isFiles, isHttp, isRadio).filter(there -> there).count() > 1) {
+    long kinds = KINDS.stream().filter(kind -> isThere(link, kind)).count();
+    if (kinds > 1) {
       link.fault(link.at(), link.name() + ": a link leads to one place; make two links");
-    } else if (!isMqtt && !isFiles && !isHttp && !isRadio && !otherKind) {
+    } else if (kinds == 0 && !otherKind) {
       link.fault(
           link.at(), link.name() + ": nothing to link to; give mqtt: mqtt://HOST or files: DIR");
     } else {

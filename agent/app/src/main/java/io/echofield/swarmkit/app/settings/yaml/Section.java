@@ -154,14 +154,17 @@ public final class Section {
               + "; write [a, b] or lines with `-`");
       return Optional.empty();
     }
-    List<Yaml> items = new ArrayList<>(list.items());
+    return Optional.of(new SourcedValue<>(atMost(itemsMax, path + key, list.items()), value.at()));
+  }
+
+  /** Returns the first items, and reports a fault if there are more. */
+  private List<Yaml> atMost(int itemsMax, String name, List<Yaml> items) {
     if (items.size() > itemsMax) {
       fault(
           items.get(itemsMax).at(),
-          path + key + ": more than " + itemsMax + " items; remove those that are too many");
-      items.subList(itemsMax, items.size()).clear();
+          name + ": more than " + itemsMax + " items; remove those that are too many");
     }
-    return Optional.of(new SourcedValue<>(items, value.at()));
+    return items.stream().limit(itemsMax).toList();
   }
 
   /** Reads a list of single values, or just one; bad ones are reported and left out. */
@@ -175,13 +178,8 @@ public final class Section {
   public <T> SourcedValue<List<T>> texts(
       String name, Yaml value, int itemsMax, Function<String, Decoded<T>> read) {
     List<Yaml> items = value instanceof Yaml.Items list ? list.items() : List.of(value);
-    if (items.size() > itemsMax) {
-      fault(
-          items.get(itemsMax).at(),
-          name + ": more than " + itemsMax + " items; remove those that are too many");
-    }
     List<T> texts = new ArrayList<>();
-    for (Yaml item : items.subList(0, Math.min(itemsMax, items.size()))) {
+    for (Yaml item : atMost(itemsMax, name, items)) {
       value(name, item, read).ifPresent(text -> texts.add(text.value()));
     }
     return new SourcedValue<>(texts, value.at());
