@@ -79,18 +79,20 @@ public final class BrokerHost implements AutoCloseable {
       NodeDriver driver,
       Supplier<Bytes> accountKey,
       Admissions admissions,
-      Optional<BrokerCertificate> certificate,
       BrokerFactory factory,
       BrokerSlot slot,
-      List<LocalClient> clients) {
+      List<LocalClient> clients)
+      throws AgentException {
+    NodeFolders folders = new NodeFolders(settings.dataDir());
+    BrokerSetting wanted = settings.broker();
     this.driver = driver;
     this.accountKey = accountKey;
     this.invitations = admissions.invitations();
     this.tools = admissions.tools();
     this.ownTools = clients.stream().map(LocalClient::account).toList();
-    this.certificate = certificate;
-    this.takeover = TakeoverWindow.read(new NodeFolders(settings.dataDir()).keys());
-    BrokerSetting wanted = settings.broker();
+    this.certificate =
+        wanted.tls().isPresent() ? Optional.of(certificate(folders)) : Optional.empty();
+    this.takeover = TakeoverWindow.read(folders.keys());
     this.network = wanted.tls().map(HostPort::port);
     this.ports =
         Stream.concat(network.stream(), Stream.of(wanted.plain().port()))
@@ -101,7 +103,7 @@ public final class BrokerHost implements AutoCloseable {
             new BrokerSettings(
                 wanted.plain().host(),
                 wanted.plain().port(),
-                new NodeFolders(settings.dataDir()).broker(),
+                folders.broker(),
                 settings.topicRoot(),
                 wanted.anonymous(),
                 certificate.map(
@@ -137,14 +139,8 @@ public final class BrokerHost implements AutoCloseable {
       throw new AgentException(
           Exit.CONFIG, "this build of the agent has no embedded broker", "broker.enabled: false");
     }
-    BrokerSetting wanted = settings.broker();
-    Optional<BrokerCertificate> certificate = Optional.empty();
-    if (wanted.tls().isPresent()) {
-      certificate = Optional.of(certificate(new NodeFolders(settings.dataDir())));
-    }
     BrokerHost host =
-        new BrokerHost(
-            settings, driver, accountKey, admissions, certificate, brokers.get(), slot, clients);
+        new BrokerHost(settings, driver, accountKey, admissions, brokers.get(), slot, clients);
     CompletableFuture<Void> unusedLink =
         host.runner.listening().thenAccept(at -> host.connect(at, links, clients));
     ScheduledFuture<?> unused =

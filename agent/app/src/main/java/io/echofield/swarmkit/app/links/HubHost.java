@@ -51,15 +51,24 @@ public final class HubHost implements AutoCloseable {
   // the watching thread
   private int looks;
 
-  private HubHost(
-      Settings settings,
-      Identity identity,
-      Invitations invitations,
-      NodeDriver driver,
-      Optional<BrokerCertificate> certificate) {
+  /**
+   * Prepares the hub.
+   *
+   * @throws AgentException if strangers could call, or the node's certificate cannot be used
+   */
+  public HubHost(Settings settings, Identity identity, Invitations invitations, NodeDriver driver)
+      throws AgentException {
+    if (settings.hub().tls() && identity.closed().isEmpty()) {
+      throw new AgentException(
+          Exit.CONFIG,
+          "in an open swarm the hub only answers on loopback, since anybody could call",
+          "close the swarm: echofield swarm create NAME; or accept the risk with --insecure");
+    }
+    NodeFolders folders = new NodeFolders(settings.dataDir());
     this.driver = driver;
-    this.certificate = certificate;
-    this.takeover = TakeoverWindow.read(new NodeFolders(settings.dataDir()).keys());
+    this.certificate =
+        settings.hub().tls() ? Optional.of(BrokerHost.certificate(folders)) : Optional.empty();
+    this.takeover = TakeoverWindow.read(folders.keys());
     this.guard =
         new HubAccessControl(
             identity.swarm().swarmId().bytes(),
@@ -85,29 +94,10 @@ public final class HubHost implements AutoCloseable {
             guard);
   }
 
-  /**
-   * Starts to listen in the background.
-   *
-   * @throws AgentException if strangers could call, or the node's certificate cannot be used
-   */
-  public static HubHost start(
-      Settings settings, Identity identity, Invitations invitations, NodeDriver driver)
-      throws AgentException {
-    Optional<BrokerCertificate> certificate = Optional.empty();
-    if (settings.hub().tls()) {
-      if (identity.closed().isEmpty()) {
-        throw new AgentException(
-            Exit.CONFIG,
-            "in an open swarm the hub only answers on loopback, since anybody could call",
-            "close the swarm: echofield swarm create NAME; or accept the risk with --insecure");
-      }
-      certificate = Optional.of(BrokerHost.certificate(new NodeFolders(settings.dataDir())));
-    }
-    HubHost host = new HubHost(settings, identity, invitations, driver, certificate);
-    driver.addLink(host.hub);
-    ScheduledFuture<?> unused =
-        host.watch.scheduleWithFixedDelay(host::look, 1, 1, TimeUnit.SECONDS);
-    return host;
+  /** Starts to listen in the background. */
+  public void start() {
+    driver.addLink(hub);
+    ScheduledFuture<?> unused = watch.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
   }
 
   /**

@@ -87,7 +87,8 @@ public final class NearbyBrokers implements AutoCloseable {
    */
   public record OwnBroker(int port, Bytes pin) {}
 
-  private NearbyBrokers(
+  /** {@code own} returns the node's broker; empty while no other machine can reach it. */
+  public NearbyBrokers(
       Settings settings,
       Identity identity,
       NodeDriver driver,
@@ -103,23 +104,11 @@ public final class NearbyBrokers implements AutoCloseable {
     this.found = new BrokerSelection(LinkNames.all(settings));
   }
 
-  /**
-   * Starts in the background.
-   *
-   * @param own returns the node's broker; empty while no other machine can reach it
-   */
-  public static NearbyBrokers start(
-      Settings settings,
-      Identity identity,
-      NodeDriver driver,
-      LinkModule links,
-      Supplier<Optional<OwnBroker>> own) {
-    NearbyBrokers made = new NearbyBrokers(settings, identity, driver, links, own);
+  /** Starts in the background. */
+  public void start() {
     // Not immediately: small machines are busy while the node starts.
     ScheduledFuture<?> unused =
-        made.watch.scheduleWithFixedDelay(
-            made::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
-    return made;
+        watch.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
   /** Returns the announced addresses of a broker whose key begins with {@code pin}. Any thread. */

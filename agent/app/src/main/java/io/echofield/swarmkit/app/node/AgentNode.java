@@ -255,11 +255,13 @@ public final class AgentNode implements AutoCloseable {
     if (settings.mdns()) {
       nearby =
           Optional.of(
-              NearbyBrokers.start(
+              new NearbyBrokers(
                   settings, identity, driver, links, () -> broker.flatMap(BrokerHost::reachable)));
+      nearby.get().start();
     }
     if (settings.hub().address().isPresent()) {
-      hub = Optional.of(HubHost.start(settings, identity, admissions.invitations(), driver));
+      hub = Optional.of(new HubHost(settings, identity, admissions.invitations(), driver));
+      hub.get().start();
     }
   }
 
