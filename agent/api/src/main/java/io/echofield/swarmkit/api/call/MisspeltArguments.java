@@ -16,8 +16,11 @@ import java.util.function.BiConsumer;
 /**
  * Finds the arguments of {@code task.add} that must not be ignored: without them the task would run
  * on another node, at another time or with other parameters than its author meant.
+ *
+ * @param used those of the given arguments that the call would get
  */
-final class MisspeltArguments {
+record MisspeltArguments(
+    CallSignature form, Map<String, Object> given, Map<String, Object> used, NodeId self) {
   /** The arguments that decide where, when and how a task runs. */
   private static final List<String> DECISIVE =
       List.of("action", "params", "on", "labels", "expires_s", "after", "exclusive", "batch");
@@ -48,20 +51,6 @@ final class MisspeltArguments {
 
   /** A shorter word is one letter away from too many others. */
   private static final int MISSPELT_CHARACTERS_MIN = 5;
-
-  private final CallSignature form;
-  private final Map<String, Object> given;
-  private final Map<String, Object> used;
-  private final NodeId self;
-
-  /** {@code used}: those of the given arguments that the call would get. */
-  MisspeltArguments(
-      CallSignature form, Map<String, Object> given, Map<String, Object> used, NodeId self) {
-    this.form = form;
-    this.given = given;
-    this.used = used;
-    this.self = self;
-  }
 
   /**
    * Validates the arguments.

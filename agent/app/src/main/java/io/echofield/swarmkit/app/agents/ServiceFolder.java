@@ -18,7 +18,7 @@ import java.util.Optional;
  * other users ignore it. Beside each record lies a copy of the agent's token, since the group
  * cannot read the data folder.
  */
-public final class ServiceFolder {
+public record ServiceFolder(Path path) {
   /** The environment's variable that names another folder. */
   public static final String VARIABLE = "ECHOFIELD_RUN";
 
@@ -28,26 +28,16 @@ public final class ServiceFolder {
 
   private static final String SUFFIX_TOKEN = ".token";
 
-  private final Path folder;
-
-  private ServiceFolder(Path folder) {
-    this.folder = folder;
-  }
-
   public static ServiceFolder of(Surroundings surroundings) {
     return new ServiceFolder(
         surroundings.variable(VARIABLE).map(surroundings.workingFolder()::resolve).orElse(USUAL));
   }
 
-  public Path path() {
-    return folder;
-  }
-
   /** Returns whether this process runs as the user of the service. */
   public boolean isOurs() {
     try {
-      return Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS).equals(ThisUser.principal())
-          && !PrivateText.othersMayWrite(folder);
+      return Files.getOwner(path, LinkOption.NOFOLLOW_LINKS).equals(ThisUser.principal())
+          && !PrivateText.othersMayWrite(path);
     } catch (IOException | UnsupportedOperationException e) {
       return false; // there is none
     }
@@ -64,11 +54,11 @@ public final class ServiceFolder {
    * @return empty if this user may, or there is no such folder
    */
   public Optional<InaccessibleService> closed() {
-    if (!Files.isDirectory(folder) || Files.isReadable(folder)) {
+    if (!Files.isDirectory(path) || Files.isReadable(path)) {
       return Optional.empty();
     }
     try {
-      PosixFileAttributes rights = Files.readAttributes(folder, PosixFileAttributes.class);
+      PosixFileAttributes rights = Files.readAttributes(path, PosixFileAttributes.class);
       return Optional.of(
           new InaccessibleService(rights.owner().getName(), rights.group().getName()));
     } catch (IOException e) {

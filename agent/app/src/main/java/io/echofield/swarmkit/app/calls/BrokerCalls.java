@@ -28,12 +28,7 @@ import java.util.Optional;
 /**
  * Answers calls about accounts of other programs in this node's broker, and about its certificate.
  */
-final class BrokerCalls {
-  private final NodeHost agent;
-
-  BrokerCalls(NodeHost agent) {
-    this.agent = agent;
-  }
+record BrokerCalls(NodeHost agent) {
 
   Map<String, Object> addAccount(Arguments arguments) throws AgentException, IOException {
     AgentNode node = agent.node();

@@ -11,17 +11,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** Reads the files of a ledger, also beside the agent that uses them. */
-final class LedgerFiles {
+record LedgerFiles(Path folder, EntryWire codec) {
   /** How often reading starts again because the agent merged files. */
   private static final int LOOKS_MAX = 5;
-
-  private final Path folder;
-  private final EntryWire codec;
-
-  LedgerFiles(Path folder, EntryWire codec) {
-    this.folder = folder;
-    this.codec = codec;
-  }
 
   /** Reads from the files of a ledger. */
   interface Look<T> {

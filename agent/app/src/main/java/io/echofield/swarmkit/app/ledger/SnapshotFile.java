@@ -38,18 +38,8 @@ import java.util.function.Function;
  * signed by its author. It contains nothing of the node itself: no counters, and no key but the
  * encrypted one that opens it.
  */
-final class SnapshotFile {
+record SnapshotFile(Path file, Identity identity, Progress progress) {
   private static final int PAGE_ENTRIES = 512;
-
-  private final Path file;
-  private final Identity identity;
-  private final Progress progress;
-
-  SnapshotFile(Path file, Identity identity, Progress progress) {
-    this.file = file;
-    this.identity = identity;
-    this.progress = progress;
-  }
 
   /** Returns whether a file begins like a snapshot, or is empty and so may be replaced too. */
   static boolean isOne(Path file) throws IOException {

@@ -17,22 +17,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Tells where alerts go, and tests whether they arrive. */
-final class AlertCalls {
+record AlertCalls(
+    FeatureContext node,
+    AlertDispatcher dispatcher,
+    Supplier<Optional<HeartbeatService>> heartbeat) {
   private static final String TEST_TEXT =
       "This is a test. Messages about silent machines arrive here.";
-
-  private final FeatureContext node;
-  private final AlertDispatcher dispatcher;
-  private final Supplier<Optional<HeartbeatService>> heartbeat;
-
-  AlertCalls(
-      FeatureContext node,
-      AlertDispatcher dispatcher,
-      Supplier<Optional<HeartbeatService>> heartbeat) {
-    this.node = node;
-    this.dispatcher = dispatcher;
-    this.heartbeat = heartbeat;
-  }
 
   /** Answers {@code notices.list}. */
   Map<String, Object> list(Arguments arguments) {

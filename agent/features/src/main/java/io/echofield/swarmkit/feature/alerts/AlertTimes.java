@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** Formats times for display, by this machine's clock: {@code 02:10}, {@code Mon 02:10}. */
-final class AlertTimes {
+record AlertTimes(ZoneId zone) {
   /** A time of last night needs no day. */
   private static final Duration RECENT = Duration.ofHours(20);
 
@@ -21,14 +21,8 @@ final class AlertTimes {
   /** Leaves room for the number of alerts that do not fit. */
   private static final int SUMMARY_CHARACTERS_MAX = Alert.TEXT_CHARACTERS_MAX - 14;
 
-  private final ZoneId zone;
-
   AlertTimes() {
     this(ZoneId.systemDefault());
-  }
-
-  AlertTimes(ZoneId zone) {
-    this.zone = zone;
   }
 
   String of(Instant time, Instant now) {

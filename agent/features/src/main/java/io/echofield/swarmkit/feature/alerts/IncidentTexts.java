@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Formats alerts about machines: the main fact first, and the incident's number last. */
-final class IncidentTexts {
+record IncidentTexts(AlertTimes times) {
   private static final int NAMED_MAX = 4;
 
   /** Leaves room for the text around the names. */
@@ -36,12 +36,6 @@ final class IncidentTexts {
 
   /** Leaves room for the incident's number, so that a command at the end is never cut. */
   private static final int TEXT_CHARACTERS_MAX = Alert.TEXT_CHARACTERS_MAX - 6;
-
-  private final AlertTimes times;
-
-  IncidentTexts(AlertTimes times) {
-    this.times = times;
-  }
 
   /** Returns the text, without the incident's number. */
   String of(DueAlert alert, Instant now) {

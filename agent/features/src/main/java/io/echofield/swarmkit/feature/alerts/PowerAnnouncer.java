@@ -22,17 +22,11 @@ import org.slf4j.LoggerFactory;
  * Announces to the swarm that this machine restarts, or that a rule switches it off: its shutdown
  * notice alone would mean that the shutdown was planned.
  */
-final class PowerAnnouncer implements ExecutionHook {
+record PowerAnnouncer(FeatureContext context) implements ExecutionHook {
   private static final Logger LOG = LoggerFactory.getLogger(PowerAnnouncer.class);
 
   /** The machine must not stay on because the ledger cannot be written. */
   private static final long ANSWER_MILLIS_MAX = 5_000;
-
-  private final FeatureContext context;
-
-  PowerAnnouncer(FeatureContext context) {
-    this.context = context;
-  }
 
   /** Returns the handler of an action, with the announcement if it is about power. */
   @Override

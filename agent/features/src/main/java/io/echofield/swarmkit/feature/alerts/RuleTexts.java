@@ -12,20 +12,12 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Formats the alerts of rules. Pure. */
-final class RuleTexts {
+record RuleTexts(String sender, AlertTimes times) {
   /** An alert that waited longer says when it happened. */
   private static final Duration SOON = Duration.ofMinutes(5);
 
   /** Leaves room for the number of texts that do not fit. */
   private static final int SUMMARY_CHARACTERS_MAX = Alert.TEXT_CHARACTERS_MAX - 15;
-
-  private final String sender;
-  private final AlertTimes times;
-
-  RuleTexts(String sender, AlertTimes times) {
-    this.sender = sender;
-    this.times = times;
-  }
 
   /**
    * Returns the message for one alert, or the summary of several.

@@ -13,8 +13,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 
-/** Writes entries of a ledger to one file, or to several of a limited size. One thread. */
-public final class BundleFiles {
+/**
+ * Writes entries of a ledger to one file, or to several of a limited size. One thread.
+ *
+ * @param volumeBytesMax the next file starts at this size
+ */
+public record BundleFiles(
+    BundleAuthor maker, LedgerSource stock, long volumeBytesMax, Progress progress) {
   /** The folder in which inboxes exchange files. */
   public static final String FOLDER = MediumFinder.FOLDER;
 
@@ -23,20 +28,6 @@ public final class BundleFiles {
 
   /** The smallest size limit, since the end of a file has to fit. */
   public static final long VOLUME_BYTES_MIN = 1L << 20;
-
-  private final BundleAuthor maker;
-  private final LedgerSource stock;
-  private final long volumeBytesMax;
-  private final Progress progress;
-
-  /** {@code volumeBytesMax}: the next file starts at this size. */
-  public BundleFiles(
-      BundleAuthor maker, LedgerSource stock, long volumeBytesMax, Progress progress) {
-    this.maker = maker;
-    this.stock = stock;
-    this.volumeBytesMax = volumeBytesMax;
-    this.progress = progress;
-  }
 
   /** The files that were written, all of them safely on the medium. */
   public record Written(List<Path> files, long entries, long bytes) {}

@@ -34,24 +34,11 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Imports a carried file into a node, as far as its signatures are valid. Known entries only cost a
  * look-up, so importing a file again continues where it stopped. One thread.
+ *
+ * @param link of the medium that holds the files; empty for files elsewhere
  */
-public final class BundleImporter {
+public record BundleImporter(AgentCalls node, Optional<LinkName> link, Progress progress) {
   private static final int BUFFER_BYTES = 1 << 16;
-
-  private final AgentCalls node;
-  private final Optional<LinkName> link;
-  private final Progress progress;
-
-  /**
-   * Imports files into a node.
-   *
-   * @param link of the medium that holds the files; empty for files elsewhere
-   */
-  public BundleImporter(AgentCalls node, Optional<LinkName> link, Progress progress) {
-    this.node = node;
-    this.link = link;
-    this.progress = progress;
-  }
 
   /**
    * A file with a valid beginning.

@@ -14,20 +14,12 @@ import java.util.Optional;
  * Finds carried media at a place. A mount point without a mounted medium is a folder of another
  * disk, which must not be mistaken for the medium.
  */
-final class MediumFinder {
+record MediumFinder(Path place, Path proc) {
   /** The folder of the swarm's files on a medium. */
   static final String FOLDER = "echofield";
 
   /** The most media that are used at one place. */
   static final int MEDIA_MAX = 16;
-
-  private final Path place;
-  private final Path proc;
-
-  MediumFinder(Path place, Path proc) {
-    this.place = place;
-    this.proc = proc;
-  }
 
   /**
    * A mounted medium.

@@ -10,12 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Reads the ledger of a running node page by page, between its other work. */
-final class RunningLedgerSource implements LedgerSource {
-  private final NodeDriver driver;
-
-  RunningLedgerSource(NodeDriver driver) {
-    this.driver = driver;
-  }
+record RunningLedgerSource(NodeDriver driver) implements LedgerSource {
 
   @Override
   public List<LogState> logs() throws IOException {

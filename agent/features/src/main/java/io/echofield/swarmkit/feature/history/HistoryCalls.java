@@ -14,7 +14,7 @@ import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 
 /** Answers calls about the past health of this node and of others. */
-final class HistoryCalls {
+record HistoryCalls(FeatureContext node, HealthHistory history, HistoryExchange exchange) {
   private static final long YEAR_SECONDS = TimeUnit.DAYS.toSeconds(366);
   private static final int POINTS_MAX = 1_000;
 
@@ -25,16 +25,6 @@ final class HistoryCalls {
 
   /** Shorter gaps do not count as an absence: the node may have been busy. */
   private static final long GAP_MILLIS_MIN = TimeUnit.MINUTES.toMillis(3);
-
-  private final FeatureContext node;
-  private final HealthHistory history;
-  private final HistoryExchange exchange;
-
-  HistoryCalls(FeatureContext node, HealthHistory history, HistoryExchange exchange) {
-    this.node = node;
-    this.history = history;
-    this.exchange = exchange;
-  }
 
   /** {@code paid}: whether the history of another node may come over metered links. */
   Map<String, Object> answer(Arguments arguments, boolean paid) throws IOException {

@@ -11,27 +11,14 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Builds documents from a health history. */
-public final class HistoryReport {
+/**
+ * Builds documents from a health history.
+ *
+ * @param live whether the node is running, so that present problems continue
+ * @param gapMillis a longer time without a cycle is an absence of the node
+ */
+public record HistoryReport(SampleStore history, boolean live, long nowMillis, long gapMillis) {
   private static final int PERIODS_MAX = 200;
-
-  private final SampleStore history;
-  private final boolean live;
-  private final long nowMillis;
-  private final long gapMillis;
-
-  /**
-   * Reads a history at a given time.
-   *
-   * @param live whether the node is running, so that present problems continue
-   * @param gapMillis a longer time without a cycle is an absence of the node
-   */
-  public HistoryReport(SampleStore history, boolean live, long nowMillis, long gapMillis) {
-    this.history = history;
-    this.live = live;
-    this.nowMillis = nowMillis;
-    this.gapMillis = gapMillis;
-  }
 
   /** Adds the problems within a period to a document, newest first. */
   public void periods(long spanMillis, Map<String, Object> document) throws IOException {

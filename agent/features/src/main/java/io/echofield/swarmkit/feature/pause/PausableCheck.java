@@ -13,22 +13,14 @@ import java.util.TreeMap;
 /**
  * Does not run while its name is paused. Its readings are missing then, so that no rule acts on
  * them and nobody is alarmed; {@code NAME_pause} tells all nodes why.
+ *
+ * @param name empty for the whole node
  */
-public final class PausableCheck implements HealthCheck {
-  /** Empty for the whole node. */
-  private final Optional<String> name;
-
-  private final HealthCheck check;
-  private final Pauses pauses;
-
-  PausableCheck(Optional<String> name, HealthCheck check, Pauses pauses) {
-    this.name = name;
-    this.check = check;
-    this.pauses = pauses;
-  }
+record PausableCheck(Optional<String> name, HealthCheck check, Pauses pauses)
+    implements HealthCheck {
 
   /** Returns a check that only reports whether the whole node is paused. */
-  public static HealthCheck ofNode(Pauses pauses) {
+  static HealthCheck ofNode(Pauses pauses) {
     return new PausableCheck(Optional.empty(), deadlineNanos -> List.of(), pauses);
   }
 

@@ -10,8 +10,11 @@ import java.util.Map;
 /**
  * The demo as a web page: the tasks of each node, and what happened so far. One document without
  * external files, in the style of the nodes' own page.
+ *
+ * @param links addresses of the nodes' own pages, by node name
+ * @param live whether browsers show the page while the demo runs
  */
-final class StoryPage {
+record StoryPage(Map<String, String> links, boolean live) {
   /** Style sheets of the nodes' own page. */
   private static final List<String> STYLES =
       List.of("/io/echofield/swarmkit/page/base.css", "/io/echofield/swarmkit/page/sizes.css");
@@ -46,18 +49,6 @@ final class StoryPage {
       }, 500);
       </script>
       """;
-
-  private final Map<String, String> links;
-  private final boolean live;
-
-  /**
-   * @param links addresses of the nodes' own pages, by node name
-   * @param live whether browsers show the page while the demo runs
-   */
-  StoryPage(Map<String, String> links, boolean live) {
-    this.links = links;
-    this.live = live;
-  }
 
   String html(DemoReport report, String cutNode) {
     List<DemoSnapshot> photos = report.photos();

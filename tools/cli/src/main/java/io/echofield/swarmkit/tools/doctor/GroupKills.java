@@ -12,21 +12,16 @@ import java.util.regex.Pattern;
 /**
  * Reads how many processes of a control group the kernel has killed for lack of memory, in both
  * versions of its interface. The count ends with the group, which a restart usually replaces.
+ *
+ * @param root has the folders {@code proc} and {@code sys}
  */
-final class GroupKills {
+record GroupKills(Path root) {
   private static final Pattern UNIFIED = Pattern.compile("(?m)^0::/(.*)$");
   private static final Pattern MEMORY =
       Pattern.compile("(?m)^[0-9]+:(?:[^:]*,)?memory(?:,[^:]*)?:/(.*)$");
   private static final Pattern KILLS = Pattern.compile("(?m)^oom_kill ([0-9]{1,18})$");
   private static final Pattern LINE =
       Pattern.compile("(?m)^group_kills ([0-9]{1,18}) ([0-9]+) (/.*)$");
-
-  private final Path root;
-
-  /** {@code root} has the folders {@code proc} and {@code sys}. */
-  GroupKills(Path root) {
-    this.root = root;
-  }
 
   /** The inode tells a group from a later one of the same name. */
   private record Count(long kills, String inode, Path file) {}

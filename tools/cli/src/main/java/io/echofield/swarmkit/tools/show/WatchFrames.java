@@ -16,7 +16,7 @@ import java.util.List;
  *
  * <p>No frame exceeds the terminal. Machines without a problem are omitted first.
  */
-public final class WatchFrames {
+public record WatchFrames(Colours colours) {
   /** Narrower terminals get shorter texts. */
   private static final int NARROW_COLUMNS = 60;
 
@@ -55,12 +55,6 @@ public final class WatchFrames {
       }
       return this;
     }
-  }
-
-  private final Colours colours;
-
-  public WatchFrames(Colours colours) {
-    this.colours = colours;
   }
 
   /**

@@ -39,15 +39,9 @@ import java.util.stream.Stream;
  * <p>A roster that is too long for the membership's text follows it in pages, so that no process
  * holds all of it. Without them the new member gets it from its first link or carried file.
  */
-public final class MembershipFile {
+public record MembershipFile(NodeHost agent) {
   /** Entries in a page of the roster: the longest ones still fit in one call. */
   private static final int PAGE_ENTRIES = 1_024;
-
-  private final NodeHost agent;
-
-  public MembershipFile(NodeHost agent) {
-    this.agent = agent;
-  }
 
   /** Adds a new key as a member under this name, durably, and returns the text with that key. */
   Map<String, Object> make(NodeId name) throws AgentException, KeyException {

@@ -35,12 +35,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Closes the swarm of a node by creating a new one, with this node as its only member. */
-public final class SwarmCreation {
-  private final NodeHost agent;
-
-  public SwarmCreation(NodeHost agent) {
-    this.agent = agent;
-  }
+public record SwarmCreation(NodeHost agent) {
 
   public Map<String, Object> create(Arguments arguments) throws AgentException, KeyException {
     String title = arguments.text("title").strip();

@@ -28,18 +28,12 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Makes the line with which a machine joins this node's closed swarm, and withdraws it. */
-public final class SwarmInvite {
+public record SwarmInvite(NodeHost agent) {
   /** Hub addresses in one code; each contains a whole key, which is long. */
   private static final int HUB_ADDRESSES_MAX = 3;
 
   /** Digits of an ID that tell invitations apart for people. */
   private static final int ID_DIGITS = 8;
-
-  private final NodeHost agent;
-
-  public SwarmInvite(NodeHost agent) {
-    this.agent = agent;
-  }
 
   public Map<String, Object> invite(Arguments arguments) throws AgentException, KeyException {
     if (arguments.flag("offline")) {

@@ -25,12 +25,7 @@ import java.util.function.Predicate;
  * Lets a node leave its closed swarm, either for an open one or to join another. The last member
  * thereby dissolves the swarm.
  */
-public final class SwarmLeave {
-  private final NodeHost agent;
-
-  public SwarmLeave(NodeHost agent) {
-    this.agent = agent;
-  }
+public record SwarmLeave(NodeHost agent) {
 
   /** Leaves for an open swarm; with {@code dry_run} only says what that means. */
   public Map<String, Object> leave(Arguments arguments) throws AgentException, KeyException {

@@ -40,18 +40,12 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Lists, removes and replaces the members of this node's closed swarm. */
-public final class SwarmMembership {
+public record SwarmMembership(NodeHost agent) {
   /** Most members that an error message lists. */
   private static final int NAMES_SHOWN_MAX = 20;
 
   private static final long LOG_MILLIS_MAX = 30_000;
   private static final long POLL_MILLIS = 100;
-
-  private final NodeHost agent;
-
-  public SwarmMembership(NodeHost agent) {
-    this.agent = agent;
-  }
 
   public Map<String, Object> members(Arguments unused) throws AgentException {
     AgentNode node = agent.node();

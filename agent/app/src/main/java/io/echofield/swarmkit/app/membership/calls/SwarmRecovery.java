@@ -42,12 +42,7 @@ import java.util.Set;
  * Lets a member or a new machine take over the authority of a closed swarm, by a recovery file that
  * people keep.
  */
-public final class SwarmRecovery {
-  private final NodeHost agent;
-
-  public SwarmRecovery(NodeHost agent) {
-    this.agent = agent;
-  }
+public record SwarmRecovery(NodeHost agent) {
 
   /**
    * Returns the text of the recovery file. Called again with {@code written} once that is stored,

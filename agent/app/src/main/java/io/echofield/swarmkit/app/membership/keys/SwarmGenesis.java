@@ -22,23 +22,12 @@ import java.util.random.RandomGenerator;
  *
  * <p>The authority is an author like any other; its log has roster items only. This class writes
  * nothing to disk: see {@link NewSwarm}.
+ *
+ * @param random a {@link java.security.SecureRandom} outside tests
+ * @param codecs the codec of a swarm
  */
-public final class SwarmGenesis {
+public record SwarmGenesis(RandomGenerator random, Function<SwarmId, EntryCodec> codecs) {
   private static final int FIRST_VERSION = 1;
-
-  private final RandomGenerator random;
-  private final Function<SwarmId, EntryCodec> codecs;
-
-  /**
-   * Creates the generator.
-   *
-   * @param random a {@link java.security.SecureRandom} outside tests
-   * @param codecs the codec of a swarm
-   */
-  public SwarmGenesis(RandomGenerator random, Function<SwarmId, EntryCodec> codecs) {
-    this.random = random;
-    this.codecs = codecs;
-  }
 
   /**
    * Creates a swarm whose roster, version 1, has these members.

@@ -18,7 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads a service to check, and its proof of life. */
-final class ServiceForms {
+record ServiceForms(Function<String, Decoded<Path>> paths) {
   private static final long SPAN_MILLIS_MIN = 1_000;
 
   /** A log that is written less often proves nothing in time. */
@@ -30,12 +30,6 @@ final class ServiceForms {
   private static final String ANY = "%2A";
 
   private static final Pattern WITHIN = Pattern.compile("(?s)(.+?)(?<!\\s)\\s++within\\s++(.+)");
-
-  private final Function<String, Decoded<Path>> paths;
-
-  ServiceForms(Function<String, Decoded<Path>> paths) {
-    this.paths = paths;
-  }
 
   /** The short form: a proof of life for the service that has the check's name. */
   Optional<NamedCheck.Subject> brief(Section section, Yaml.Entry entry) {

@@ -15,12 +15,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /** The dry-run settings of rules and actions. */
-public final class DryRunSettings implements DryRuns {
-  private final Settings settings;
-
-  public DryRunSettings(Settings settings) {
-    this.settings = settings;
-  }
+public record DryRunSettings(Settings settings) implements DryRuns {
 
   @Override
   public Optional<RemedyMode> mode(String rule) {

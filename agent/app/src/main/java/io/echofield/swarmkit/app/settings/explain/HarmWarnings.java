@@ -27,8 +27,14 @@ import java.util.stream.Stream;
 /**
  * Finds rules that are valid but do harm. It reports only what is certain: a warning about a good
  * rule teaches people to ignore all of them.
+ *
+ * @param actions finds an action by its name
  */
-final class HarmWarnings {
+record HarmWarnings(
+    Settings settings,
+    HealthyReadings healthy,
+    Function<ActionName, Optional<Action>> actions,
+    PrecautionPolicy policy) {
   private static final long DAY = 86_400_000;
 
   /** Actions that are never meant for a healthy machine. A command may be meant for anything. */
@@ -43,27 +49,6 @@ final class HarmWarnings {
 
   /** As many as the shortest default pause between two permits. More are a reboot loop. */
   private static final long REBOOTS_A_DAY_MAX = perDay(Precautions.RESTART.get(0));
-
-  private final Settings settings;
-  private final HealthyReadings healthy;
-  private final Function<ActionName, Optional<Action>> actions;
-  private final PrecautionPolicy policy;
-
-  /**
-   * Prepares the warnings.
-   *
-   * @param actions finds an action by its name
-   */
-  HarmWarnings(
-      Settings settings,
-      HealthyReadings healthy,
-      Function<ActionName, Optional<Action>> actions,
-      PrecautionPolicy policy) {
-    this.settings = settings;
-    this.healthy = healthy;
-    this.actions = actions;
-    this.policy = policy;
-  }
 
   /** Returns one line for each problem, the worst last. */
   List<String> of(Rule rule) {

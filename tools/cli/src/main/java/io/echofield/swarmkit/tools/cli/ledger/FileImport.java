@@ -32,22 +32,10 @@ import java.util.Optional;
  *
  * <p>In a folder, an unusable file does not keep the others from being imported.
  */
-final class FileImport {
+record FileImport(Globals globals, AgentCalls agent, boolean imports, boolean inFolder) {
   /** New entries need a commit, which takes some seconds on a slow and busy card. */
   private static final AgentRequirement EFFORT =
       new AgentRequirement(Duration.ofSeconds(60), false);
-
-  private final Globals globals;
-  private final AgentCalls agent;
-  private final boolean imports;
-  private final boolean inFolder;
-
-  private FileImport(Globals globals, AgentCalls agent, boolean imports, boolean inFolder) {
-    this.globals = globals;
-    this.agent = agent;
-    this.imports = imports;
-    this.inFolder = inFolder;
-  }
 
   /**
    * The result for one file.

@@ -22,27 +22,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Closes a swarm, after showing which nodes that disconnects. */
-final class SwarmClosing {
+/**
+ * Closes a swarm, after showing which nodes that disconnects.
+ *
+ * @param command what the user typed, without global options
+ */
+record SwarmClosing(Globals globals, AgentCalls agent, String command) {
   /** The agent waits up to 30 s for its broker. */
   static final AgentRequirement EFFORT = new AgentRequirement(Duration.ofSeconds(45), true);
 
   private static final String CALL = "swarm.create";
   private static final long USUAL_KEEP = 100_000;
   private static final String SCHEMA = "schema";
-
-  private final Globals globals;
-  private final AgentCalls agent;
-  private final String command;
-
-  /**
-   * @param command what the user typed, without global options
-   */
-  SwarmClosing(Globals globals, AgentCalls agent, String command) {
-    this.globals = globals;
-    this.agent = agent;
-    this.command = command;
-  }
 
   /**
    * Closes the swarm; with {@code --dry-run} only shows the consequences.
