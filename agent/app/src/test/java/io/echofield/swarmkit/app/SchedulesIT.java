@@ -96,6 +96,48 @@ class SchedulesIT {
   }
 
   @Test
+  void rebootRunsInANewBootButNotAfterARestartOfTheAgent() throws Exception {
+    script("update-maps", "echo ran >>" + log());
+    script("tick", "true");
+    String schedules = "schedules: [{do: update-maps, cron: '@reboot'}, {do: tick, every: 1s}]";
+    Path state = folder.resolve("van/schedules.json");
+    try (Agent van = start("van", schedules)) {
+      until(
+          () ->
+              Files.exists(state)
+                  && row(van, "tick").containsKey("last_run")
+                  && !stateOf(van, "update-maps").equals("running"));
+    }
+    // Whether it has run so far depends on how long this machine is up.
+    Files.writeString(log(), "");
+    Files.writeString(
+        state, Files.readString(state).replaceAll("\"settled\":-?[0-9]+", "\"settled\":7"));
+    try (Agent van = start("van", schedules)) {
+      until(() -> Files.size(log()) > 0 && stateOf(van, "update-maps").equals("done"));
+    }
+    try (Agent van = start("van", schedules)) {
+      Object last = row(van, "tick").get("last_run");
+      until(() -> !row(van, "tick").get("last_run").equals(last));
+      assertThat(row(van, "update-maps"))
+          .containsEntry("state", "done")
+          .containsEntry("at_boot", true)
+          .doesNotContainKey("next_run");
+    }
+    assertThat(Files.readAllLines(log())).containsExactly("ran");
+  }
+
+  private static Map<String, Object> row(Agent agent, String schedule) throws Exception {
+    return ok(agent, "schedule.list", Map.of()).rows("schedules").stream()
+        .filter(row -> row.get("schedule").equals(schedule))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static Object stateOf(Agent agent, String schedule) throws Exception {
+    return row(agent, schedule).get("state");
+  }
+
+  @Test
   void aSharedScheduleBeginsAndEndsWhileTheNodeRunsAndStartsNoScriptAsRoot() throws Exception {
     script("update-maps", "echo ran >>" + log());
     try (Agent van = start("van", "accept: {scripts: true}")) {

@@ -54,6 +54,11 @@ record SharedConfiguration(AgentNode node) implements NodeConfiguration {
   }
 
   @Override
+  public List<String> lacking(String yaml) {
+    return NewerKeys.lacking(yaml);
+  }
+
+  @Override
   public Map<String, Object> fileFault(String file, String message) {
     return ConfigDocument.of(new Fault(Origin.file(file), message));
   }

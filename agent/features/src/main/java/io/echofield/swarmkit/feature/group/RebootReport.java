@@ -21,7 +21,6 @@ import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -76,7 +75,7 @@ final class RebootReport implements ExecutionHook {
             .ask(node -> running(node, action))
             .orElseThrow(() -> RemedyException.untried("its task was cancelled"));
     try {
-      PrivateText.write(file, task.id().key() + " " + task.term() + " " + boot());
+      PrivateText.write(file, task.id().key() + " " + task.term() + " " + ProcessTable.boot());
     } catch (IOException e) {
       throw new RemedyException("cannot write " + file + ": " + FileErrors.of(e), e);
     }
@@ -97,7 +96,7 @@ final class RebootReport implements ExecutionHook {
   /** Writes the note if the machine has booted since. Call after a start. */
   void report() throws IOException {
     String[] words = PrivateText.read(file, FILE_BYTES_MAX).strip().split(" ", 3);
-    if (words.length == 3 && words[2].equals(boot())) {
+    if (words.length == 3 && words[2].equals(ProcessTable.boot())) {
       return;
     }
     if (words.length == 3 && words[0].matches("[0-9a-f]{16}")) {
@@ -113,15 +112,5 @@ final class RebootReport implements ExecutionHook {
       }
     }
     Files.delete(file);
-  }
-
-  /**
-   * Returns what differs after each boot. A container has its host's ID, but a new first process.
-   */
-  private static String boot() throws IOException {
-    Path id = Path.of("/proc/sys/kernel/random/boot_id");
-    String kernel =
-        Files.isReadable(id) ? Files.readString(id, StandardCharsets.US_ASCII).strip() : "";
-    return kernel + "/" + ProcessTable.stat(1).map(ProcessTable.Stat::startTicks).orElse(0L);
   }
 }

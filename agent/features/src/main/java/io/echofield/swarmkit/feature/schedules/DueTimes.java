@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 
 /**
  * Decides when one schedule starts on one machine. One thread.
@@ -30,6 +31,9 @@ final class DueTimes {
 
   /** As in Debian's cron, a larger change of the time zone is taken for a correction. */
   private static final long ZONE_SHIFT_MILLIS_MAX = 3 * 3_600_000;
+
+  /** A new {@code @reboot} schedule runs in this boot only if that is more recent. */
+  private static final long BOOTING_MILLIS = 10 * 60_000;
 
   private static final long NONE = Long.MIN_VALUE;
 
@@ -95,7 +99,7 @@ final class DueTimes {
     if (other.equals(zone) || !when.needsClock()) {
       return false;
     }
-    if (settledMillis != NONE && !when.at().isEmpty()) {
+    if (settledMillis != NONE && when.hasFixedTimes()) {
       LongUnaryOperator moved =
           millis ->
               Instant.ofEpochMilli(millis)
@@ -143,6 +147,23 @@ final class DueTimes {
     return false;
   }
 
+  /** As {@link #look}, for {@code @reboot}. The number of a boot takes the place of a due time. */
+  boolean lookAtBoot(Supplier<ScheduleRuns.Boot> boots, long millis, long mono) {
+    if (nextMillis == NONE) {
+      ScheduleRuns.Boot boot = boots.get();
+      latestMillis = boot.number();
+      nextMillis = ScheduleStatus.AT_BOOT_MILLIS;
+      if (settledMillis == NONE && mono - boot.mono() > BOOTING_MILLIS) {
+        settle();
+        return true;
+      }
+      due =
+          Optional.of(new Due(millis, false, millis, mono))
+              .filter(any -> settledMillis != latestMillis);
+    }
+    return false;
+  }
+
   /** An interval counts real time: once half of it has passed, no due time is a repeat. */
   private boolean isRepeat(long mono) {
     boolean rested =
@@ -168,7 +189,7 @@ final class DueTimes {
     settledMillis = latestMillis;
     handled.add(latestMillis);
     // More would leave out runs for days after a clock was ahead.
-    int kept = Math.max(1, 2 * when.at().size());
+    int kept = when.hasFixedTimes() ? 2 * Math.min(when.at().size(), ScheduleReader.TIMES_MAX) : 1;
     handled.subList(0, Math.max(0, handled.size() - kept)).clear();
   }
 

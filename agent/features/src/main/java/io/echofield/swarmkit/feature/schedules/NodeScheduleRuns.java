@@ -9,12 +9,15 @@ import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.machine.process.ProcessTable;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 
@@ -22,6 +25,14 @@ import java.util.function.Predicate;
 record NodeScheduleRuns(FeatureContext node, ScheduleSource source) implements ScheduleRuns {
   private static final List<String> RESTARTS =
       List.of(RestartHandler.NAME, PowerHandler.REBOOT, PowerHandler.POWEROFF);
+
+  @Override
+  public Boot currentBoot() {
+    UUID digest = UUID.nameUUIDFromBytes(ProcessTable.boot().getBytes(StandardCharsets.UTF_8));
+    // On Linux, System.nanoTime counts from the start of the kernel, as these ticks do.
+    return new Boot(
+        digest.getMostSignificantBits(), ProcessTable.bootTicks() * ProcessTable.TICK_MILLIS);
+  }
 
   @Override
   public ExecutionGate.Verdict judge(ScheduledAction schedule) {

@@ -117,6 +117,7 @@ record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
         .with("when", schedule.when().text())
         .with("shared", schedule.shared())
         .with("parallel", schedule.parallel())
+        .with("catch_up", schedule.catchUp())
         .with("dropped", status.leftOut().orElse(0))
         .withNonEmpty("result", status.result())
         .with("reason", status.waits().map(MessageCatalog::of));
@@ -165,6 +166,7 @@ record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
         .with("state", state)
         .with("last_run", time(lastMillis))
         .with("next_run", time(nextMillis))
+        .with("at_boot", nextMillis == ScheduleStatus.AT_BOOT_MILLIS)
         .with("failures", failures);
   }
 

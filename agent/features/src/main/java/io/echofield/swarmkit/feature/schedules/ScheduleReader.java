@@ -25,7 +25,13 @@ public final class ScheduleReader {
   /** The key that lets a script run beside others. */
   public static final String PARALLEL = "parallel";
 
-  private static final int TIMES_MAX = 24;
+  /** The key of a crontab line. */
+  public static final String CRON = "cron";
+
+  /** The key that says whether a missed run is made up. */
+  public static final String CATCH_UP = "catch_up";
+
+  static final int TIMES_MAX = 24;
   private static final int PARAMETERS_MAX = 8;
 
   /** The task of a failed run must fit into one entry. */
@@ -55,14 +61,23 @@ public final class ScheduleReader {
       entry.fault("params", "more than " + PARAMETER_BYTES_MAX + " bytes in all; shorten them");
     }
     Optional<Timetable> when = timetable();
-    boolean parallel = entry.value(PARALLEL, ValueReader::flag).orElse(false);
-    if (parallel && action.filter(name -> Orders.isBuiltIn(name.text())).isPresent()) {
+    boolean restarts = action.filter(name -> Orders.isBuiltIn(name.text())).isPresent();
+    boolean parallel =
+        entry.value(PARALLEL, ValueReader::flag).orElse(entry.has(CRON) && !restarts);
+    boolean catchUp = entry.value(CATCH_UP, ValueReader::flag).orElse(true);
+    if (when.filter(Timetable::atBoot).isPresent()
+        && action.equals(Optional.of(new ActionName(Orders.REBOOT)))) {
+      entry.fault(CRON, "the machine would reboot after each boot; write a time");
+    }
+    if (parallel && restarts) {
       entry.fault(PARALLEL, "a restart or reboot always waits for its turn; remove it");
     }
     return action.flatMap(
         name ->
             when.map(
-                times -> ScheduledAction.among(others, name, parameters, times, false, parallel)));
+                times ->
+                    ScheduledAction.among(
+                        others, name, parameters, times, false, parallel, catchUp)));
   }
 
   private Optional<ActionName> action() {
@@ -109,14 +124,24 @@ public final class ScheduleReader {
     Optional<Long> spread =
         entry.value("spread", text -> ValueReader.duration(text, 0, SPREAD_MILLIS_MAX));
     Set<DayOfWeek> days = weekdays();
-    if (entry.has("at") == entry.has("every")) {
-      entry.fault("needs either a time of day or an interval; write at: \"03:00\" or every: 15m");
+    Optional<CronLine> cron = entry.value(CRON, CronLine::read);
+    if (Stream.of("at", "every", CRON).filter(entry::has).count() != 1) {
+      entry.fault(
+          "needs one of at, every and cron; write at: \"03:00\", every: 15m or cron: \"0 3 * * *\"");
       return Optional.empty();
+    } else if (entry.has(CRON)) {
+      if (entry.has("weekdays")) {
+        entry.fault("weekdays", "a cron line has them in its fifth field; remove it");
+      } else if (spread.isPresent() && cron.filter(CronLine::atBoot).isPresent()) {
+        entry.fault("spread", "@reboot has no time to spread; remove it");
+      }
+      return cron.map(line -> Timetable.of(line, spread.orElse(0L)));
     }
     if (every.isEmpty()) {
       return at.isEmpty()
           ? Optional.empty()
-          : Optional.of(new Timetable(at, 0, days, spread.orElse(Timetable.SPREAD_MILLIS)));
+          : Optional.of(
+              new Timetable(at, 0, days, spread.orElse(Timetable.SPREAD_MILLIS), Optional.empty()));
     }
     if (spread.isPresent()) {
       entry.fault("spread", "machines are spread over the whole interval; remove it");

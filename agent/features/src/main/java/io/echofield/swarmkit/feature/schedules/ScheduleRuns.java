@@ -6,6 +6,11 @@ import java.util.Optional;
 
 /** Port: runs the actions of schedules, and writes their tasks. Methods may block. */
 interface ScheduleRuns {
+  /** One boot of the machine, which began at {@code mono} by the monotonic clock. */
+  record Boot(long number, long mono) {}
+
+  Boot currentBoot();
+
   /** Returns whether a schedule may start now, by the rules for orders. */
   ExecutionGate.Verdict judge(ScheduledAction schedule);
 

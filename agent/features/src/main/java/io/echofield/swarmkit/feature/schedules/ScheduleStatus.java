@@ -29,6 +29,8 @@ record ScheduleStatus(
     OptionalLong leftOut,
     boolean running,
     Optional<Reason> waits) {
+  /** Stands for the next boot in place of a time, also in health reports. */
+  static final long AT_BOOT_MILLIS = 1_000;
 
   /** Returns its part of the health report. */
   Findings findings() {

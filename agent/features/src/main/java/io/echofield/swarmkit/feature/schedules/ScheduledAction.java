@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param name unique on its machine; see {@link #among}
  * @param shared whether it comes from shared settings
  * @param parallel whether its script runs beside orders and other schedules
+ * @param catchUp whether a missed run is made up
  */
 public record ScheduledAction(
     String name,
@@ -25,7 +26,8 @@ public record ScheduledAction(
     SortedMap<String, String> parameters,
     Timetable when,
     boolean shared,
-    boolean parallel) {
+    boolean parallel,
+    boolean catchUp) {
   /** Most schedules of one machine. */
   public static final int COUNT_MAX = 16;
 
@@ -43,7 +45,8 @@ public record ScheduledAction(
       SortedMap<String, String> parameters,
       Timetable when,
       boolean shared,
-      boolean parallel) {
+      boolean parallel,
+      boolean catchUp) {
     String words = action + " " + parameters.getOrDefault("service", "");
     String base =
         words
@@ -56,7 +59,7 @@ public record ScheduledAction(
       int length = Math.min(base.length(), ScheduleReading.NAME_CHARACTERS_MAX - end.length());
       String name = base.substring(0, length).replaceFirst("-$", "") + end;
       if (!taken.contains(name)) {
-        return new ScheduledAction(name, action, parameters, when, shared, parallel);
+        return new ScheduledAction(name, action, parameters, when, shared, parallel, catchUp);
       }
     }
   }
@@ -80,7 +83,11 @@ public record ScheduledAction(
   public String text() {
     StringBuilder text = new StringBuilder(action.text());
     parameters.forEach((key, value) -> text.append(' ').append(key).append('=').append(value));
-    return text + " " + when.text() + (parallel ? ", parallel" : "");
+    return text
+        + " "
+        + when.text()
+        + (parallel ? ", parallel" : "")
+        + (catchUp ? "" : ", no catch-up");
   }
 
   /** Returns the note of its tasks. */

@@ -184,7 +184,10 @@ final class Scheduler {
     ZoneId current = zone.get();
     for (KeptSchedule one : kept) {
       changed |= one.times.moveTo(current);
-      changed |= hasClock(one) && one.times.look(clockMillis, now.monoMillis());
+      changed |=
+          one.schedule.when().atBoot()
+              ? one.times.lookAtBoot(runs::currentBoot, clockMillis, now.monoMillis())
+              : hasClock(one) && one.times.look(clockMillis, now.monoMillis());
     }
   }
 
@@ -323,13 +326,16 @@ final class Scheduler {
                           && other.log.running.isPresent()
                           && (one.schedule.parallel() || other.schedule.parallel()));
     }
-    // What held it up may have ended a moment ago.
-    return earlier.stream()
-        .anyMatch(other -> runs.judge(other.schedule) instanceof ExecutionGate.Run);
+    // What held it up may have ended a moment ago. A cron line keeps its minute all the same.
+    return !(one.schedule.when().cron().isPresent() && one.schedule.parallel())
+        && earlier.stream()
+            .anyMatch(other -> runs.judge(other.schedule) instanceof ExecutionGate.Run);
   }
 
   private boolean isDue(KeptSchedule one) {
-    return one.times.due().isPresent() && hasClock(one);
+    // A run of the last boot is over, although root's process may not have said so yet.
+    boolean ofLastBoot = one.schedule.when().atBoot() && one.log.running.isPresent();
+    return one.times.due().isPresent() && hasClock(one) && !ofLastBoot;
   }
 
   private boolean isLate(KeptSchedule one) {
@@ -339,15 +345,17 @@ final class Scheduler {
         .isPresent();
   }
 
-  /** Leaves a run out if the one before it has not ended, or if it is a late restart. */
+  /**
+   * Leaves a run out if the one before it has not ended, or if it is late and must not be made up.
+   */
   private void dropIfLate(KeptSchedule one) {
     boolean overlaps = one.log.running.isPresent() || one.log.asked.isPresent();
-    if (overlaps || (isLate(one) && runs.restarts(one.schedule))) {
+    if (overlaps || (isLate(one) && (!one.schedule.catchUp() || runs.restarts(one.schedule)))) {
       if (!overlaps || !one.overlapped) {
         LOG.info(
             "schedule={} run=left-out reason=\"{}\"",
             one.schedule.name(),
-            overlaps ? "the run before it has not ended" : "a restart is never made up");
+            overlaps ? "the run before it has not ended" : "this schedule is not made up");
       }
       one.overlapped = overlaps;
       one.drop(now.monoMillis());

@@ -10,12 +10,13 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.time.zone.ZoneOffsetTransition;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,33 +28,49 @@ import java.util.stream.LongStream;
  * When a schedule is due. Pure.
  *
  * <p>Times of day are local and follow cron: a time that daylight saving skips is due at the
- * change, and one that it repeats is due the first time. Intervals count real time.
+ * change, and one that it repeats is due the first time. A cron line with a wildcard for the minute
+ * or hour is due whenever the clock shows one of its times. Intervals count real time.
  *
- * @param at times of day, ascending; empty for an interval
+ * @param at times of day, ascending; empty for an interval and for {@code @reboot}
  * @param everyMillis the interval, at most a day unless all weekdays are allowed; 0 for times of
  *     day
  * @param weekdays not empty
  * @param spreadMillis machines start at different moments within this time
+ * @param cron the line that gave the times of day, and that selects the days
  */
 public record Timetable(
-    List<LocalTime> at, long everyMillis, Set<DayOfWeek> weekdays, long spreadMillis) {
+    List<LocalTime> at,
+    long everyMillis,
+    Set<DayOfWeek> weekdays,
+    long spreadMillis,
+    Optional<CronLine> cron) {
   /** The spread of times of day, unless a schedule has its own. */
   public static final long SPREAD_MILLIS = 300_000;
 
   public static final long DAY_MILLIS = 86_400_000;
-  private static final long WEEK_MILLIS = 7 * DAY_MILLIS;
+
+  /** A longer pause is for ever: 29 February falls on each weekday within 40 years. */
+  private static final long NEVER_MILLIS = 50 * 365 * DAY_MILLIS;
+
+  /** Limits are checked against the starts of four years, but no more than these of a timetable. */
+  private static final int STARTS_COUNTED_MAX = 10_000;
 
   public Timetable {
     at = List.copyOf(new TreeSet<>(at));
     weekdays = Collections.unmodifiableSet(EnumSet.copyOf(weekdays));
-    if (at.isEmpty() == (everyMillis == 0)) {
+    if (at.isEmpty() == (everyMillis == 0) && cron.isEmpty()) {
       throw new IllegalArgumentException("a timetable has either times of day or an interval");
     }
   }
 
+  static Timetable of(CronLine line, long spreadMillis) {
+    return new Timetable(
+        line.times(), 0, EnumSet.allOf(DayOfWeek.class), spreadMillis, Optional.of(line));
+  }
+
   /** Returns an interval. The starts of a fleet are spread over all of it. */
   public static Timetable every(long millis, Set<DayOfWeek> weekdays) {
-    return new Timetable(List.of(), millis, weekdays, millis);
+    return new Timetable(List.of(), millis, weekdays, millis, Optional.empty());
   }
 
   /**
@@ -74,6 +91,16 @@ public record Timetable(
   /** Whether it needs the date or the time of day, so a clock that is set. */
   boolean needsClock() {
     return !at.isEmpty() || hasDaysOff();
+  }
+
+  /** Whether it is due once for each boot, so that it has no latest or next time. */
+  boolean atBoot() {
+    return cron.filter(CronLine::atBoot).isPresent();
+  }
+
+  /** Whether each of its times is due once a day, however the clock is changed. */
+  boolean hasFixedTimes() {
+    return !at.isEmpty() && cron.filter(CronLine::wildcard).isEmpty();
   }
 
   private boolean hasDaysOff() {
@@ -97,7 +124,10 @@ public record Timetable(
     }
   }
 
-  /** Returns the first time after {@code millis} at which a machine is due. */
+  /**
+   * Returns the first time after {@code millis} at which a machine is due; decades later if there
+   * is none.
+   */
   long next(long millis, ZoneId zone, long delayMillis) {
     if (at.isEmpty()) {
       long due = onGrid(millis, delayMillis) + everyMillis;
@@ -106,12 +136,29 @@ public record Timetable(
       }
       return due;
     }
-    for (LocalDate day = day(millis - delayMillis, zone); ; day = day.plusDays(1)) {
+    LocalDate end = day(millis + NEVER_MILLIS, zone);
+    for (LocalDate day = day(millis - delayMillis, zone);
+        day.isBefore(end);
+        day = day.plusDays(1)) {
       OptionalLong due = times(day, zone, delayMillis).filter(time -> time > millis).min();
       if (due.isPresent()) {
         return due.getAsLong();
       }
     }
+    return millis + NEVER_MILLIS;
+  }
+
+  /**
+   * Returns the next three starts of a cron line. There are none for {@code @reboot}, and none if
+   * daylight saving skips all its times.
+   */
+  public List<ZonedDateTime> nextRuns(long millis, ZoneId zone, long delayMillis) {
+    return LongStream.iterate(millis, last -> next(last, zone, delayMillis))
+        .limit(cron.isPresent() && !atBoot() ? 4 : 0)
+        .skip(1)
+        .takeWhile(due -> due != millis + NEVER_MILLIS)
+        .mapToObj(due -> Instant.ofEpochMilli(due).atZone(zone))
+        .toList();
   }
 
   private long onGrid(long millis, long delayMillis) {
@@ -119,15 +166,24 @@ public record Timetable(
   }
 
   private LongStream times(LocalDate day, ZoneId zone, long delayMillis) {
+    if (at.isEmpty()
+        || !cron.map(line -> line.matches(day)).orElse(weekdays.contains(day.getDayOfWeek()))) {
+      return LongStream.empty();
+    }
     return at.stream()
-        .filter(time -> weekdays.contains(day.getDayOfWeek()))
-        .mapToLong(time -> millis(day.atTime(time), zone) + delayMillis);
+        .flatMapToLong(time -> millis(day.atTime(time), zone))
+        .map(millis -> millis + delayMillis);
   }
 
-  private static long millis(LocalDateTime time, ZoneId zone) {
+  private LongStream millis(LocalDateTime time, ZoneId zone) {
+    if (!hasFixedTimes()) {
+      return zone.getRules().getValidOffsets(time).stream()
+          .mapToLong(offset -> time.toEpochSecond(offset) * 1_000);
+    }
     ZoneOffsetTransition change = zone.getRules().getTransition(time);
     boolean skipped = change != null && change.isGap();
-    return (skipped ? change.getInstant() : time.atZone(zone).toInstant()).toEpochMilli();
+    return LongStream.of(
+        (skipped ? change.getInstant() : time.atZone(zone).toInstant()).toEpochMilli());
   }
 
   private static LocalDate day(long millis, ZoneId zone) {
@@ -144,28 +200,28 @@ public record Timetable(
    */
   public static long startsMax(List<Timetable> all, long spanMillis, NodeId machine) {
     long starts = 0;
-    List<Long> ofWeek = new ArrayList<>();
+    LongStream.Builder found = LongStream.builder();
     for (Timetable one : all) {
-      starts += one.at.isEmpty() ? spanMillis / one.everyMillis + 1 : 0;
-      for (int day = 0; day < DayOfWeek.values().length; day++) {
-        one.times(LocalDate.ofEpochDay(day), ZoneOffset.UTC, one.delayMillis(machine))
-            .forEach(ofWeek::add);
-      }
+      starts += one.everyMillis > 0 ? spanMillis / one.everyMillis + 1 : 0;
+      long delayMillis = one.delayMillis(machine);
+      LongStream.rangeClosed(0, 4 * 365)
+          .flatMap(day -> one.times(LocalDate.ofEpochDay(day), ZoneOffset.UTC, delayMillis))
+          .limit(STARTS_COUNTED_MAX)
+          .forEach(found);
     }
-    long most = 0;
-    for (long first : ofWeek) {
-      long within = 0;
-      for (long other : ofWeek) {
-        within +=
-            Math.floorDiv(spanMillis - Math.floorMod(other - first, WEEK_MILLIS), WEEK_MILLIS) + 1;
-      }
-      most = Math.max(most, within);
+    long[] times = found.build().sorted().toArray();
+    int most = 0;
+    for (int last = 0; last < times.length; last++) {
+      most += times[last] - times[last - most] <= spanMillis ? 1 : 0;
     }
     return starts + most;
   }
 
-  /** Returns {@code every 15m} or {@code at 03:00, 15:00 on sat, sun}. */
+  /** Returns {@code every 15m}, {@code at 03:00, 15:00 on sat, sun} or {@code by cron "@daily"}. */
   public String text() {
+    if (cron.isPresent()) {
+      return "by cron \"" + cron.get().text() + "\"";
+    }
     String times =
         at.isEmpty()
             ? "every " + Spans.text(everyMillis)

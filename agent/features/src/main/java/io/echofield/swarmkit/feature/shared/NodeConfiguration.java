@@ -40,6 +40,9 @@ public interface NodeConfiguration {
   /** Splits a text that has no fault. */
   SplitText split(String yaml);
 
+  /** Returns what release 3775dedd does not do of the schedules of a text, in phrases. */
+  List<String> lacking(String yaml);
+
   /** Returns a fault about a whole file, in the form of {@link Checked#faults}. */
   Map<String, Object> fileFault(String file, String message);
 

@@ -16,10 +16,10 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Lists the shared settings and what each machine has done with them. */
@@ -27,17 +27,14 @@ final class SharedReport {
   /** A machine that has the text answers within seconds, but a slow link may delay the answer. */
   private static final long ANSWER_MILLIS = 60_000;
 
-  /**
-   * {@link SplitText#hiding} keeps it from an earlier release, which therefore cannot report it.
-   */
-  private static final Pattern PARALLEL =
-      Pattern.compile("(?m)^[^#\\n]*\\bparallel: +(?i:true|yes|on)");
-
   private final SwarmNode node;
   private final boolean live;
   private final long nowMillis = System.currentTimeMillis();
   private final List<Map<String, Object>> settings;
   private final List<Map<String, Object>> ignored = new ArrayList<>();
+
+  /** By text: the machines that cannot report what {@link SplitText#showing} keeps from them. */
+  private final Map<String, List<Row>> ofFirstRelease = new HashMap<>();
 
   /**
    * Reads the node, on its thread.
@@ -70,6 +67,17 @@ final class SharedReport {
       row.put("rules", counts.rules());
       row.put("schedules", counts.schedules());
     }
+    ofFirstRelease.forEach(
+        (yaml, rows) -> {
+          for (String phrase : configuration.lacking(yaml)) {
+            rows.forEach(
+                row ->
+                    row.merge(
+                        "detail",
+                        phrase,
+                        (said, more) -> said.equals("") ? more : said + "; " + more));
+          }
+        });
     return Documents.of("config.shared").with("settings", settings).with("ignored", ignored);
   }
 
@@ -137,16 +145,14 @@ final class SharedReport {
     Optional<PeerView> view = node.board().view(member.author(), nowMillis);
     String state =
         answer.map(one -> one.state().word()).orElseGet(() -> silence(view, member, share));
-    String detail = answer.map(RolloutRemarks::forPeople).orElse("");
+    Row row = new Row();
     if (new PeerAbilities(node, member.author()).isFirstRelease()
-        && answer.filter(RolloutRemarks::hasReadAll).isPresent()
-        && PARALLEL.matcher(content.yaml()).find()) {
-      detail += (detail.isEmpty() ? "" : "; ") + "its release ignores parallel";
+        && answer.filter(RolloutRemarks::hasReadAll).isPresent()) {
+      ofFirstRelease.computeIfAbsent(content.yaml(), any -> new ArrayList<>()).add(row);
     }
-    return new Row()
-        .with("node", member.name().text())
+    return row.with("node", member.name().text())
         .with("state", state)
-        .with("detail", detail)
+        .with("detail", answer.map(RolloutRemarks::forPeople).orElse(""))
         .with("outdated", answer.filter(one -> isOutdated(one, share)).isPresent())
         .with("repairs", answer.filter(RolloutRemarks::repairs).isPresent())
         .with("mode", node.profile(member.author()).map(NodeProfile::remediation).orElse(""))

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.feature.shared;
 
 import java.util.List;
+import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.IntPredicate;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -31,19 +31,19 @@ public record SplitText(String known, String newer) {
     return new SplitText(known.toString(), newer.toString().isBlank() ? "" : newer.toString());
   }
 
-  /** Hides a key of the newer lines from the releases that read these lines but not that key. */
-  public SplitText hiding(Pattern key) {
-    return new SplitText(
-        known,
-        lines(newer).stream()
-            .map(
-                line ->
-                    key.matcher(line).find() || line.contains(WRITTEN)
-                        ? key.matcher(line).replaceAll("").replace(WRITTEN, " #").stripTrailing()
-                            + WRITTEN
-                            + line
-                        : line)
-            .collect(Collectors.joining("\n")));
+  /**
+   * Shows other words to the releases that read the newer lines, but not all that they say.
+   *
+   * @param instead by the number of a line, from 1
+   */
+  public SplitText showing(Map<Integer, String> instead) {
+    StringJoiner shown = new StringJoiner("\n");
+    int number = 0;
+    for (String line : lines(newer)) {
+      String words = instead.getOrDefault(++number, line).replace(WRITTEN, " #");
+      shown.add(words.equals(line) ? line : words.stripTrailing() + WRITTEN + line);
+    }
+    return new SplitText(known, shown.toString());
   }
 
   /** Returns the file as it was. */

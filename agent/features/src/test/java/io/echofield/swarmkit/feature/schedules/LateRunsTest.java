@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +34,7 @@ class LateRunsTest {
 
   private static ScheduledAction beside(String action, Timetable when) {
     return ScheduledAction.among(
-        List.of(), new ActionName(action), new TreeMap<>(), when, false, true);
+        List.of(), new ActionName(action), new TreeMap<>(), when, false, true, true);
   }
 
   private static List<String> started(SimulatedMachine machine) {
@@ -48,7 +49,9 @@ class LateRunsTest {
     SimulatedMachine machine =
         atNoon(
             beside("off", at("06:00")),
-            schedule("on", new Timetable(evening.at(), 0, evening.weekdays(), 5 * MINUTE)));
+            schedule(
+                "on",
+                new Timetable(evening.at(), 0, evening.weekdays(), 5 * MINUTE, Optional.empty())));
     machine.runMillis = 3 * MINUTE;
     if (paused) {
       machine.verdict = new ExecutionGate.Wait(WaitCode.WAIT_SWARM_PAUSED.reason());
@@ -71,7 +74,9 @@ class LateRunsTest {
     SimulatedMachine machine =
         atNoon(
             schedule("off", at("06:00")),
-            schedule("on", new Timetable(evening.at(), 0, evening.weekdays(), 5 * MINUTE)));
+            schedule(
+                "on",
+                new Timetable(evening.at(), 0, evening.weekdays(), 5 * MINUTE, Optional.empty())));
     machine.bootAfter(18 * HOUR - 2 * MINUTE);
     machine.runFor(HOUR);
 

@@ -65,7 +65,8 @@ class ScheduleYearTest {
   private record Expected(long millis, boolean madeUp) {}
 
   private static ScheduledAction timed(String action, Set<DayOfWeek> days, String... times) {
-    return schedule(action, new Timetable(at(times).at(), 0, days, Timetable.SPREAD_MILLIS));
+    return schedule(
+        action, new Timetable(at(times).at(), 0, days, Timetable.SPREAD_MILLIS, Optional.empty()));
   }
 
   static Stream<Arguments> years() {

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.schedules;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.core.id.ActionName;
@@ -78,7 +79,7 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
 
   static ScheduledAction schedule(String action, Timetable when) {
     return ScheduledAction.among(
-        List.of(), new ActionName(action), new TreeMap<>(), when, false, false);
+        List.of(), new ActionName(action), new TreeMap<>(), when, false, false, true);
   }
 
   static Timetable every(long millis) {
@@ -88,7 +89,15 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
   /** Daily, without a spread. */
   static Timetable at(String... times) {
     return new Timetable(
-        Stream.of(times).map(LocalTime::parse).toList(), 0, EnumSet.allOf(DayOfWeek.class), 0);
+        Stream.of(times).map(LocalTime::parse).toList(),
+        0,
+        EnumSet.allOf(DayOfWeek.class),
+        0,
+        Optional.empty());
+  }
+
+  static Timetable cron(String line) {
+    return Timetable.of(CronLine.read(line).fold(good -> good, why -> fail(why)), 0);
   }
 
   long millis(String localTime) {
@@ -97,9 +106,13 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
 
   /** Starts a new process; runs of an earlier one have lost their power. */
   void boot() {
+    bootMillis = trueMillis;
+    restartAgent();
+  }
+
+  void restartAgent() {
     interrupted += running.size();
     running.clear();
-    bootMillis = trueMillis;
     scheduler = new Scheduler(NAME, () -> zone, this, this, schedules, now());
   }
 
@@ -163,6 +176,11 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
     }
     writes++;
     stored = state;
+  }
+
+  @Override
+  public Boot currentBoot() {
+    return new Boot(bootMillis, 0);
   }
 
   @Override

@@ -67,6 +67,18 @@ public final class ProcessTable {
     return KernelFiles.whole(PROC.resolve(pid + "/" + file));
   }
 
+  /**
+   * Returns what differs after each boot. A container has its host's ID, but a new first process.
+   */
+  public static String boot() {
+    return KernelFiles.whole(PROC.resolve("sys/kernel/random/boot_id")).strip() + "/" + bootTicks();
+  }
+
+  /** Returns the {@link Stat#startTicks} of the first process of this machine or container. */
+  public static long bootTicks() {
+    return stat(1).map(Stat::startTicks).orElse(0L);
+  }
+
   /** Returns empty if there is no such process. */
   public static Optional<Stat> stat(long pid) {
     String line = read(pid, "stat");

@@ -18,7 +18,7 @@ public final class ScheduleFormatter {
           row.text("schedule"),
           row.flag("cancelling") ? "cancelling" : row.text("state"),
           TimeText.near(row.text("last_run"), now),
-          TimeText.near(row.text("next_run"), now),
+          row.flag("at_boot") ? "at boot" : TimeText.near(row.text("next_run"), now),
           note(row, now));
     }
     List<String> incomplete = answer.texts("incomplete");
@@ -61,7 +61,7 @@ public final class ScheduleFormatter {
     } else if (row.number("dropped") > 0) {
       return row.counted("dropped", "run") + " dropped";
     } else if (next == null) {
-      return "its clock is not set";
+      return row.flag("at_boot") ? "" : "its clock is not set";
     } else if (reported != null && next.isBefore(now)) {
       return next.isBefore(reported)
           ? "overdue: it waits"

@@ -9,7 +9,6 @@ import io.echofield.swarmkit.app.root.RootActions;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.core.heal.Allowance;
-import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.schedules.ScheduledAction;
@@ -24,8 +23,10 @@ import io.echofield.swarmkit.remedy.RiskClass;
 import io.echofield.swarmkit.setting.Wording;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -37,6 +38,9 @@ import java.util.TreeMap;
  * config check} reports them, and otherwise the run fails.
  */
 public final class ScheduleCheck {
+  private static final DateTimeFormatter RUN =
+      DateTimeFormatter.ofPattern("EEE uuuu-MM-dd HH:mm", Locale.ENGLISH);
+
   private final Settings settings;
   private final ActionCatalog catalog;
 
@@ -85,7 +89,11 @@ public final class ScheduleCheck {
   /** Returns why runs of a schedule would be refused. {@code all} includes it. */
   Optional<String> refusal(ScheduledAction schedule, List<ScheduledAction> all) {
     Optional<Action> action = catalog.action(schedule.action());
-    if (action.isEmpty()) {
+    if (schedule.when().cron().filter(line -> !line.atBoot()).isPresent()
+        && nextRuns(schedule, 0).isEmpty()) {
+      return Optional.of(
+          "it never fires, as daylight saving skips all its times; choose another hour");
+    } else if (action.isEmpty()) {
       return Orders.isBuiltIn(schedule.action().text())
           ? Optional.of(
               catalog.orders().accepted()
@@ -177,21 +185,34 @@ public final class ScheduleCheck {
 
   /** Returns one sentence for each schedule. */
   public static List<String> sentences(Settings settings) {
-    return of(settings).stream().map(schedule -> sentence(schedule, settings.nodeId())).toList();
+    return of(settings).stream()
+        .map(schedule -> sentence(schedule, schedule.when().delayMillis(settings.nodeId())))
+        .toList();
   }
 
-  private static String sentence(ScheduledAction schedule, NodeId machine) {
-    long delayMillis = schedule.when().delayMillis(machine);
+  /** Describes a schedule on a machine that starts so much later than written. */
+  public static String sentence(ScheduledAction schedule, long delayMillis) {
     String text = "Runs " + schedule.text();
     if (schedule.when().at().isEmpty()) {
       return text + ".";
     }
     text += " (" + ZoneId.systemDefault() + ")";
-    return delayMillis == 0
-        ? text + "."
-        : text
-            + ", "
-            + Spans.about(delayMillis)
-            + " later on this machine to spread the starts of a fleet.";
+    if (delayMillis > 0) {
+      text +=
+          ", "
+              + Spans.about(delayMillis)
+              + " later on this machine to spread the starts of a fleet";
+    }
+    List<String> next = nextRuns(schedule, delayMillis);
+    return text + (next.isEmpty() ? "." : ". Next runs: " + String.join(", ", next) + ".");
+  }
+
+  private static List<String> nextRuns(ScheduledAction schedule, long delayMillis) {
+    return schedule
+        .when()
+        .nextRuns(System.currentTimeMillis(), ZoneId.systemDefault(), delayMillis)
+        .stream()
+        .map(RUN::format)
+        .toList();
   }
 }

@@ -50,7 +50,13 @@ public final class SharedSchedules {
       ScheduledAction given = each.value();
       ScheduledAction schedule =
           ScheduledAction.among(
-              all, given.action(), given.parameters(), given.when(), true, given.parallel());
+              all,
+              given.action(),
+              given.parameters(),
+              given.when(),
+              true,
+              given.parallel(),
+              given.catchUp());
       Optional<String> why = refusal(schedule, check);
       if (why.isPresent()) {
         remarks.add("the schedule in line " + each.origin().line() + " is left out: " + why.get());

@@ -4,37 +4,133 @@ import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.yaml.Yaml;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.schedules.ScheduleReader;
 import io.echofield.swarmkit.feature.shared.SplitText;
+import io.echofield.swarmkit.setting.ValueReader;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Separates the keys that release 05d015c2 does not know from the rest of a shared text. */
+/** Separates what earlier releases do not know from the rest of a shared text. */
 public final class NewerKeys {
   private static final List<String> KEYS = List.of(ScriptList.KEY, "schedules");
 
-  /**
-   * Release 3775dedd would refuse the whole text for it. Without it, the schedule waits for its
-   * turn there.
-   */
-  private static final Pattern PARALLEL =
-      Pattern.compile(
-          "(?<=[\\s{,])[\"']?"
-              + ScheduleReader.PARALLEL
-              + "[\"']?\\s*:\\s*[\"']?(?i:true|false|yes|no|on|off)\\b[\"']? *,?");
+  /** Release 3775dedd would refuse the whole text for one of these keys in a schedule. */
+  private static final List<String> OF_SCHEDULES =
+      List.of(ScheduleReader.CRON, ScheduleReader.CATCH_UP, ScheduleReader.PARALLEL);
 
   private NewerKeys() {}
 
   /** Splits a text. A line belongs to the last key that begins in it or above it. */
   public static SplitText split(String yaml) {
-    NavigableMap<Integer, Boolean> beginnings = new TreeMap<>(Map.of(0, false));
-    entries(yaml, new Faults())
-        .forEach(entry -> beginnings.put(entry.at().line(), KEYS.contains(entry.key())));
-    return SplitText.of(yaml, line -> beginnings.floorEntry(line).getValue()).hiding(PARALLEL);
+    List<Yaml.Entry> entries = entries(yaml, new Faults());
+    NavigableMap<Integer, String> keys = new TreeMap<>(Map.of(0, ""));
+    entries.forEach(entry -> keys.put(entry.at().line(), entry.key()));
+    Map<Integer, String> instead = new HashMap<>();
+    for (Yaml.Entry entry : entries) {
+      if (schedules(entry).flatMap(one -> one.entries().stream()).anyMatch(NewerKeys::isNewer)) {
+        IntStream.rangeClosed(1, (int) yaml.lines().count())
+            .filter(line -> keys.floorEntry(line).getValue().equals(entry.key()))
+            .forEach(line -> instead.put(line, ""));
+        writeUnderstood(entry, instead);
+      }
+    }
+    return SplitText.of(yaml, line -> KEYS.contains(keys.floorEntry(line).getValue()))
+        .showing(instead);
+  }
+
+  /** Writes the schedules that release 3775dedd understands, each in the line where it begins. */
+  private static void writeUnderstood(Yaml.Entry list, Map<Integer, String> lines) {
+    String indent = " ".repeat(list.at().column() - 1);
+    int line = list.at().line();
+    lines.put(line, indent + "schedules: [");
+    for (Yaml.Mapping one : schedules(list).filter(each -> !isLeftOut(each)).toList()) {
+      line = Math.max(line, one.at().line());
+      lines.merge(
+          line,
+          indent + " " + braces(one.entries().stream().filter(key -> !isNewer(key))) + ",",
+          String::concat);
+    }
+    lines.merge(line, "]", String::concat);
+  }
+
+  /** Returns keys in one line of YAML. */
+  private static String braces(Stream<Yaml.Entry> keys) {
+    return keys.map(key -> key.key() + ": " + flow(key.value()))
+        .collect(Collectors.joining(", ", "{", "}"));
+  }
+
+  private static String flow(Yaml value) {
+    if (value instanceof Yaml.Scalar scalar) {
+      return scalar
+          .text()
+          .codePoints()
+          .mapToObj(
+              c ->
+                  c >= ' ' && c <= '~' && "\"\\#".indexOf(c) < 0
+                      ? Character.toString(c)
+                      : Texts.format("\\U%08x", c))
+          .collect(Collectors.joining("", "\"", "\""));
+    } else if (value instanceof Yaml.Items list) {
+      return list.items().stream().map(NewerKeys::flow).toList().toString();
+    }
+    return value instanceof Yaml.Mapping keys ? braces(keys.entries().stream()) : "null";
+  }
+
+  /** Returns what release 3775dedd does not do of the schedules of a text, in phrases. */
+  public static List<String> lacking(String yaml) {
+    List<Yaml.Mapping> all =
+        entries(yaml, new Faults()).stream().flatMap(NewerKeys::schedules).toList();
+    List<String> actions =
+        all.stream().filter(NewerKeys::isLeftOut).flatMap(one -> values(one, "do")).toList();
+    List<String> phrases = new ArrayList<>();
+    if (!actions.isEmpty()) {
+      String which =
+          (actions.size() == 1 ? "schedule " : "schedules ") + String.join(", ", actions);
+      phrases.add("lacks the " + which + ": upgrade it for cron and catch_up");
+    }
+    if (all.stream().anyMatch(one -> !isLeftOut(one) && has(one, ScheduleReader.PARALLEL, true))) {
+      phrases.add("its release ignores parallel");
+    }
+    return phrases;
+  }
+
+  private static Stream<Yaml.Mapping> schedules(Yaml.Entry entry) {
+    return Stream.of(entry.value())
+        .filter(any -> entry.key().equals("schedules"))
+        .flatMap(
+            value -> value instanceof Yaml.Items list ? list.items().stream() : Stream.of(value))
+        .flatMap(item -> item instanceof Yaml.Mapping keys ? Stream.of(keys) : Stream.empty());
+  }
+
+  private static boolean isNewer(Yaml.Entry key) {
+    return OF_SCHEDULES.contains(key.key());
+  }
+
+  /** Without {@code parallel} a schedule only waits; without these it would run at wrong times. */
+  private static boolean isLeftOut(Yaml.Mapping schedule) {
+    return values(schedule, ScheduleReader.CRON).findAny().isPresent()
+        || has(schedule, ScheduleReader.CATCH_UP, false);
+  }
+
+  private static boolean has(Yaml.Mapping schedule, String flag, boolean value) {
+    return values(schedule, flag)
+        .map(ValueReader::flag)
+        .anyMatch(new Decoded.Accepted<>(value)::equals);
+  }
+
+  private static Stream<String> values(Yaml.Mapping schedule, String key) {
+    return schedule.entries().stream()
+        .filter(entry -> entry.key().equals(key))
+        .map(entry -> entry.value() instanceof Yaml.Scalar one ? one.text() : flow(entry.value()));
   }
 
   /** Adds a fault if the rest of a valid text is not the same without these lines. */

@@ -60,6 +60,9 @@ public final class YamlReader {
 
   private static final Pattern QUOTED = Pattern.compile("[" + PathText.TYPOGRAPHIC_QUOTES + "]+");
 
+  /** YAML reserves both signs at the beginning of a value. */
+  private static final Pattern BARE_CRON = Pattern.compile("\\bcron: +[*@]");
+
   private final String file;
   private final Faults faults;
   private final Iterator<Event> events;
@@ -84,7 +87,12 @@ public final class YamlReader {
       return new YamlReader(file, events, faults).document();
     } catch (MarkedYamlEngineException e) {
       Origin at = e.getProblemMark().map(mark -> origin(file, mark)).orElse(Origin.file(file));
-      if (!tellParted(at, text.lines().toList(), faults)) {
+      if (text.lines()
+          .skip(Math.max(0, at.line() - 1))
+          .limit(1)
+          .anyMatch(BARE_CRON.asPredicate())) {
+        faults.add(at, "not YAML; put the cron line in quotes, like cron: \"*/5 * * * *\"");
+      } else if (!tellParted(at, text.lines().toList(), faults)) {
         faults.add(at, "not YAML: " + oneLine(e.getProblem()) + "; check indentation and quotes");
       }
     } catch (YamlEngineException e) {

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a file may say about schedules, and what a machine takes of shared ones. */
 @AlsoAsRoot
@@ -80,6 +81,16 @@ class ScheduleSettingsTest {
         "{do: a, at: 03:00, weekdays: []} | 24",
         "{do: a, at: 03:00, weekday: mon} | 24",
         "{do: a, at: 03:00, params: {A: b}} | 33",
+        "{do: a, at: 03:00, cron: 0 3 * * *} | 5",
+        "{do: a, cron: 0 3 * * * root backup} | 19",
+        "{do: a, cron: 0 3 30 2 *} | 19",
+        "{do: a, cron: 0 3 * * *, weekdays: mon} | 40",
+        "{do: a, cron: \"@reboot\", spread: 1m} | 38",
+        "{do: reboot, cron: \"@reboot\"} | 24",
+        "{do: reboot, cron: 0 3 * * *, parallel: true} | 45",
+        "{do: reboot, cron: \"0 3,5 29 2 *\"} | 5",
+        "{do: reboot, cron: \"* * * * *\"} | 5",
+        "{do: a, at: 03:00, catch_up: never} | 34",
         "{do: reboot, every: 6h} | 5",
         "{do: reboot, at: [01:00, 23:00]} | 5",
         "{do: {restart: web}, every: 1h} | 5"
@@ -90,6 +101,42 @@ class ScheduleSettingsTest {
     assertThat(((SettingsResult.Faulty) result).faults())
         .extracting(fault -> fault.at().line() + ":" + fault.at().column())
         .containsExactly("4:" + column);
+  }
+
+  @Test
+  void aCronLineStartsOnItsMinuteAndBesideOthersUnlessItSaysOtherwise() throws IOException {
+    SettingsResult.Loaded loaded =
+        loaded(
+            ORDERS
+                + """
+            schedules:
+              - {do: report, cron: "52 6\t1 * *"}
+              - {do: water, cron: "@daily", parallel: false, spread: 1h, catch_up: false}
+              - {do: warm-up, cron: "@reboot"}
+              - {do: reboot, cron: "0 3 1 * *"}
+              - {do: reboot, cron: "0 4 15 * *"}
+            """);
+
+    assertThat(ScheduleCheck.of(loaded.settings()))
+        .extracting(schedule -> schedule.text() + " " + schedule.when().spreadMillis())
+        .containsExactly(
+            "report by cron \"52 6 1 * *\", parallel 0",
+            "water by cron \"@daily\", no catch-up 3600000",
+            "warm-up by cron \"@reboot\", parallel 0",
+            "reboot by cron \"0 3 1 * *\" 0",
+            "reboot by cron \"0 4 15 * *\" 0");
+    assertThat(faults(loaded)).isEmpty();
+    assertThat(ScheduleCheck.sentences(loaded.settings()).get(0))
+        .matches(".* Next runs:( [A-Z][a-z]{2} 20..-..-01 06:52[,.]){3}");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"*/5 * * * *", "* * * * *", "@daily"})
+  void aCronLineThatIsNoYamlNeedsQuotes(String line) throws IOException {
+    SettingsResult result = load("schedules:\n  - do: a\n    cron: " + line + "\n");
+
+    assertThat(((SettingsResult.Faulty) result).faults())
+        .anyMatch(fault -> fault.at().line() == 3 && fault.message().contains("line in quotes"));
   }
 
   @Test

@@ -22,6 +22,7 @@ import io.echofield.swarmkit.app.settings.shared.SharedLayers;
 import io.echofield.swarmkit.app.settings.shared.SharedReader;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.app.settings.value.Faults;
+import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
@@ -164,13 +165,16 @@ public final class ConfigCheckCommand extends Subcommand {
           foreign.add(name);
           return true;
         };
-    SharedReader.check(file, content, known, noted, false, faults);
+    SharedReader.Read read = SharedReader.check(file, content, known, noted, false, faults);
     List<String> warnings = new ArrayList<>();
     faults.inOrder().forEach(fault -> warnings.add(Table.printable(fault.line())));
     foreign.forEach(name -> warnings.add(name + " is not shared; each machine needs that action"));
     Map<String, Object> document = document(file, List.of());
     document.put("notices", warnings);
     List<String> lines = new ArrayList<>();
+    read.layer()
+        .orElse(SettingKey.SCHEDULES, List.of())
+        .forEach(each -> lines.addAll(Paragraph.lines(ScheduleCheck.sentence(each.value(), 0))));
     warnings.forEach(line -> lines.addAll(Paragraph.lines(line)));
     lines.addAll(Paragraph.lines(verdict("the shared file " + file, warnings.size())));
     return report(Exit.OK, document, lines);

@@ -11,7 +11,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Lists the schedules of all machines, each with its last and its next run.",
       "Write schedules into a machine's configuration or into shared settings:",
-      "  schedules: [{do: update-maps, at: \"03:00\"}, {do: sync-data, every: 15m}]"
+      "  schedules: [{do: update-maps, at: \"03:00\"}, {do: sync-data, every: 15m}]",
+      "  schedules: [{do: monthly-report, cron: \"52 6 1 * *\"}]"
     },
     footer = {"  echofield schedule list", "  echofield schedule list van-2 -o json"})
 public final class ScheduleListCommand extends Subcommand {

@@ -229,12 +229,21 @@ class PreviousReleaseIT extends InLab {
         "config.share",
         Map.of(
             "text",
-            "scripts: [hang]\nschedules: [{do: hang, every: 366d, parallel: true}]\n",
+            """
+            scripts: [hang]
+            schedules:
+              - {do: notify, params: {text: new year}, cron: "@yearly"}
+              - {do: hang, every: 366d, parallel: true}
+            """,
             "scripts",
             Map.of("hang", "#!/bin/sh\nexec sleep 500\n")));
     await(Lab.START_MAX)
         .until(() -> base.ask("config.shared", Map.of()).toString().contains("ignores parallel"));
-    assertThat(type(now, "config shared -n base").out()).contains("ignores parallel");
+    assertThat(type(now, "config shared -n base").out().replaceAll("\\s+", " "))
+        .contains("ignores parallel", "lacks the schedule notify");
+    assertThat(type(then, "schedule list van -n van").out())
+        .contains("hang")
+        .doesNotContain("notify");
 
     String id =
         base.ask("task.add", Map.of("action", "hang", "on", "van", "unchecked", true)).text("id");
