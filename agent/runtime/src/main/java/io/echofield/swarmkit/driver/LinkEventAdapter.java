@@ -17,38 +17,25 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Function;
 
-/** Turns the events of a link into items of the inbox. Any thread. */
-final class LinkEventAdapter implements LinkEvents {
-  // fixed
-  private final Link link;
-  private final Inbox inbox;
-  private final Enrolment enrolment;
-
-  /** The links that are up; the node's thread only. */
-  private final SortedMap<LinkName, LinkLimits> up;
-
-  private final FrameInterceptor interceptor;
-
-  LinkEventAdapter(
-      Link link,
-      Inbox inbox,
-      Enrolment enrolment,
-      SortedMap<LinkName, LinkLimits> up,
-      FrameInterceptor interceptor) {
-    this.link = link;
-    this.inbox = inbox;
-    this.enrolment = enrolment;
-    this.up = up;
-
-    this.interceptor = interceptor;
-  }
+/**
+ * Turns the events of a link into items of the inbox. Any thread.
+ *
+ * @param linksUp the links that are up; the node's thread only
+ */
+record LinkEventAdapter(
+    Link link,
+    Inbox inbox,
+    Enrolment enrolment,
+    SortedMap<LinkName, LinkLimits> linksUp,
+    FrameInterceptor interceptor)
+    implements LinkEvents {
 
   @Override
   public void up() {
     LinkLimits limits = link.limits();
     inbox.putAfterFrames(
         loop -> {
-          up.put(link.name(), limits);
+          linksUp.put(link.name(), limits);
           loop.apply(now -> new Event.LinkUp(now, link.name(), limits));
         });
   }
@@ -58,7 +45,7 @@ final class LinkEventAdapter implements LinkEvents {
     LinkLimits limits = link.limits();
     inbox.putAfterFrames(
         loop -> {
-          up.replace(link.name(), limits);
+          linksUp.replace(link.name(), limits);
           loop.apply(now -> new Event.LinkPaced(now, link.name(), limits));
         });
   }
@@ -67,7 +54,7 @@ final class LinkEventAdapter implements LinkEvents {
   public void down(String reason) {
     inbox.putAfterFrames(
         loop -> {
-          up.remove(link.name());
+          linksUp.remove(link.name());
           loop.apply(now -> new Event.LinkDown(now, link.name(), reason));
         });
   }

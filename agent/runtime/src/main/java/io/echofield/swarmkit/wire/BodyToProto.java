@@ -20,12 +20,7 @@ import io.echofield.swarmkit.wire.v1.Spec;
  * Sets the body field of a new entry. Ranges are not checked here: the composer decodes its result.
  * A number that does not fit its field causes an {@link IllegalArgumentException}.
  */
-final class BodyToProto implements Body.Visitor<Entry.Builder> {
-  private final Entry.Builder entry;
-
-  BodyToProto(Entry.Builder entry) {
-    this.entry = entry;
-  }
+record BodyToProto(Entry.Builder entry) implements Body.Visitor<Entry.Builder> {
 
   @Override
   public Entry.Builder create(Body.Create create) {

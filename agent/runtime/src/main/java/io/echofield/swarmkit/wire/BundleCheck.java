@@ -19,27 +19,13 @@ import java.util.function.LongConsumer;
  *
  * <p>Its maker signs it in several places, each time everything before. The valid part of a
  * truncated or damaged file is therefore known to be the maker's. One thread.
+ *
+ * @param makerKey empty in an open swarm, where signatures prove nothing: all undamaged content is
+ *     accepted
+ * @param progress receives the number of bytes read
  */
-public final class BundleCheck {
-  private final SwarmHash hash;
-  private final Verifier verifier;
-  private final Optional<Bytes> makerKey;
-  private final LongConsumer progress;
-
-  /**
-   * Creates a check for the bundles of one maker.
-   *
-   * @param makerKey empty in an open swarm, where signatures prove nothing: all undamaged content
-   *     is accepted
-   * @param progress receives the number of bytes read
-   */
-  public BundleCheck(
-      SwarmHash hash, Verifier verifier, Optional<Bytes> makerKey, LongConsumer progress) {
-    this.hash = hash;
-    this.verifier = verifier;
-    this.makerKey = makerKey;
-    this.progress = progress;
-  }
+public record BundleCheck(
+    SwarmHash hash, Verifier verifier, Optional<Bytes> makerKey, LongConsumer progress) {
 
   /**
    * The valid part of a file.

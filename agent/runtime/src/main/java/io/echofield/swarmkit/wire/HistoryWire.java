@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Encodes messages about past health, and the frames that carry them. Immutable, any thread. */
-public final class HistoryWire {
+public record HistoryWire(SwarmHash hash, FrameWire frames, Signer signer, Verifier verifier) {
   /** Largest message with its signature. */
   public static final int MESSAGE_BYTES_MAX = 32_768;
 
@@ -27,23 +27,11 @@ public final class HistoryWire {
   private static final int PUBLIC_KEY_BYTES = 32;
   private static final long SECONDS_MAX = 1L << 40;
 
-  private final SwarmHash hash;
-  private final FrameWire frames;
-  private final Signer signer;
-  private final Verifier verifier;
-
   /** A part of a message, as {@code sender} sent it on a link. */
   public record Part(Author sender, Author next, int hops, int total, int offset, Bytes bytes) {}
 
   /** A message whose signature is still to be checked; {@code bytes}: all of it. */
   public record Signed(HistoryMessage message, Author author, Bytes publicKey, Bytes bytes) {}
-
-  public HistoryWire(SwarmHash hash, FrameWire frames, Signer signer, Verifier verifier) {
-    this.hash = hash;
-    this.frames = frames;
-    this.signer = signer;
-    this.verifier = verifier;
-  }
 
   /** Returns a message of this node with its signature. */
   public Bytes sign(HistoryMessage message) {

@@ -17,16 +17,10 @@ import io.echofield.swarmkit.wire.v1.Want;
 /**
  * Converts a message to the kind and bytes of its frame body. A number that does not fit causes an
  * {@link IllegalArgumentException}. Pure.
+ *
+ * @param compressing whether entries are compressed where that is shorter
  */
-final class MessageToProto implements Message.Visitor<FrameBodies.Body> {
-  private final boolean compressing;
-
-  /**
-   * @param compressing whether entries are compressed where that is shorter
-   */
-  MessageToProto(boolean compressing) {
-    this.compressing = compressing;
-  }
+record MessageToProto(boolean compressing) implements Message.Visitor<FrameBodies.Body> {
 
   @Override
   public FrameBodies.Body beacon(Message.Beacon beacon) {

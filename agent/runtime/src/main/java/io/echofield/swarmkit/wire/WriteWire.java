@@ -16,12 +16,7 @@ import java.util.List;
  * <p>The order is kept. One unreadable write refuses the whole record, because a turn is written
  * completely or not at all. Immutable, any thread.
  */
-public final class WriteWire {
-  private final EntryCodec entries;
-
-  public WriteWire(EntryCodec entries) {
-    this.entries = entries;
-  }
+public record WriteWire(EntryCodec entries) {
 
   public Bytes encode(List<Write> writes) {
     Batch.Builder batch = Batch.newBuilder();

@@ -6,14 +6,8 @@ import com.hivemq.extension.sdk.api.interceptor.connect.parameter.ConnectInbound
 import com.hivemq.extension.sdk.api.packets.connect.ConnectPacket;
 
 /** Gives each client that is not a node an ID that no node can have, see {@link ClientIds}. */
-final class ClientIdMarker implements ConnectInboundInterceptor {
-  private final AccessPolicy policy;
-  private final ListenerProbe probe;
-
-  ClientIdMarker(AccessPolicy policy, ListenerProbe probe) {
-    this.policy = policy;
-    this.probe = probe;
-  }
+record ClientIdMarker(AccessPolicy policy, ListenerProbe probe)
+    implements ConnectInboundInterceptor {
 
   @Override
   public void onConnect(ConnectInboundInput input, ConnectInboundOutput output) {

@@ -10,22 +10,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Groups missing machines by cause: a broken link, or what made them fall silent together. */
-public final class Absences {
+/**
+ * Groups missing machines by cause: a broken link, or what made them fall silent together.
+ *
+ * @param broken whether a link is down for longer than a moment
+ */
+public record Absences(LastLinks links, Predicate<LinkName> broken) {
   /** Machines that fell silent within this time did so together. */
   public static final long TOGETHER_MILLIS = 60_000;
 
   /** The same by radio, where machines report every 15 minutes, and a report may be lost. */
   static final long TOGETHER_RADIO_MILLIS = 30 * 60_000;
-
-  private final LastLinks links;
-  private final Predicate<LinkName> broken;
-
-  /** {@code broken}: whether a link is down for longer than a moment. */
-  public Absences(LastLinks links, Predicate<LinkName> broken) {
-    this.links = links;
-    this.broken = broken;
-  }
 
   /**
    * Machines that are missing for one reason.

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /** Finds the reminders and all-clears that are due for reported incidents. */
-final class OpenIncidents {
+record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis) {
   /** An open incident gets a reminder after this time. */
   static final long AGAIN_MILLIS = 24 * 3_600_000L;
 
@@ -17,16 +17,6 @@ final class OpenIncidents {
 
   /** From this number of incidents a day on, a machine is flapping. */
   static final int OFTEN = 4;
-
-  private final AlertIndex alertIndex;
-  private final SendDelay patience;
-  private final long usualMillis;
-
-  OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis) {
-    this.alertIndex = alertIndex;
-    this.patience = patience;
-    this.usualMillis = usualMillis;
-  }
 
   void look(FleetSnapshot fleet, List<DueAlert> alerts, SortedMap<String, Command> records) {
     for (Incident each : List.copyOf(alertIndex.incidents())) {

@@ -12,20 +12,12 @@ import java.util.Optional;
  * Decides which node sends an alert. All rank an incident alike; each next node sends only if no
  * record of the ones before it came in time.
  */
-final class SenderOrder {
+record SenderOrder(AlertIndex alertIndex, LastLinks links) {
   /** How long the next node waits for a record. */
   static final long TURN_MILLIS = 2 * 60_000;
 
   /** The same if the one before is reachable only by radio. */
   static final long TURN_RADIO_MILLIS = 10 * 60_000;
-
-  private final AlertIndex alertIndex;
-  private final LastLinks links;
-
-  SenderOrder(AlertIndex alertIndex, LastLinks links) {
-    this.alertIndex = alertIndex;
-    this.links = links;
-  }
 
   /**
    * Returns how long this node waits for others; 0 if it is the first.

@@ -13,8 +13,18 @@ import java.util.function.Function;
  * <p>Two questions have different answers. People want to see early that a peer fell silent: {@link
  * #view} shows it as suspect after a minute or so. The node's own decisions, such as whose turn it
  * is to claim a task, count it for as long as its last report is valid: {@link #isPresent}.
+ *
+ * @param peers the board's own map, like the next two
+ * @param live the peers that were reachable since this process started
+ * @param retained how long a retained message of a peer is fresh, if not as usual
  */
-final class FailureDetector {
+record FailureDetector(
+    long maxAgeMillis,
+    long beaconMillis,
+    Map<Author, KnownPeer> peers,
+    Map<Author, BeaconInterval> live,
+    Map<Author, Long> retained,
+    Function<Peer, String> labels) {
   /** A message that the transport retained is fresh for this many beacon intervals. */
   private static final int FRESH_BEACONS = 6;
 
@@ -23,34 +33,6 @@ final class FailureDetector {
 
   private static final int MEMBERS_MAX = 8;
   private static final int READINGS_MAX = 3;
-
-  private final long maxAgeMillis;
-  private final long beaconMillis;
-  private final Map<Author, KnownPeer> peers;
-  private final Map<Author, BeaconInterval> live;
-  private final Map<Author, Long> retained;
-  private final Function<Peer, String> labels;
-
-  /**
-   * Reads the board's own maps.
-   *
-   * @param live the peers that were reachable since this process started
-   * @param retained how long a retained message of a peer is fresh, if not as usual
-   */
-  FailureDetector(
-      long maxAgeMillis,
-      long beaconMillis,
-      Map<Author, KnownPeer> peers,
-      Map<Author, BeaconInterval> live,
-      Map<Author, Long> retained,
-      Function<Peer, String> labels) {
-    this.maxAgeMillis = maxAgeMillis;
-    this.beaconMillis = beaconMillis;
-    this.peers = peers;
-    this.live = live;
-    this.retained = retained;
-    this.labels = labels;
-  }
 
   /** Returns the state for display, with its reason. */
   PeerView view(KnownPeer known, long now) {

@@ -15,12 +15,7 @@ import java.util.Optional;
  * register by (version, ID); the steps are a map from (term, author) to the highest phase, in the
  * highest generation that was reopened; the cancel is a latch for each generation.
  */
-public final class TaskFold {
-  private final SwarmHash hash;
-
-  public TaskFold(SwarmHash hash) {
-    this.hash = hash;
-  }
+public record TaskFold(SwarmHash hash) {
 
   /**
    * Returns the task state, or empty while the create is unknown. All entries must share one key.

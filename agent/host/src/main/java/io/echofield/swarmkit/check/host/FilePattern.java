@@ -14,14 +14,8 @@ import java.util.regex.Pattern;
  * A path in which {@code *} and {@code ?} stand for other characters, as in a shell: they match no
  * leading dot and no slash. Needs no memory for the files that it finds.
  */
-final class FilePattern {
+record FilePattern(Path pattern) {
   private static final Pattern WILDCARD = Pattern.compile("[*?]");
-
-  private final Path pattern;
-
-  FilePattern(Path pattern) {
-    this.pattern = pattern;
-  }
 
   /** Returns the lowest folder that holds all matching files. */
   static Path folder(Path file) {

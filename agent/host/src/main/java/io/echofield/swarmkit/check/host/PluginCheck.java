@@ -15,14 +15,7 @@ import java.util.SortedMap;
  * degraded, 2 is 0 and critical; with any other code the check failed. Its numbers become {@code
  * NAME_LABEL}.
  */
-final class PluginCheck implements DetailedCheck {
-  private final String name;
-  private final List<String> command;
-
-  PluginCheck(String name, List<String> command) {
-    this.name = name;
-    this.command = command;
-  }
+record PluginCheck(String name, List<String> command) implements DetailedCheck {
 
   @Override
   public Findings look(long deadlineNanos) throws CheckException {

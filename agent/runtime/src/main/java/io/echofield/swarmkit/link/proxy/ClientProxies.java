@@ -15,7 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Lets Java's HTTP client use {@link Proxies}. Any thread. */
-public final class ClientProxies {
+public record ClientProxies(Proxies proxies) {
   /** Status of a proxy that wants a user name and a password. */
   public static final int LOGIN_WANTED = 407;
 
@@ -33,12 +33,6 @@ public final class ClientProxies {
     System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
     // Lets a request ask for the end of its connection. The JDK reads this once, too.
     System.getProperties().putIfAbsent("jdk.httpclient.allowRestrictedHeaders", "connection");
-  }
-
-  private final Proxies proxies;
-
-  public ClientProxies(Proxies proxies) {
-    this.proxies = proxies;
   }
 
   /**

@@ -10,23 +10,12 @@ import io.echofield.swarmkit.store.mapdb.journal.SegmentReader;
 import io.echofield.swarmkit.store.mapdb.table.Tables;
 import io.echofield.swarmkit.store.mapdb.table.WriteBatch;
 import io.echofield.swarmkit.wire.WriteWire;
-import java.nio.file.Path;
 import java.util.List;
 
 /** Applies batches of the journal to the tables. One thread. */
-public final class Replay implements SegmentReader.Sink {
-  private final Path journal;
-  private final WriteWire batches;
-  private final Tables tables;
-  private final WriteBatch.Mistakes mistakes;
-
-  public Replay(
-      StoreFolder folder, WriteWire batches, Tables tables, WriteBatch.Mistakes mistakes) {
-    this.journal = folder.journal();
-    this.batches = batches;
-    this.tables = tables;
-    this.mistakes = mistakes;
-  }
+public record Replay(
+    StoreFolder folder, WriteWire batches, Tables tables, WriteBatch.Mistakes mistakes)
+    implements SegmentReader.Sink {
 
   @Override
   public void batch(long number, byte[] payload) throws StoreException {
@@ -38,7 +27,7 @@ public final class Replay implements SegmentReader.Sink {
           Texts.format(
               "batch %d of the journal %s does not fit the ledger: %s; if keys were lost,"
                   + " restore them from a backup, or move the data folder away and join again",
-              number, journal, e.getMessage()),
+              number, folder.journal(), e.getMessage()),
           e);
     }
   }

@@ -7,14 +7,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 
 /** Writes a memtable as a run in the background. */
-public final class Flush {
-  private final BatchRange span;
-  private final CompletableFuture<Void> built;
-
-  private Flush(BatchRange span, CompletableFuture<Void> built) {
-    this.span = span;
-    this.built = built;
-  }
+public record Flush(BatchRange span, CompletableFuture<Void> built) {
 
   /** Starts writing; the memtable must not change from now on. */
   public static Flush begin(RunFiles files, BatchRange span, Memtable memtable, Executor executor) {
@@ -29,10 +22,6 @@ public final class Flush {
               }
             },
             executor));
-  }
-
-  public BatchRange span() {
-    return span;
   }
 
   public boolean isDone() {

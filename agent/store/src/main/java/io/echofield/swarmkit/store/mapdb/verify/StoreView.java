@@ -43,28 +43,18 @@ import java.util.function.Function;
  * A read-only view of a store as it is now. It corrects, cuts and deletes nothing and takes no
  * lock, so an agent may be writing meanwhile. Damaged parts are reported as faults and left out.
  * One thread.
+ *
+ * @param faults the faults of the files, in the order of the files
+ * @param lastBatch the last readable batch, 0 if there is none
  */
-public final class StoreView implements AutoCloseable {
+public record StoreView(
+    StoreFolder folder, Tables tables, WriteWire batches, List<StoreFault> faults, long lastBatch)
+    implements AutoCloseable {
   /** Merged runs may vanish while a view opens; then it tries again. */
   private static final int TRIES_MAX = 5;
 
-  private final StoreFolder folder;
-  private final Tables tables;
-  private final WriteWire batches;
-  private final List<StoreFault> faults;
-  private final long lastBatch;
-
-  private StoreView(
-      StoreFolder folder,
-      Tables tables,
-      WriteWire batches,
-      List<StoreFault> faults,
-      long lastBatch) {
-    this.folder = folder;
-    this.tables = tables;
-    this.batches = batches;
-    this.faults = Collections.unmodifiableList(faults);
-    this.lastBatch = lastBatch;
+  public StoreView {
+    faults = Collections.unmodifiableList(faults);
   }
 
   /**
@@ -96,11 +86,6 @@ public final class StoreView implements AutoCloseable {
     }
   }
 
-  /** The faults of the files, in the order of the files. */
-  public List<StoreFault> faults() {
-    return faults;
-  }
-
   /**
    * Whether the agent deleted a run after merging it: data read since then may be wrong, and a
    * fault may be none.
@@ -109,11 +94,6 @@ public final class StoreView implements AutoCloseable {
     RunFiles files = new RunFiles(folder);
     return tables.cells().runs().stream()
         .anyMatch(run -> !folder.disk().exists(files.seal(run.span())));
-  }
-
-  /** The last readable batch, 0 if there is none. */
-  public long lastBatch() {
-    return lastBatch;
   }
 
   public int runs() {
