@@ -3,7 +3,6 @@ package io.echofield.swarmkit.store.mapdb;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
 import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
 import io.echofield.swarmkit.store.mapdb.disk.ForwardingDisk;
-import io.echofield.swarmkit.store.mapdb.disk.ForwardingFile;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -50,27 +49,44 @@ public final class CountingDisk extends ForwardingDisk {
     super.forceFolder(folder);
   }
 
-  private final class Counted extends ForwardingFile {
+  private final class Counted implements DiskFile {
+    private final DiskFile file;
+
     Counted(DiskFile file) {
-      super(file);
+      this.file = file;
+    }
+
+    @Override
+    public long length() throws IOException {
+      return file.length();
+    }
+
+    @Override
+    public void read(long at, byte[] to, int offset, int bytes) throws IOException {
+      file.read(at, to, offset, bytes);
+    }
+
+    @Override
+    public void close() throws IOException {
+      file.close();
     }
 
     @Override
     public void setLength(long bytes) throws IOException {
       change();
-      super.setLength(bytes);
+      file.setLength(bytes);
     }
 
     @Override
     public void write(long at, byte[] from, int offset, int bytes) throws IOException {
       change();
-      super.write(at, from, offset, bytes);
+      file.write(at, from, offset, bytes);
     }
 
     @Override
     public void force() throws IOException {
       change();
-      super.force();
+      file.force();
     }
   }
 }

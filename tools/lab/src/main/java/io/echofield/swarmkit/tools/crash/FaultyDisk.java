@@ -4,7 +4,6 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
 import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
 import io.echofield.swarmkit.store.mapdb.disk.ForwardingDisk;
-import io.echofield.swarmkit.store.mapdb.disk.ForwardingFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;

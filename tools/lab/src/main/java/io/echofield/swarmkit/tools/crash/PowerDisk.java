@@ -3,7 +3,6 @@ package io.echofield.swarmkit.tools.crash;
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
 import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
 import io.echofield.swarmkit.store.mapdb.disk.ForwardingDisk;
-import io.echofield.swarmkit.store.mapdb.disk.ForwardingFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

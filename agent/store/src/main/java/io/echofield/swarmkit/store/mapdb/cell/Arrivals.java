@@ -3,6 +3,7 @@ package io.echofield.swarmkit.store.mapdb.cell;
 import com.google.common.primitives.Bytes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 
 /**
  * Encodes short lists of arrival numbers: 7 bits per byte, least significant first, the last byte
@@ -32,11 +33,11 @@ public final class Arrivals {
   /**
    * Decodes the numbers between two positions.
    *
-   * @throws IOException if the bytes are no such list
+   * @throws UncheckedIOException if the bytes are no such list
    */
-  public static long[] decode(byte[] bytes, int from, int to) throws IOException {
+  public static long[] decode(byte[] bytes, int from) {
     int count = 0;
-    for (int i = from; i < to; i++) {
+    for (int i = from; i < bytes.length; i++) {
       count += (bytes[i] & 0x80) >>> 7;
     }
     long[] arrivals = new long[count];
@@ -49,8 +50,9 @@ public final class Arrivals {
       }
       arrivals[i] |= (long) (bytes[at++] & 0x7f) << shift;
     }
-    if (at != to) {
-      throw new IOException("a list of arrivals ends in the middle of a number");
+    if (at != bytes.length) {
+      throw new UncheckedIOException(
+          new IOException("a list of arrivals ends in the middle of a number"));
     }
     return arrivals;
   }

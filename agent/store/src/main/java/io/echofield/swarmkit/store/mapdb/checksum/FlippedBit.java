@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.store.mapdb.checksum;
 
+import java.util.function.BooleanSupplier;
+
 /**
  * Finds a single flipped bit in data with a CRC-32C: the two checksums differ by a pattern that
  * identifies its position.
@@ -28,6 +30,22 @@ public final class FlippedBit {
       if (trace == pattern) {
         return bit;
       }
+    }
+    return -1;
+  }
+
+  /**
+   * Flips the bits from {@code fromBit} to before {@code toBit} in turn, until the bytes are whole.
+   * Returns the index of the corrected byte; -1, with the bytes as they were, if no bit helps.
+   */
+  public static int correct(byte[] bytes, long fromBit, long toBit, BooleanSupplier whole) {
+    for (long bit = fromBit; bit < toBit; bit++) {
+      int at = (int) (bit >>> 3);
+      bytes[at] ^= (byte) (1 << (bit & 7));
+      if (whole.getAsBoolean()) {
+        return at;
+      }
+      bytes[at] ^= (byte) (1 << (bit & 7));
     }
     return -1;
   }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.store.mapdb.disk;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Lets a store open on a read-only file system.
@@ -30,7 +31,7 @@ public final class ReadableDisk extends ForwardingDisk {
     if (!readOnly) {
       return super.openToWrite(file);
     }
-    return exists(file) ? new Kept(file, openToRead(file)) : new Missing(file);
+    return new ReadOnlyFile(file, exists(file) ? Optional.of(openToRead(file)) : Optional.empty());
   }
 
   @Override
@@ -47,32 +48,11 @@ public final class ReadableDisk extends ForwardingDisk {
     }
   }
 
-  /** An existing file on a read-only disk. */
-  private static final class Kept extends ForwardingFile {
-    private final Path path;
-
-    Kept(Path path, DiskFile file) {
-      super(file);
-      this.path = path;
-    }
-
+  /** A file on a read-only disk; {@code file} is empty if it is missing. */
+  private record ReadOnlyFile(Path path, Optional<DiskFile> file) implements DiskFile {
     @Override
-    public void setLength(long bytes) {}
-
-    @Override
-    public void write(long at, byte[] from, int offset, int bytes) throws IOException {
-      throw new ReadOnlyException(path);
-    }
-
-    @Override
-    public void force() {}
-  }
-
-  /** A missing file on a read-only disk. */
-  private record Missing(Path path) implements DiskFile {
-    @Override
-    public long length() {
-      return 0;
+    public long length() throws IOException {
+      return file.isPresent() ? file.get().length() : 0;
     }
 
     @Override
@@ -80,7 +60,7 @@ public final class ReadableDisk extends ForwardingDisk {
 
     @Override
     public void read(long at, byte[] to, int offset, int bytes) throws IOException {
-      throw new ReadOnlyException(path);
+      file.orElseThrow(() -> new ReadOnlyException(path)).read(at, to, offset, bytes);
     }
 
     @Override
@@ -92,6 +72,10 @@ public final class ReadableDisk extends ForwardingDisk {
     public void force() {}
 
     @Override
-    public void close() {}
+    public void close() throws IOException {
+      if (file.isPresent()) {
+        file.get().close();
+      }
+    }
   }
 }

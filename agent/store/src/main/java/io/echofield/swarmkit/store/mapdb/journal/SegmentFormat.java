@@ -4,6 +4,7 @@ import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.mapdb.checksum.Crc;
 import io.echofield.swarmkit.store.mapdb.checksum.FlippedBit;
 import java.nio.ByteBuffer;
+import java.util.function.BooleanSupplier;
 
 /**
  * The format of a journal segment, with big-endian numbers.
@@ -86,14 +87,8 @@ final class SegmentFormat {
    *     the array has not changed
    */
   static int correctHeader(byte[] segment, long firstBatch) {
-    for (int bit = 0; segment.length >= HEADER_BYTES && bit < HEADER_BYTES * 8; bit++) {
-      flip(segment, bit >>> 3, bit & 7);
-      if (isHeader(segment, firstBatch)) {
-        return bit >>> 3;
-      }
-      flip(segment, bit >>> 3, bit & 7);
-    }
-    return -1;
+    int bits = segment.length < HEADER_BYTES ? 0 : HEADER_BYTES * 8;
+    return FlippedBit.correct(segment, 0, bits, () -> isHeader(segment, firstBatch));
   }
 
   /**
@@ -108,13 +103,11 @@ final class SegmentFormat {
     }
     // Try length and checksum bit by bit: they are few, and a wrong length says nothing about the
     // rest.
-    for (int bit = 0; bit < BATCH_AT * 8; bit++) {
-      int place = at + (bit >>> 3);
-      flip(segment, place, bit & 7);
-      if (payloadBytes(segment, at, batch) > 0) {
-        return place;
-      }
-      flip(segment, place, bit & 7);
+    BooleanSupplier whole = () -> payloadBytes(segment, at, batch) > 0;
+    long batchBit = 8L * (at + BATCH_AT);
+    int place = FlippedBit.correct(segment, 8L * at, batchBit, whole);
+    if (place >= 0) {
+      return place;
     }
     ByteBuffer record = ByteBuffer.wrap(segment);
     int bytes = record.getInt(at);
@@ -124,16 +117,7 @@ final class SegmentFormat {
     int pattern = record.getInt(at + CRC_AT) ^ crc(segment, at, bytes);
     // The checksum covers the length as eight bytes, but the file stores four.
     long bit = FlippedBit.find(pattern, Long.BYTES + Long.BYTES + bytes) - Long.SIZE;
-    if (bit < 0) {
-      return -1;
-    }
-    int place = at + BATCH_AT + (int) (bit >>> 3);
-    flip(segment, place, (int) (bit & 7));
-    if (payloadBytes(segment, at, batch) > 0) {
-      return place;
-    }
-    flip(segment, place, (int) (bit & 7));
-    return -1;
+    return bit < 0 ? -1 : FlippedBit.correct(segment, batchBit + bit, batchBit + bit + 1, whole);
   }
 
   /**
@@ -169,10 +153,6 @@ final class SegmentFormat {
 
   static long batchAt(byte[] segment, int at) {
     return ByteBuffer.wrap(segment).getLong(at + BATCH_AT);
-  }
-
-  private static void flip(byte[] segment, int place, int bit) {
-    segment[place] ^= (byte) (1 << bit);
   }
 
   private static int crc(byte[] segment, int at, int payloadBytes) {

@@ -108,7 +108,7 @@ public final class SegmentReader {
     if (SegmentFormat.payloadBytes(segment, at, batch) > 0) {
       return true;
     }
-    if (isZeroFrom(at)) {
+    if (endOfData(at) == at) {
       return false;
     }
     byte[] before = Arrays.copyOfRange(segment, at, segment.length);
@@ -127,20 +127,17 @@ public final class SegmentReader {
         segment, payload, payload + SegmentFormat.payloadBytes(segment, at, batch));
   }
 
-  private boolean isZeroFrom(int at) {
-    for (int i = at; i < segment.length; i++) {
-      if (segment[i] != 0) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private End end(long nextBatch, int offset) {
+  /** Returns where the zeros at the end of the segment begin, at least {@code offset}. */
+  private int endOfData(int offset) {
     int last = segment.length;
     while (last > offset && segment[last - 1] == 0) {
       last--;
     }
+    return last;
+  }
+
+  private End end(long nextBatch, int offset) {
+    int last = endOfData(offset);
     long later = last == offset ? 0 : SegmentFormat.laterBatch(segment, offset, nextBatch);
     long before = offset == 0 ? 0 : SegmentFormat.arrivalsBefore(segment);
     return new End(nextBatch, offset, last - offset, later, before);

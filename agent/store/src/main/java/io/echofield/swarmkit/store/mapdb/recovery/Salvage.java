@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.store.mapdb.recovery;
 
+import com.google.common.collect.Lists;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.ledger.EntryCodec;
@@ -132,18 +133,14 @@ public final class Salvage {
       }
     }
     found.clear();
-    List<Write> batch = new ArrayList<>();
+    List<Write> appends = new ArrayList<>();
     long arrival = tables.lastArrival();
     for (StoredEntry entry : fresh.values()) {
       arrival++;
-      batch.add(new Write.Append(new StoredEntry(entry.entry(), arrival, entry.proven())));
+      appends.add(new Write.Append(new StoredEntry(entry.entry(), arrival, entry.proven())));
       stored++;
-      if (batch.size() == BATCH_ENTRIES) {
-        committer.commit(batch);
-        batch = new ArrayList<>();
-      }
     }
-    if (!batch.isEmpty()) {
+    for (List<Write> batch : Lists.partition(appends, BATCH_ENTRIES)) {
       committer.commit(batch);
     }
   }

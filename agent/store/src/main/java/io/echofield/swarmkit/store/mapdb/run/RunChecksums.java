@@ -7,6 +7,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The length and checksums of a run, by which damage is detected.
@@ -18,6 +21,8 @@ import java.util.Optional;
 public record RunChecksums(BatchRange span, long bytes, List<Integer> crcs) {
   public static final int PIECE_BYTES = 1 << 20;
   private static final String TITLE = "echofield-seal 1";
+  private static final Pattern FORM =
+      Pattern.compile(TITLE + "\nbatches (\\S+) (\\S+)\nbytes (\\S+)\ncrc32c (.+)\n");
 
   public RunChecksums {
     crcs = List.copyOf(crcs);
@@ -49,33 +54,22 @@ public record RunChecksums(BatchRange span, long bytes, List<Integer> crcs) {
 
   /** Parses checksums; empty if the text is not exactly what {@link #text} writes. */
   static Optional<RunChecksums> parse(String text) {
-    List<String> lines = text.lines().toList();
+    Matcher form = FORM.matcher(text);
+    if (!form.lookingAt()) {
+      return Optional.empty();
+    }
     try {
-      if (lines.size() != 5 || !lines.get(3).startsWith("crc32c")) {
-        return Optional.empty();
-      }
-      List<Integer> crcs = new ArrayList<>();
-      for (String crc : lines.get(3).substring("crc32c".length()).strip().split(" ", -1)) {
-        crcs.add(Integer.parseUnsignedInt(crc, 16));
-      }
-      String[] batches = after(lines.get(1), "batches ").split(" ", -1);
-      if (batches.length != 2) {
-        return Optional.empty();
-      }
-      BatchRange span = new BatchRange(Long.parseLong(batches[0]), Long.parseLong(batches[1]));
-      RunChecksums seal =
-          new RunChecksums(span, Long.parseLong(after(lines.get(2), "bytes ")), crcs);
+      BatchRange span =
+          new BatchRange(Long.parseLong(form.group(1)), Long.parseLong(form.group(2)));
+      List<Integer> crcs =
+          Stream.of(form.group(4).split(" ", -1))
+              .map(crc -> Integer.parseUnsignedInt(crc, 16))
+              .toList();
+      RunChecksums seal = new RunChecksums(span, Long.parseLong(form.group(3)), crcs);
       // Comparing the text also covers the parts that are not parsed.
       return seal.text().equals(text) ? Optional.of(seal) : Optional.empty();
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }
-  }
-
-  private static String after(String line, String name) {
-    if (!line.startsWith(name)) {
-      throw new NumberFormatException(line);
-    }
-    return line.substring(name.length());
   }
 }

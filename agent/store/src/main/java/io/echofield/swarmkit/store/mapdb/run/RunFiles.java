@@ -5,10 +5,7 @@ import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
 import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The files of runs, named by their batches: {@code FIRST-LAST.db} with the cells and {@code
@@ -79,13 +76,7 @@ public record RunFiles(StoreFolder folder) {
 
   /** Returns the runs without a seal: unfinished, partly deleted, or with a lost seal. */
   public List<BatchRange> unsealed() throws IOException {
-    List<BatchRange> unsealed = new ArrayList<>();
-    for (BatchRange span : spans(DATA)) {
-      if (!disk().exists(seal(span))) {
-        unsealed.add(span);
-      }
-    }
-    return unsealed;
+    return spans(DATA).stream().filter(span -> !disk().exists(seal(span))).toList();
   }
 
   /** Quarantines a damaged run, for people and for {@code ledger repair}. */
@@ -101,22 +92,15 @@ public record RunFiles(StoreFolder folder) {
 
   /** Returns the quarantined runs. */
   public List<Path> quarantined() throws IOException {
-    List<Path> quarantined = new ArrayList<>();
-    for (Path file : disk().list(folder.runs(), "")) {
-      if (StoreFolder.name(file).contains(DATA + QUARANTINED)) {
-        quarantined.add(file);
-      }
-    }
-    return quarantined;
+    return disk().list(folder.runs(), "").stream()
+        .filter(file -> StoreFolder.name(file).contains(DATA + QUARANTINED))
+        .toList();
   }
 
   private List<BatchRange> spans(String suffix) throws IOException {
-    List<BatchRange> spans = new ArrayList<>();
-    for (Path file : disk().list(folder.runs(), suffix)) {
-      Optional<BatchRange> span = BatchRange.of(file);
-      span.ifPresent(spans::add);
-    }
-    Collections.sort(spans);
-    return spans;
+    return disk().list(folder.runs(), suffix).stream()
+        .flatMap(file -> BatchRange.of(file).stream())
+        .sorted()
+        .toList();
   }
 }

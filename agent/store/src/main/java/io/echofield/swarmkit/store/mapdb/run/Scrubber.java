@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Detects damage in files that no longer change, and corrects a single flipped bit on disk or only
@@ -107,20 +108,15 @@ public final class Scrubber {
       return Optional.empty();
     }
     byte[] bytes = disk.read(file);
-    String text = new String(bytes, StandardCharsets.ISO_8859_1);
-    if (whole.test(text)) {
-      return Optional.of(text);
-    }
-    for (int bit = 0; bit < bytes.length * 8; bit++) {
-      bytes[bit >>> 3] ^= (byte) (1 << (bit & 7));
-      String candidate = new String(bytes, StandardCharsets.ISO_8859_1);
-      if (whole.test(candidate)) {
-        overwrite(file, bit >>> 3, bytes[bit >>> 3]);
-        return Optional.of(candidate);
+    Supplier<String> text = () -> new String(bytes, StandardCharsets.ISO_8859_1);
+    if (!whole.test(text.get())) {
+      int at = FlippedBit.correct(bytes, 0, 8L * bytes.length, () -> whole.test(text.get()));
+      if (at < 0) {
+        return Optional.empty();
       }
-      bytes[bit >>> 3] ^= (byte) (1 << (bit & 7));
+      overwrite(file, at, bytes[at]);
     }
-    return Optional.empty();
+    return Optional.of(text.get());
   }
 
   /** Corrects a byte, durably if files may be changed, and reports it. */

@@ -90,7 +90,7 @@ public final class Tables {
     long[] others =
         same == null
             ? new long[0]
-            : Arrays.stream(arrivals(same, 0)).filter(at -> at != arrival).toArray();
+            : Arrays.stream(Arrivals.decode(same, 0)).filter(at -> at != arrival).toArray();
     if (others.length == 0) {
       cells.remove(id);
     } else {
@@ -104,7 +104,7 @@ public final class Tables {
   public long arrivalOf(EntryId id) {
     byte[] found = cells.get(CellKeys.id(id.bytes()));
     if (found != null) {
-      for (long arrival : arrivals(found, 0)) {
+      for (long arrival : Arrivals.decode(found, 0)) {
         if (entry(arrival).entry().id().equals(id)) {
           return arrival;
         }
@@ -124,7 +124,7 @@ public final class Tables {
     if (found == null) {
       return 0;
     }
-    long[] candidates = arrivals(found, 0);
+    long[] candidates = Arrivals.decode(found, 0);
     return candidates.length == 1 ? candidates[0] : arrivalOf(id);
   }
 
@@ -133,7 +133,7 @@ public final class Tables {
     byte[] found = cells.get(CellKeys.id(prefix));
     List<StoredEntry> matching = new ArrayList<>();
     if (found != null) {
-      for (long arrival : arrivals(found, 0)) {
+      for (long arrival : Arrivals.decode(found, 0)) {
         StoredEntry stored = entry(arrival);
         Bytes id = stored.entry().id().bytes();
         check(
@@ -258,12 +258,12 @@ public final class Tables {
   /** Decodes a live list. */
   public static long[] live(Cell cell) {
     unsealed(cell, "the list of live entries of task " + CellKeys.task(cell.key()));
-    return arrivals(cell.value(), CRC_BYTES);
+    return Arrivals.decode(cell.value(), CRC_BYTES);
   }
 
   /** Decodes the arrivals of entries whose IDs begin alike. */
   public static long[] arrivals(Cell id) {
-    return arrivals(id.value(), 0);
+    return Arrivals.decode(id.value(), 0);
   }
 
   void putLive(TaskKey task, long[] arrivals) {
@@ -336,14 +336,6 @@ public final class Tables {
 
   private static int crc(byte[] key, byte[] value) {
     return Crc.of(Crc.of(key, 0, key.length), value, CRC_BYTES, value.length);
-  }
-
-  private static long[] arrivals(byte[] value, int from) {
-    try {
-      return Arrivals.decode(value, from, value.length);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   private static void check(boolean good, String what, long arrival) {

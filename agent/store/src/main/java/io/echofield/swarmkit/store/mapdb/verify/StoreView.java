@@ -147,11 +147,7 @@ public record StoreView(
       this.codec = codec;
       this.batches = new WriteWire(codec);
       this.progress = progress;
-      this.scrubber =
-          new Scrubber(
-              folder.disk(),
-              false,
-              flipped -> faults.add(new StoreFault(folder.root().toString(), flipped)));
+      this.scrubber = new Scrubber(folder.disk(), false, flipped -> fault(folder.root(), flipped));
     }
 
     StoreView load() throws IOException, StoreException {
@@ -160,7 +156,7 @@ public record StoreView(
         if (FormatFile.isSet(folder)) {
           int unused = FormatFile.check(folder, scrubber);
         } else {
-          faults.add(new StoreFault(folder.format().toString(), "it is missing"));
+          fault(folder.format(), "it is missing");
         }
         if (LocalisedFileNames.areIn(folder)) {
           throw new StoreException(
@@ -194,7 +190,7 @@ public record StoreView(
           open(span);
         } else {
           stillThere(span);
-          faults.add(new StoreFault(files.data(span).toString(), fault.get()));
+          fault(files.data(span), fault.get());
         }
         next = span.last() + 1;
       }
@@ -205,7 +201,7 @@ public record StoreView(
         runs.add(Run.open(files, span));
       } catch (IOException e) {
         stillThere(span);
-        faults.add(new StoreFault(files.data(span).toString(), e.getMessage()));
+        fault(files.data(span), e.getMessage());
       }
     }
 
@@ -216,12 +212,13 @@ public record StoreView(
       }
     }
 
+    private void fault(Path file, String what) {
+      faults.add(new StoreFault(file.toString(), what));
+    }
+
     private void missing(long found, Path at) {
       if (found > next) {
-        faults.add(
-            new StoreFault(
-                at.toString(),
-                Texts.format("batches %d to %d are missing before it", next, found - 1)));
+        fault(at, Texts.format("batches %d to %d are missing before it", next, found - 1));
         next = found;
       }
     }
@@ -229,7 +226,7 @@ public record StoreView(
     private void journal(Tables tables) throws IOException, StoreException {
       List<Path> segments = Journal.segments(folder);
       if (segments.isEmpty()) {
-        faults.add(new StoreFault(folder.journal().toString(), "there is no journal"));
+        fault(folder.journal(), "there is no journal");
       }
       for (int i = 0; i < segments.size(); i++) {
         Path segment = segments.get(i);
@@ -284,17 +281,13 @@ public record StoreView(
               .fold(
                   good -> good,
                   reason -> {
-                    faults.add(
-                        new StoreFault(
-                            segment.toString(), Texts.format("batch %d: %s", next, reason)));
+                    fault(segment, Texts.format("batch %d: %s", next, reason));
                     return List.of();
                   });
       try {
         WriteBatch.of(writes, tables, WriteBatch.Mistakes.LEAVE_OUT).apply(tables, batches);
       } catch (UncheckedIOException e) {
-        faults.add(
-            new StoreFault(
-                segment.toString(), Texts.format("batch %d: %s", next, e.getCause().getMessage())));
+        fault(segment, Texts.format("batch %d: %s", next, e.getCause().getMessage()));
       }
     }
   }

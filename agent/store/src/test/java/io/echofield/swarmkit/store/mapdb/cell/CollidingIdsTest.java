@@ -88,7 +88,7 @@ final class CollidingIdsTest {
               .mapToLong(Long::longValue)
               .toArray();
       byte[] bytes = Arrivals.encode(arrivals);
-      assertThat(Arrivals.decode(bytes, 0, bytes.length)).isEqualTo(arrivals);
+      assertThat(Arrivals.decode(bytes, 0)).isEqualTo(arrivals);
     }
   }
 

@@ -1,12 +1,14 @@
-package io.echofield.swarmkit.store.mapdb.disk;
+package io.echofield.swarmkit.tools.crash;
 
+import io.echofield.swarmkit.store.mapdb.disk.DiskFile;
+import io.echofield.swarmkit.store.mapdb.disk.ForwardingDisk;
 import java.io.IOException;
 
 /** Forwards every operation to another file, for a {@link ForwardingDisk}. */
-public abstract class ForwardingFile implements DiskFile {
+abstract class ForwardingFile implements DiskFile {
   private final DiskFile file;
 
-  protected ForwardingFile(DiskFile file) {
+  ForwardingFile(DiskFile file) {
     this.file = file;
   }
 
