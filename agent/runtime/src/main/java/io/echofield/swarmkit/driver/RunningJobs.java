@@ -15,7 +15,7 @@ final class RunningJobs {
   // until their ends are durable
   private final List<Job.RunRemedy> running = new ArrayList<>();
   // always few: the core starts one job in each lane and one health cycle at a time
-  private List<Ended> waiting = new ArrayList<>();
+  private final List<Ended> waiting = new ArrayList<>();
   private final List<Ended> applied = new ArrayList<>();
 
   private record Ended(Job job, Function<Now, Event> event) {
@@ -60,9 +60,7 @@ final class RunningJobs {
 
   /** Call when the applied results are void; they are due again. */
   void rolledBack() {
-    List<Ended> again = new ArrayList<>(applied);
-    again.addAll(waiting);
-    waiting = again;
+    waiting.addAll(0, applied);
     applied.clear();
   }
 }

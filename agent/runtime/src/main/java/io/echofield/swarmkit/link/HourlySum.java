@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.link;
 
+import java.util.stream.LongStream;
+
 /**
  * Sums amounts over the last hour, with a resolution of one minute. Any thread; the given times
  * must not decrease.
@@ -18,11 +20,7 @@ final class HourlySum {
 
   synchronized long sum(long monoMillis) {
     turn(monoMillis);
-    long all = 0;
-    for (long sum : sums) {
-      all += sum;
-    }
-    return all;
+    return LongStream.of(sums).sum();
   }
 
   private void turn(long monoMillis) {

@@ -15,6 +15,7 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 
@@ -44,12 +45,8 @@ public final class PrivateText {
   }
 
   public static boolean othersMayWrite(Path folder) throws IOException {
-    if (!UnixPermissions.areKnown(folder)) {
-      return false;
-    }
-    Set<PosixFilePermission> open = EnumSet.copyOf(WRITE_OF_OTHERS);
-    open.retainAll(Files.getPosixFilePermissions(folder));
-    return !open.isEmpty();
+    return UnixPermissions.areKnown(folder)
+        && !Collections.disjoint(WRITE_OF_OTHERS, Files.getPosixFilePermissions(folder));
   }
 
   /** Replaces a file atomically, and returns when it is durable. */

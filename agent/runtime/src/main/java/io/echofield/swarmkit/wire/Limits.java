@@ -31,16 +31,12 @@ final class Limits {
 
   static long seq(int field) throws InvalidBytes {
     long value = unsigned(field);
-    if (value < 1 || value > Entry.SEQ_MAX) {
-      throw new InvalidBytes("seq out of range");
-    }
+    require(value >= 1 && value <= Entry.SEQ_MAX, "seq out of range");
     return value;
   }
 
   static HybridTime time(long field) throws InvalidBytes {
-    if (field < 0 || field > HybridTime.BITS_MAX) {
-      throw new InvalidBytes("hybrid time has more than 48 bits");
-    }
+    require(field >= 0 && field <= HybridTime.BITS_MAX, "hybrid time has more than 48 bits");
     return new HybridTime(field);
   }
 

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.alert;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * What was announced about a machine's presence.
@@ -39,12 +40,7 @@ public record Announcement(
     }
 
     static Optional<State> of(String word) {
-      for (State state : values()) {
-        if (state.word().equals(word)) {
-          return Optional.of(state);
-        }
-      }
-      return Optional.empty();
+      return Stream.of(values()).filter(state -> state.word().equals(word)).findFirst();
     }
 
     /** Returns what a later announcement replaces. */

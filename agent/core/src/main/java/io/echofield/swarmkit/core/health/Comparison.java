@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.health;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** How a rule compares a reading with its threshold. */
 public enum Comparison {
@@ -21,12 +22,7 @@ public enum Comparison {
   }
 
   public static Optional<Comparison> ofSymbol(String symbol) {
-    for (Comparison comparison : values()) {
-      if (comparison.symbol.equals(symbol)) {
-        return Optional.of(comparison);
-      }
-    }
-    return Optional.empty();
+    return Stream.of(values()).filter(each -> each.symbol.equals(symbol)).findFirst();
   }
 
   public boolean holds(long value, long threshold) {

@@ -1,10 +1,10 @@
 package io.echofield.swarmkit.core.health;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The results of a health cycle.
@@ -33,8 +33,6 @@ public record Findings(
   }
 
   private static List<Reading> joined(List<Reading> one, List<Reading> other) {
-    List<Reading> all = new ArrayList<>(one);
-    all.addAll(other);
-    return all;
+    return Stream.concat(one.stream(), other.stream()).toList();
   }
 }

@@ -36,20 +36,7 @@ public record SeqRanges(List<Range> ranges) {
   }
 
   public boolean contains(long seq) {
-    int low = 0;
-    int high = ranges.size() - 1;
-    while (low <= high) {
-      int middle = (low + high) >>> 1;
-      Range range = ranges.get(middle);
-      if (seq < range.from()) {
-        high = middle - 1;
-      } else if (seq > range.to()) {
-        low = middle + 1;
-      } else {
-        return true;
-      }
-    }
-    return false;
+    return search(seq) >= 0;
   }
 
   /** Returns how many numbers up to {@code to} are in the set. */
@@ -109,17 +96,18 @@ public record SeqRanges(List<Range> ranges) {
   }
 
   public SeqRanges plus(long seq) {
-    if (!ranges.isEmpty() && seq == max() + 1) {
-      Range last = ranges.get(ranges.size() - 1);
-      Range longer = new Range(last.from(), seq);
-      if (ranges.size() == 1) {
-        return new SeqRanges(List.of(longer));
-      }
-      List<Range> grown = new ArrayList<>(ranges);
-      grown.set(grown.size() - 1, longer);
-      return new SeqRanges(grown);
+    if (ranges.size() == 1 && seq == max() + 1) {
+      return new SeqRanges(List.of(new Range(ranges.get(0).from(), seq))); // the usual case
     }
-    return contains(seq) ? this : inserted(seq);
+    int at = -search(seq) - 1;
+    if (at < 0) {
+      return this;
+    }
+    List<Range> grown = new ArrayList<>(ranges);
+    long to = at < grown.size() && grown.get(at).from() == seq + 1 ? grown.remove(at).to() : seq;
+    long from = at > 0 && grown.get(at - 1).to() == seq - 1 ? grown.remove(--at).from() : seq;
+    grown.add(at, new Range(from, to));
+    return new SeqRanges(grown);
   }
 
   /**
@@ -146,28 +134,21 @@ public record SeqRanges(List<Range> ranges) {
     return missing;
   }
 
-  private SeqRanges inserted(long seq) {
-    List<Range> merged = new ArrayList<>(ranges.size() + 1);
-    long from = seq;
-    long to = seq;
-    boolean placed = false;
-    for (Range range : ranges) {
-      if (range.to() + 1 < from) {
-        merged.add(range);
-      } else if (range.from() - 1 > to) {
-        if (!placed) {
-          merged.add(new Range(from, to));
-          placed = true;
-        }
-        merged.add(range);
+  /** Returns the index of the range that has the number; if none has, -1 - where it belongs. */
+  private int search(long seq) {
+    int low = 0;
+    int high = ranges.size() - 1;
+    while (low <= high) {
+      int middle = (low + high) >>> 1;
+      Range range = ranges.get(middle);
+      if (seq < range.from()) {
+        high = middle - 1;
+      } else if (seq > range.to()) {
+        low = middle + 1;
       } else {
-        from = Math.min(from, range.from());
-        to = Math.max(to, range.to());
+        return middle;
       }
     }
-    if (!placed) {
-      merged.add(new Range(from, to));
-    }
-    return new SeqRanges(merged);
+    return -1 - low;
   }
 }

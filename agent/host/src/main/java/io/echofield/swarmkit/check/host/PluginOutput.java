@@ -58,13 +58,11 @@ record PluginOutput(String output, String errors) {
     boolean first = true;
     for (String line : output.strip().lines().toList()) {
       int bar = line.indexOf('|');
-      if (first && bar >= 0) {
-        data.add(line.substring(bar + 1));
-      } else if (inData) {
+      if (inData) {
         data.add(line);
       } else if (bar >= 0) {
         data.add(line.substring(bar + 1));
-        inData = true;
+        inData = !first;
       }
       first = false;
     }

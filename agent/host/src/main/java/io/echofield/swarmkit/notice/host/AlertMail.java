@@ -30,11 +30,12 @@ final class AlertMail extends MimeMessage {
   }
 
   /** A mail without recipients. */
-  static MimeMessage of(Session session, Alert alert, String from) throws MessagingException {
+  static MimeMessage of(Session session, Alert alert, String from)
+      throws MessagingException, UnsupportedEncodingException {
     String domain = from.substring(from.indexOf('@') + 1);
     // Mailboxes show only one of two mails with the same ID.
     AlertMail mail = new AlertMail(session, "<" + Template.id(alert) + "@" + domain + ">");
-    mail.setFrom(address(from, alert.node()));
+    mail.setFrom(new InternetAddress(from, alert.node(), CHARSET));
     mail.fill(alert);
     if (!alert.incident().isEmpty()) {
       // So that all mails about an incident form a thread.
@@ -75,14 +76,6 @@ final class AlertMail extends MimeMessage {
             + alert.time().truncatedTo(ChronoUnit.SECONDS)
             + "\r\n",
         CHARSET);
-  }
-
-  private static InternetAddress address(String from, String node) throws MessagingException {
-    try {
-      return new InternetAddress(from, node, CHARSET);
-    } catch (UnsupportedEncodingException e) {
-      throw new IllegalStateException("UTF-8 is part of every JDK", e);
-    }
   }
 
   @Override

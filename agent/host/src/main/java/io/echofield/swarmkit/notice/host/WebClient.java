@@ -4,6 +4,7 @@ import io.echofield.swarmkit.link.proxy.ClientProxies;
 import io.echofield.swarmkit.link.proxy.ProxyException;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
 import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.machine.ExceptionCauses;
 import io.echofield.swarmkit.notice.Address;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.web.LoginPage;
@@ -266,10 +267,9 @@ final class WebClient {
           name + " did not answer within " + ANSWER_MAX.toMinutes() + " min", e);
     }
     String reason = ServerProbe.reason(e, service);
-    for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-      if (cause instanceof ConnectException || cause instanceof SSLHandshakeException) {
-        return new DeliveryException(reason, e); // before the request was sent
-      }
+    if (ExceptionCauses.has(e, ConnectException.class)
+        || ExceptionCauses.has(e, SSLHandshakeException.class)) {
+      return new DeliveryException(reason, e); // before the request was sent
     }
     return DeliveryException.unknown(reason, e);
   }

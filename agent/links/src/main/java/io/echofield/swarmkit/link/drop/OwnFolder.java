@@ -186,10 +186,7 @@ final class OwnFolder {
   /** Returns the age of a file; a deleted one counts as old, so that the ring forgets it. */
   private static long ageMillis(Path file, long nowWallMillis) throws IOException {
     return Files.exists(file, LinkOption.NOFOLLOW_LINKS)
-        ? nowWallMillis
-            - Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
-                .lastModifiedTime()
-                .toMillis()
+        ? nowWallMillis - Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS).toMillis()
         : Long.MAX_VALUE;
   }
 }

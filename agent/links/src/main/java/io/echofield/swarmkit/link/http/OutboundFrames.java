@@ -6,7 +6,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,9 +117,7 @@ final class OutboundFrames {
       if (repeated) {
         again.removeFirst();
       } else {
-        Iterator<HttpFrame> oldest = waiting.values().iterator();
-        oldest.next();
-        oldest.remove();
+        waiting.remove(waiting.keySet().iterator().next());
       }
     }
     return new Batch(first, batch);

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.link.nearby;
 
 import io.echofield.swarmkit.machine.network.OwnNetworks;
+import java.math.BigInteger;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -56,21 +56,15 @@ record Network(InetAddress own, int prefixBits) {
         || !isPlain(address)) {
       return false;
     }
-    byte[] mask = new byte[here.length];
-    for (int bit = 0; bit < prefixBits; bit++) {
-      mask[bit / 8] |= (byte) (0x80 >>> (bit % 8));
+    int hostBits = 8 * here.length - prefixBits;
+    BigInteger other = new BigInteger(1, there);
+    if (new BigInteger(1, here).xor(other).bitLength() > hostBits) {
+      return false;
     }
-    byte[] host = new byte[here.length];
-    byte[] all = new byte[here.length];
-    for (int i = 0; i < here.length; i++) {
-      if ((here[i] & mask[i]) != (there[i] & mask[i])) {
-        return false;
-      }
-      host[i] = (byte) (there[i] & ~mask[i]);
-      all[i] = (byte) ~mask[i];
-    }
+    BigInteger all = BigInteger.ONE.shiftLeft(hostBits).subtract(BigInteger.ONE);
+    BigInteger host = other.and(all);
     // The first and the last address of an IPv4 network are no machine's.
     boolean small = here.length == 4 && prefixBits <= 30;
-    return !small || !(Arrays.equals(host, new byte[4]) || Arrays.equals(host, all));
+    return !small || !(host.signum() == 0 || host.equals(all));
   }
 }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.link.proxy;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -59,12 +60,8 @@ public final class DirectHosts {
     }
 
     private boolean sameBits(byte[] one, byte[] other) {
-      for (int bit = 0; bit < bits; bit++) {
-        if (((one[bit / 8] ^ other[bit / 8]) & (0x80 >> bit % 8)) != 0) {
-          return false;
-        }
-      }
-      return true;
+      return new BigInteger(1, one).xor(new BigInteger(1, other)).bitLength()
+          <= 8 * one.length - bits;
     }
   }
 

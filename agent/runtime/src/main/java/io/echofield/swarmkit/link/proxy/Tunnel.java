@@ -93,7 +93,9 @@ public final class Tunnel {
 
   private void socks(String host, int port) throws IOException {
     boolean hasLogin = !proxy.userName().isEmpty();
-    send(hasLogin ? new int[] {SOCKS_VERSION, 2, 0, 2} : new int[] {SOCKS_VERSION, 1, 0});
+    byte[] methods =
+        hasLogin ? new byte[] {SOCKS_VERSION, 2, 0, 2} : new byte[] {SOCKS_VERSION, 1, 0};
+    socket.getOutputStream().write(methods);
     try {
       requireSocks();
     } catch (SocketTimeoutException e) {
@@ -147,14 +149,6 @@ public final class Tunnel {
 
   private static IOException noSocks() {
     return new IOException("it does not speak SOCKS 5");
-  }
-
-  private void send(int... bytes) throws IOException {
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
-    for (int each : bytes) {
-      all.write(each);
-    }
-    socket.getOutputStream().write(all.toByteArray());
   }
 
   private static void text(ByteArrayOutputStream out, String text) throws IOException {

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.link.tls;
 
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decoding;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -44,17 +45,15 @@ final class ClientKey extends X509ExtendedKeyManager {
    * @param privateKey PEM; may be the same file
    */
   static Decoded<ClientKey> read(Path certificates, Path privateKey) {
-    return PemFile.certificates(certificates)
-        .fold(
-            all ->
-                PemFile.key(privateKey)
-                    .fold(
-                        found ->
-                            of(all, found)
-                                .<Decoded<ClientKey>>map(Decoded.Accepted::new)
-                                .orElseGet(() -> strangers(certificates, privateKey)),
-                        Decoded.Rejected<ClientKey>::new),
-            Decoded.Rejected<ClientKey>::new);
+    return Decoding.flatMap(
+        PemFile.certificates(certificates),
+        all ->
+            Decoding.flatMap(
+                PemFile.key(privateKey),
+                found ->
+                    of(all, found)
+                        .<Decoded<ClientKey>>map(Decoded.Accepted::new)
+                        .orElseGet(() -> strangers(certificates, privateKey))));
   }
 
   private static Decoded<ClientKey> strangers(Path certificates, Path privateKey) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link.tls;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.machine.FileText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -40,14 +41,12 @@ public final class PemFile {
 
   /** Returns all certificates, at least one; ignores other text in the file. */
   public static Decoded<List<X509Certificate>> certificates(Path file) {
-    return text(file, "certificates")
-        .fold(text -> certificates(file, text), Decoded.Rejected<List<X509Certificate>>::new);
+    return Decoding.flatMap(text(file, "certificates"), text -> certificates(file, text));
   }
 
   /** Returns the first private key; ignores other text in the file. */
   static Decoded<Key> key(Path file) {
-    return text(file, "a private key")
-        .fold(text -> key(file, text), Decoded.Rejected<PemFile.Key>::new);
+    return Decoding.flatMap(text(file, "a private key"), text -> key(file, text));
   }
 
   private static Decoded<List<X509Certificate>> certificates(Path file, String text) {

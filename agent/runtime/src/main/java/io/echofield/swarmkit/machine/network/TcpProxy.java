@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.machine.network;
 
 import io.echofield.swarmkit.machine.Daemons;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -113,17 +112,13 @@ public final class TcpProxy implements AutoCloseable {
   public void cut() {
     Thread ending;
     synchronized (this) {
-      closeQuietly(listener);
+      Sockets.close(listener);
       listener = null;
       endConnections();
       ending = acceptor;
     }
-    try {
-      // The kernel frees the port only after the accepting thread has left accept().
-      ending.join(ACCEPT_ENDS_MILLIS_MAX);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    // The kernel frees the port only after the accepting thread has left accept().
+    Daemons.awaitEnd(ending, ACCEPT_ENDS_MILLIS_MAX);
   }
 
   /**
@@ -150,7 +145,7 @@ public final class TcpProxy implements AutoCloseable {
   }
 
   private synchronized void endConnections() {
-    connections.forEach(TcpProxy::closeQuietly);
+    connections.forEach(Sockets::close);
     connections.clear();
     swallowing = false;
   }
@@ -191,8 +186,8 @@ public final class TcpProxy implements AutoCloseable {
       far.setTcpNoDelay(true);
       filter = faults.filter(near, far);
     } catch (IOException e) {
-      closeQuietly(near);
-      closeQuietly(far);
+      Sockets.close(near);
+      Sockets.close(far);
       throw e;
     }
     if (keep(accepting, near, far)) {
@@ -204,8 +199,8 @@ public final class TcpProxy implements AutoCloseable {
   /** Registers a connection. Closes it and returns false if the cable was cut meanwhile. */
   private synchronized boolean keep(ServerSocket accepting, Socket near, Socket far) {
     if (listener != accepting) {
-      closeQuietly(near);
-      closeQuietly(far);
+      Sockets.close(near);
+      Sockets.close(far);
       return false;
     }
     connections.removeIf(Socket::isClosed);
@@ -230,11 +225,11 @@ public final class TcpProxy implements AutoCloseable {
       }
     } catch (IOException e) {
       // One end is gone or the cable was cut; the code below closes the other end.
-      closeQuietly(from);
+      Sockets.close(from);
     } finally {
-      closeQuietly(from);
+      Sockets.close(from);
       if (!swallowing && filter.forwards(buffer, 0)) {
-        closeQuietly(to);
+        Sockets.close(to);
       }
     }
   }
@@ -251,16 +246,5 @@ public final class TcpProxy implements AutoCloseable {
       LockSupport.parkNanos(end - System.nanoTime());
     }
     return end;
-  }
-
-  private static void closeQuietly(Closeable closeable) {
-    try {
-      if (closeable != null) {
-        closeable.close();
-      }
-    } catch (IOException e) {
-      // A socket that fails to close is closed.
-      Thread.onSpinWait();
-    }
   }
 }

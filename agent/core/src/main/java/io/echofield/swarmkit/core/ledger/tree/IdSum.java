@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.ledger.tree;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
+import java.nio.ByteBuffer;
 
 /**
  * A sum of entry IDs modulo 2^256, as four words, the most significant first. Order and grouping of
@@ -44,12 +45,8 @@ public record IdSum(long w0, long w1, long w2, long w3) {
 
   /** Returns 32 bytes, big-endian. */
   public Bytes bytes() {
-    byte[] out = new byte[BYTES];
-    long[] words = {w0, w1, w2, w3};
-    for (int i = 0; i < BYTES; i++) {
-      out[i] = (byte) (words[i / 8] >>> (56 - 8 * (i % 8)));
-    }
-    return Bytes.copyOf(out);
+    return Bytes.copyOf(
+        ByteBuffer.allocate(BYTES).putLong(w0).putLong(w1).putLong(w2).putLong(w3).array());
   }
 
   private IdSum negated() {
