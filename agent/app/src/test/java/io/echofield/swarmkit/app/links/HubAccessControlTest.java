@@ -30,7 +30,7 @@ class HubAccessControlTest {
 
   private Proof proof(Bytes swarm, Bytes secret) {
     Bytes covered = HubLogin.covered(swarm, STATEMENT);
-    return new Proof(HubLogin.mac(secret, covered), caller.sign(covered));
+    return new Proof(HubLogin.mac(secret, covered), caller.sign(covered), Bytes.EMPTY);
   }
 
   private Optional<Rank> admit(Proof proof) {

@@ -86,10 +86,6 @@ final class PendingPayloads {
     frames.removeAll(plain);
   }
 
-  synchronized boolean isEmpty() {
-    return frames.isEmpty() && kept.isEmpty();
-  }
-
   private boolean fits(Bytes payload, int freed) {
     return frames.size() + kept.size() < FRAMES_MAX && bytes - freed + payload.size() <= BYTES_MAX;
   }

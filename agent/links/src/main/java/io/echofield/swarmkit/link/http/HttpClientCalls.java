@@ -183,7 +183,7 @@ final class HttpClientCalls {
         if (e.getCause() instanceof CallException known) {
           throw known;
         }
-        throw new CallException(new HttpFault("the call failed: " + e.getCause(), "", false), 0);
+        throw new CallException(HttpFault.passing("the call failed: " + e.getCause(), ""), 0);
       }
     }
 

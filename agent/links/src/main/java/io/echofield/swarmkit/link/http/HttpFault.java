@@ -31,10 +31,20 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
     this(reason, next, slow, Optional.empty());
   }
 
+  /** Someone has to change something first, so a quick retry is pointless. */
+  static HttpFault lasting(String reason, String next) {
+    return new HttpFault(reason, next, true);
+  }
+
+  /** A quick retry may succeed. */
+  static HttpFault passing(String reason, String next) {
+    return new HttpFault(reason, next, false);
+  }
+
   private static final int OK = 200;
   private static final int SAID_MAX = 200;
 
-  static final HttpFault STOPPED = new HttpFault("stopped", "", false);
+  static final HttpFault STOPPED = passing("stopped", "");
 
   private static final String CHECK_ADDRESS =
       "check the address; the other node needs http.links, see docs/links.md";
@@ -84,110 +94,95 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
    */
   static HttpFault ofCall(Throwable e, String address, String through) {
     if (e instanceof MalformedException) {
-      return new HttpFault(
+      return lasting(
           address + " does not answer as a node: " + said(e),
           CHECK_ADDRESS
               + (address.startsWith("http:")
                   ? "; if a browser shows a login page there, log in first"
-                  : ""),
-          true);
+                  : ""));
     }
     if (!through.isEmpty() && String.valueOf(e.getMessage()).contains("authentication")) {
-      return new HttpFault(
+      return lasting(
           "the proxy " + through + " does not accept this node's user name and password",
-          "correct them in the variable that names the proxy",
-          true);
+          "correct them in the variable that names the proxy");
     }
     if (!through.isEmpty() && String.valueOf(e.getMessage()).contains("tunnel")) {
-      return new HttpFault(
+      return lasting(
           "the proxy " + through + " does not let this node through: " + said(e),
-          "have it allow " + address + ", or name the host in NO_PROXY",
-          true);
+          "have it allow " + address + ", or name the host in NO_PROXY");
     }
     Optional<TlsFault> tls =
         e instanceof IOException io ? TlsFault.of(io, "node", address) : Optional.empty();
     if (tls.isPresent()) {
       // With TLS, a network that asks for a login can only show a certificate of its own.
       String login = has(e, CertificateException.class) ? LoginPage.MAYBE : "";
-      return new HttpFault(tls.get().reason(), tls.get().next() + login, true);
+      return lasting(tls.get().reason(), tls.get().next() + login);
     }
     String place = through.isEmpty() ? address : "the proxy " + through;
     if (has(e, UnresolvedAddressException.class) || has(e, UnknownHostException.class)) {
-      return new HttpFault(
+      return passing(
           "the host name of " + place + " is not known",
-          "check the name, or the name service of this machine",
-          false);
+          "check the name, or the name service of this machine");
     }
     if (e instanceof HttpConnectTimeoutException || e instanceof HttpTimeoutException) {
-      return new HttpFault(
+      return passing(
           "no answer from " + place + " in time",
-          "check the network between this node and the other one, and the address",
-          false);
+          "check the network between this node and the other one, and the address");
     }
     if (e instanceof NoRouteToHostException) {
-      return new HttpFault(
-          "no route to " + place, "check the network of this machine, and the address", false);
+      return passing("no route to " + place, "check the network of this machine, and the address");
     }
     if (e instanceof ConnectException) {
-      return new HttpFault(
+      return passing(
           "nothing listens on " + place,
-          "start the other node with http.links, or correct the address",
-          false);
+          "start the other node with http.links, or correct the address");
     }
-    return new HttpFault(
+    return passing(
         "the call to " + place + " broke off: " + said(e),
         address.startsWith("http:")
             ? "see whether the node there runs; this port may want https://"
-            : "see whether the node there runs",
-        false);
+            : "see whether the node there runs");
   }
 
   /** A web server or proxy answered, but not the hub. */
   static HttpFault ofStatus(int status, Optional<String> location, String address) {
     Optional<LoginPage> login = LoginPage.of(status, location, address);
     if (login.isPresent()) {
-      return new HttpFault(
+      return passing(
           LoginPage.REASON + " and does not let this node through to " + address,
-          login.get().next("the link"),
-          false);
+          login.get().next("the link"));
     }
     String says = address + " answers with HTTP status " + status;
     return switch (status) {
       case 301, 302, 303, 307, 308 ->
-          new HttpFault(
+          lasting(
               address
                   + " leads elsewhere"
                   + location.map(to -> ": " + LoginPage.printable(to)).orElse(""),
-              "give the link that address",
-              true);
+              "give the link that address");
       case 400 ->
-          new HttpFault(
+          lasting(
               says,
               "see the log of the server there; it may want a client certificate: give the link"
-                  + " client_cert and client_key",
-              true);
+                  + " client_cert and client_key");
       case 401 ->
-          new HttpFault(
+          lasting(
               address + " wants a user name and a password",
-              "check username and password_file of this link",
-              true);
+              "check username and password_file of this link");
       case 407 ->
-          new HttpFault(
+          lasting(
               "the proxy on the way to " + address + " wants a password",
-              "write it into the variable that names the proxy: http://USER:PASSWORD@PROXY:PORT",
-              true);
-      case 403, 404, 405 -> new HttpFault(says, CHECK_ADDRESS, true);
+              "write it into the variable that names the proxy: http://USER:PASSWORD@PROXY:PORT");
+      case 403, 404, 405 -> lasting(says, CHECK_ADDRESS);
       case TOO_LARGE ->
-          new HttpFault(
+          passing(
               address + " accepts no call of this size",
-              "let the proxy there accept bodies of 64 kB or more",
-              false);
+              "let the proxy there accept bodies of 64 kB or more");
       case 502, 503, 504 ->
-          new HttpFault(
+          passing(
               says + ": the proxy there does not reach the node",
-              "see whether the node behind it runs",
-              false);
-      default -> new HttpFault(says, "see the log of the server there", false);
+              "see whether the node behind it runs");
+      default -> passing(says, "see the log of the server there");
     };
   }
 
@@ -200,13 +195,12 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
               "check that both belong to one swarm: echofield swarm members",
               true,
               Optional.of(""));
-      case UNKNOWN -> new HttpFault("the node at " + address + " restarted", "", false);
-      case FULL -> new HttpFault("the node at " + address + " serves too many others", "", false);
+      case UNKNOWN -> passing("the node at " + address + " restarted", "");
+      case FULL -> passing("the node at " + address + " serves too many others", "");
       case MALFORMED ->
-          new HttpFault(
+          lasting(
               "the node at " + address + " has another version of this link",
-              "update the older one of the two",
-              true);
+              "update the older one of the two");
       case DONE -> throw new IllegalArgumentException("no fault");
     };
   }

@@ -228,7 +228,7 @@ public final class HttpHub extends RecordingLink {
       callers.look(LinkThread.monoMillis());
       LockSupport.parkNanos(LAST_LOOK_NANOS);
     }
-    handler.close(server);
+    server.close(); // ends all calls immediately
   }
 
   private Optional<HttpPort> listen() {

@@ -201,7 +201,7 @@ public final class HttpLink extends RecordingLink {
       reached = !e.isUnreached();
       return e.fault();
     } catch (RuntimeException e) { // the password file; it is read at each call
-      return new HttpFault(e.getMessage(), "make the file readable", true);
+      return HttpFault.lasting(e.getMessage(), "make the file readable");
     }
     up = true;
     recorder.enter(State.UP, "", "");

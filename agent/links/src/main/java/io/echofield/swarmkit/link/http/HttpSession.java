@@ -129,7 +129,7 @@ final class HttpSession {
 
   /** Proves this node's identity to the hub. */
   void open() throws CallException, InterruptedException {
-    byte[] challenge = ask(HttpWire.call(Kind.ASK, out -> {}));
+    byte[] challenge = ask(HttpWire.message(Kind.ASK, out -> {}));
     Opening opening =
         new Opening(
             Bytes.copyOf(challenge),
@@ -141,7 +141,7 @@ final class HttpSession {
     Proof proof = link.credentials.prove(opening.statement());
     byte[] answer =
         ask(
-            HttpWire.call(
+            HttpWire.message(
                 Kind.OPEN,
                 out -> {
                   opening.write(out);
@@ -265,7 +265,7 @@ final class HttpSession {
   }
 
   private static byte[] body(Call call, Batch batch) {
-    return HttpWire.call(
+    return HttpWire.message(
         Kind.CALL,
         out -> {
           call.write(out);

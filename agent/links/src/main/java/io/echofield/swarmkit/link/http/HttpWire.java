@@ -46,7 +46,7 @@ final class HttpWire {
   private static final byte[] MAGIC = "EFH1".getBytes(StandardCharsets.US_ASCII);
 
   /** The byte after the start. */
-  private interface Word {
+  interface Word {
     int code();
   }
 
@@ -200,14 +200,6 @@ final class HttpWire {
     void write(DataOutputStream out) throws IOException;
   }
 
-  static byte[] call(Kind kind, Content content) {
-    return message(kind, content);
-  }
-
-  static byte[] answer(Code code, Content content) {
-    return message(code, content);
-  }
-
   /** Returns a message as the value of {@link #HEADER}. */
   static String toHeader(Content message) {
     return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes(message).toArray());
@@ -222,7 +214,8 @@ final class HttpWire {
     }
   }
 
-  private static byte[] message(Word word, Content content) {
+  /** Returns a call of a {@link Kind}, or an answer with a {@link Code}. */
+  static byte[] message(Word word, Content content) {
     return bytes(
             out -> {
               out.write(MAGIC);

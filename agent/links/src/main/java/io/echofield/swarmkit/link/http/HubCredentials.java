@@ -11,11 +11,7 @@ public interface HubCredentials {
    * @param signature 64 bytes, made with the key that the caller presents as its own
    * @param membership the roster's entry that names this key, for a hub that may lack it; or empty
    */
-  record Proof(Bytes mac, Bytes signature, Bytes membership) {
-    public Proof(Bytes mac, Bytes signature) {
-      this(mac, signature, Bytes.EMPTY);
-    }
-  }
+  record Proof(Bytes mac, Bytes signature, Bytes membership) {}
 
   /** Returns the caller's own key, 32 bytes. */
   Bytes publicKey();

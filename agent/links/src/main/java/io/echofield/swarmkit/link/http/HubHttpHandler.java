@@ -111,11 +111,6 @@ final class HubHttpHandler {
     return server;
   }
 
-  /** Ends all calls immediately. */
-  void close(HttpPort server) {
-    server.close();
-  }
-
   /** Ends the threads, after the server was closed. */
   void end() {
     threads.close();
@@ -260,7 +255,7 @@ final class HubHttpHandler {
   /** Sends frames. A caller that reads too slowly loses the connection, but not the frames. */
   private void write(HubExchange reply, Caller caller, Batch batch) {
     byte[] head =
-        HttpWire.answer(
+        HttpWire.message(
             Code.DONE,
             out -> {
               out.writeLong(caller.taken());
@@ -287,7 +282,7 @@ final class HubHttpHandler {
   }
 
   private static void answer(HubExchange reply, Code code, Bytes content) throws IOException {
-    reply.send(HttpWire.answer(code, out -> out.write(content.toArray())));
+    reply.send(HttpWire.message(code, out -> out.write(content.toArray())));
   }
 
   private static void answerQuietly(HubExchange reply, Code code) {

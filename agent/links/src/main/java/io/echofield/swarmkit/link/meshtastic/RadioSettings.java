@@ -128,10 +128,10 @@ final class RadioSettings {
   }
 
   String device() {
-    return recorder(device.orElseThrow().getBoard()) + ", firmware " + firmware();
+    return board(device.orElseThrow().getBoard()) + ", firmware " + firmware();
   }
 
-  private static String recorder(int number) {
+  private static String board(int number) {
     return switch (number) {
       case 4 -> "T-Beam";
       case 7 -> "T-Echo";

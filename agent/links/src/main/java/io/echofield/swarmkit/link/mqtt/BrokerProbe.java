@@ -167,10 +167,7 @@ public final class BrokerProbe {
         "");
     int frame = limits.frameBytesMax();
     if (frame < LinkLimits.FRAME_BYTES_MIN) {
-      MqttFault fault =
-          MqttFault.ofSmallPackets(
-              LinkLimits.FRAME_BYTES_MIN + ConnectionLimits.ENVELOPE_BYTES + topics.bytesMax(),
-              negotiator.parties());
+      MqttFault fault = MqttFault.ofSmallPackets(topics, negotiator.parties());
       add("message size", fault.reason(), Verdict.BAD, fault.next());
     } else if (frame < LinkLimits.LAN_FRAME_BYTES) {
       add(

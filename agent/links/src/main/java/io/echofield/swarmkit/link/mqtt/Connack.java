@@ -115,10 +115,10 @@ record Connack(
         }
         case 0x22 -> in.getShort();
         case 0x11 -> in.getInt();
-        case 0x12, 0x15, 0x16, 0x1a -> skipText(in);
+        case 0x12, 0x15, 0x16, 0x1a -> text(in);
         case USER_PROPERTY -> {
           boolean gateway = text(in).equals(GatewayRight.PROPERTY);
-          skipText(in);
+          text(in);
           gateways |= gateway;
         }
         default -> {
@@ -162,9 +162,5 @@ record Connack(
     in.get(bytes);
     String text = new String(bytes, StandardCharsets.UTF_8).replaceAll("\\p{C}", " ").strip();
     return text.length() > TEXT_CHARACTERS_MAX ? text.substring(0, TEXT_CHARACTERS_MAX) : text;
-  }
-
-  private static void skipText(ByteBuffer in) {
-    text(in);
   }
 }

@@ -164,10 +164,10 @@ final class ConnectNegotiator {
         throw refused(connection, MqttFault.ofDial(e, parties()), false);
       } catch (UncheckedIOException e) { // the password file; it is read at each attempt
         throw refused(
-            connection, new MqttFault(e.getMessage(), "make the file readable", true), false);
+            connection, MqttFault.lasting(e.getMessage(), "make the file readable"), false);
       } catch (RuntimeException e) { // Paho throws these at some broken brokers
         log.warn("link={} failure=\"{}\"", name, e.toString(), e);
-        throw refused(connection, new MqttFault("the MQTT client failed: " + e, "", false), false);
+        throw refused(connection, MqttFault.passing("the MQTT client failed: " + e, ""), false);
       } catch (ConnectException e) {
         int code = code(e, answer.get());
         if (aborted || !mayTryAgain(code)) {

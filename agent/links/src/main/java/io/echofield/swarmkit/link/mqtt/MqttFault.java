@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.link.mqtt;
 
 import io.echofield.swarmkit.broker.AlertTopics;
+import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.link.mqtt.DialledSocket.NoTlsException;
 import io.echofield.swarmkit.link.mqtt.Dialler.NoAnswerException;
 import io.echofield.swarmkit.link.mqtt.WebSocketStreams.NoWebSocketException;
@@ -37,16 +38,25 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
   /** Paho's code for a timeout. */
   private static final int NO_ANSWER = 32_000;
 
-  static final MqttFault STOPPED = new MqttFault("stopped", "", false);
+  static final MqttFault STOPPED = passing("stopped", "");
   static final MqttFault DROPPED =
-      new MqttFault("the connection was lost before the broker answered", "", false);
+      passing("the connection was lost before the broker answered", "");
   static final MqttFault TOO_LARGE =
-      new MqttFault(
-          "the broker accepts only smaller messages; the node now sends those", "", false);
-  static final MqttFault SUSPENDED = new MqttFault("this node hangs", "look at its disk", false);
+      passing("the broker accepts only smaller messages; the node now sends those", "");
+  static final MqttFault SUSPENDED = passing("this node hangs", "look at its disk");
 
   MqttFault(String reason, String next, boolean slow) {
     this(reason, next, slow, Optional.empty());
+  }
+
+  /** Someone has to change something first, so a quick retry is pointless. */
+  static MqttFault lasting(String reason, String next) {
+    return new MqttFault(reason, next, true);
+  }
+
+  /** A quick retry may succeed. */
+  static MqttFault passing(String reason, String next) {
+    return new MqttFault(reason, next, false);
   }
 
   /** Returns the reason and what may help, in one line. */
@@ -153,39 +163,34 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
       return lasting(TlsFault.ofBreak(parties.broker(), client.get()));
     }
     if (e instanceof NoTlsException) {
-      return new MqttFault(
+      return lasting(
           address + " does not answer with TLS",
           "check the address and the port; this port may want mqtt://"
-              + (client.flatMap(TlsClient::alpn).isPresent() ? " or another alpn" : ""),
-          true);
+              + (client.flatMap(TlsClient::alpn).isPresent() ? " or another alpn" : ""));
     }
     Optional<TlsFault> tls = TlsFault.of(e, "broker", address, client);
     if (tls.isPresent()) {
       return lasting(tls.get());
     }
     if (e instanceof UnknownHostException) {
-      return new MqttFault(
+      return passing(
           "the host name of " + address + " is not known",
-          "check the name, or the name service of this machine",
-          false);
+          "check the name, or the name service of this machine");
     }
     if (e instanceof ConnectException) {
-      return new MqttFault(
-          "nothing listens on " + address, "start the broker there or correct the address", false);
+      return passing(
+          "nothing listens on " + address, "start the broker there or correct the address");
     }
     if (e instanceof SocketTimeoutException) {
-      return new MqttFault(
+      return passing(
           "no answer from " + address + " in time",
-          "check the network between this node and the broker, and the broker's address",
-          false);
+          "check the network between this node and the broker, and the broker's address");
     }
     if (e instanceof NoRouteToHostException) {
-      return new MqttFault(
-          "no route to " + address,
-          "check the network of this machine, and the broker's address",
-          false);
+      return passing(
+          "no route to " + address, "check the network of this machine, and the broker's address");
     }
-    return new MqttFault("cannot connect to " + address + ": " + e.getMessage(), "", false);
+    return passing("cannot connect to " + address + ": " + e.getMessage(), "");
   }
 
   /** Returns the fault if a broker accepted this node but did not answer correctly afterwards. */
@@ -203,12 +208,11 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
         .or(() -> ofAlert(e, parties))
         .orElseGet(
             () ->
-                new MqttFault(
+                passing(
                     parties.broker()
                         + " does not answer"
                         + (code == NO_ANSWER ? "" : ": " + e.getMessage()),
-                    "that broker may hang: look at its log, or restart it",
-                    false));
+                    "that broker may hang: look at its log, or restart it"));
   }
 
   /**
@@ -224,14 +228,13 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
         .or(() -> ofClose(code, parties))
         .orElseGet(
             () ->
-                new MqttFault(
+                passing(
                     parties.address()
                         + " does not answer as an MQTT broker: "
                         + (code == ProtocolChoice.CONNECTION_LOST
                             ? "it closes the connection"
                             : e.getMessage()),
-                    "check that the address is that of an MQTT broker" + otherWay(parties),
-                    false));
+                    "check that the address is that of an MQTT broker" + otherWay(parties)));
   }
 
   /**
@@ -256,15 +259,14 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
             .flatMap(client -> TlsFault.ofClose(parties.broker(), client.get()))
             .map(
                 fault ->
-                    new MqttFault(
+                    passing(
                         fault.reason(),
                         (parties.hasCertificate() ? credentials(parties) : fault.next())
-                            + otherWay(parties),
-                        false)); // it may only want another version of MQTT
+                            + otherWay(parties))); // it may only want another version of MQTT
   }
 
   private static MqttFault lasting(TlsFault fault) {
-    return new MqttFault(fault.reason(), fault.next(), true);
+    return lasting(fault.reason(), fault.next());
   }
 
   /** Returns what the port may want instead; empty if that is unlikely. */
@@ -278,21 +280,18 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
   }
 
   /** The broker accepts only packets that are too small for this swarm. */
-  static MqttFault ofSmallPackets(int bytesNeeded, Parties parties) {
-    return new MqttFault(
+  static MqttFault ofSmallPackets(Topics topics, Parties parties) {
+    int bytesNeeded =
+        LinkLimits.FRAME_BYTES_MIN + ConnectionLimits.ENVELOPE_BYTES + topics.bytesMax();
+    return lasting(
         parties.broker() + " accepts no packets of " + bytesNeeded + " bytes",
-        "raise its maximum packet size",
-        true);
+        "raise its maximum packet size");
   }
 
   /** The broker accepts messages but delivers none, not even this node's own. */
   static MqttFault ofSilence(Parties parties) {
-    return new MqttFault(
-        "the broker at "
-            + parties.address()
-            + " accepts this node's messages but delivers none to it",
-        rights(),
-        true);
+    return lasting(
+        parties.broker() + " accepts this node's messages but delivers none to it", rights());
   }
 
   /** A working connection ended. */
@@ -301,34 +300,31 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
       return ofRateLimit("closed the connection (reason " + code + ")", parties);
     }
     if (code == TAKEN_OVER) {
-      return new MqttFault(
+      return lasting(
           "another client took over the id " + parties.clientId(),
-          "look for a second agent with this node's data folder, or a copy of it",
-          true);
+          "look for a second agent with this node's data folder, or a copy of it");
     }
     if (code == NOT_AUTHORIZED) {
-      return new MqttFault("the broker closed the connection: not authorised", rights(), false);
+      return passing("the broker closed the connection: not authorised", rights());
     }
     String detail = code > 0 ? why + " (reason " + code + ")" : why;
-    return new MqttFault("connection to " + parties.address() + " lost: " + detail, "", false);
+    return passing("connection to " + parties.address() + " lost: " + detail, "");
   }
 
   /** The broker asked this node to slow down; {@code effect} says what the broker does. */
   static MqttFault ofRateLimit(String effect, Parties parties) {
-    return new MqttFault(
+    return passing(
         parties.broker() + " is at a rate limit or quota and " + effect,
-        "nodes slow down and retry; if this lasts, raise the broker's limit",
-        false);
+        "nodes slow down and retry; if this lasts, raise the broker's limit");
   }
 
   static MqttFault ofDeniedSubscription(String filter, int code, Parties parties) {
     if (ReasonCodes.isLimit(code)) {
-      return new MqttFault(
+      return passing(
           parties.broker() + " is at a rate limit or quota and refuses the subscription " + filter,
           "nodes retry; if this lasts, raise the broker's limit: a node needs up to "
               + Topics.SUBSCRIPTIONS_MAX
-              + " subscriptions",
-          false);
+              + " subscriptions");
     }
     return new MqttFault(
         "the broker does not let " + parties.user() + " read " + filter + " (reason " + code + ")",
@@ -347,10 +343,9 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
 
   /** A member tried to publish a notice on a topic that the swarm's own broker does not accept. */
   static MqttFault ofForeignNotice(String topic) {
-    return new MqttFault(
+    return lasting(
         "the swarm's own broker accepts no notices on " + topic,
-        "choose a topic that begins with " + AlertTopics.BEGINNING,
-        true);
+        "choose a topic that begins with " + AlertTopics.BEGINNING);
   }
 
   static String credentials(Parties parties) {

@@ -211,21 +211,19 @@ public final class MqttLink extends RecordingLink {
     if (!settings.documents()) {
       sender.accept(
           Optional.of(
-              new MqttFault(
-                  "the link has `documents: false`", "use another link or address", false)));
+              MqttFault.passing("the link has `documents: false`", "use another link or address")));
     } else if (ofSwarm() && !AlertTopics.contains(topic)) {
       sender.accept(Optional.of(MqttFault.ofForeignNotice(topic)));
     } else if (!up || thread.isStopping()) {
       LinkStatus now = recorder.status();
-      sender.accept(Optional.of(new MqttFault(now.reason(), now.next(), false)));
+      sender.accept(Optional.of(MqttFault.passing(now.reason(), now.next())));
     } else if (denials.isDead(topic, LinkThread.monoMillis())) {
       sender.accept(Optional.of(MqttFault.ofDeniedPublish(topic, negotiator.parties())));
     } else if (rate.isActive(LinkThread.monoMillis()) && queue.backlog(topic) > 0) {
       // The caller retries after its timeout, and each queued copy would arrive in the end.
       sender.accept(Optional.of(MqttFault.ofRateLimit("delays messages", parties())));
     } else if (!queue.offer(topic, json, sender)) {
-      sender.accept(
-          Optional.of(new MqttFault("too many messages are waiting to be sent", "", false)));
+      sender.accept(Optional.of(MqttFault.passing("too many messages are waiting to be sent", "")));
     }
     thread.wake();
     return answer;
@@ -481,8 +479,7 @@ public final class MqttLink extends RecordingLink {
    */
   Optional<MqttFault> agreed(ConnectionLimits found) {
     if (found.frameBytesMax() < LinkLimits.FRAME_BYTES_MIN) {
-      int needed = LinkLimits.FRAME_BYTES_MIN + ConnectionLimits.ENVELOPE_BYTES + topics.bytesMax();
-      return Optional.of(MqttFault.ofSmallPackets(needed, parties()));
+      return Optional.of(MqttFault.ofSmallPackets(topics, parties()));
     }
     connectionLimits = found;
     recorder.refused(queue.forgetLarger(found.frameBytesMax()));

@@ -1,5 +1,8 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import static io.echofield.swarmkit.link.mqtt.MqttFault.lasting;
+import static io.echofield.swarmkit.link.mqtt.MqttFault.passing;
+
 import io.echofield.swarmkit.link.mqtt.MqttFault.Parties;
 import java.util.Optional;
 
@@ -14,11 +17,11 @@ final class Refusals {
 
   /** Returns empty if the code is not one that brokers send. */
   static Optional<MqttFault> of(int code, Optional<Connack> answer, Parties parties) {
-    String broker = "the broker at " + parties.address();
+    String broker = parties.broker();
     MqttFault fault =
         switch (code) {
           case 2, 133 ->
-              slow(
+              lasting(
                   broker + " does not accept the client id " + parties.clientId(),
                   "allow it there, or give the link the one that the broker wants as client_id");
           case 4, 5, 134, 135 ->
@@ -27,35 +30,36 @@ final class Refusals {
                   MqttFault.credentials(parties),
                   true,
                   Optional.of(answer.map(Connack::reason).orElse("")));
-          case 3, 136, 137, 139 -> soon(broker + " is not available now (code " + code + ")", "");
-          case 128 -> soon(broker + " refuses the connection without a reason", LOG);
+          case 3, 136, 137, 139 ->
+              passing(broker + " is not available now (code " + code + ")", "");
+          case 128 -> passing(broker + " refuses the connection without a reason", LOG);
           case 129, 130 ->
-              soon(
+              passing(
                   broker + " does not understand this node's CONNECT (code " + code + ")",
                   LOG + "; a newer version of it may help");
-          case 131 -> slow(broker + " refuses the connection by a rule of its own", LOG);
-          case 1, 132 -> slow(broker + " speaks neither MQTT 5 nor MQTT 3.1.1", "update it");
-          case 138 -> slow(broker + " has banned this node", "ask who runs the broker");
+          case 131 -> lasting(broker + " refuses the connection by a rule of its own", LOG);
+          case 1, 132 -> lasting(broker + " speaks neither MQTT 5 nor MQTT 3.1.1", "update it");
+          case 138 -> lasting(broker + " has banned this node", "ask who runs the broker");
           case 140 ->
-              slow(
+              lasting(
                   broker + " wants another way to log in than a user name and a password",
                   "allow these there");
           case 144 ->
-              slow(
+              lasting(
                   broker + " does not accept this swarm's topics",
                   "allow them there, or give the link the levels that must stand before them as"
                       + " topic_prefix");
           case 149 ->
-              slow(
+              lasting(
                   broker + " refuses this node's CONNECT as too large",
                   "raise its maximum packet size");
           case 150, 151 ->
-              slow(broker + " has reached a limit of connections or messages", "raise it there");
-          case 153 -> slow(broker + " does not accept JSON as the last will of a client", LOG);
-          case 154 -> slow(broker + " does not accept a retained last will", LOG);
-          case 155 -> slow(broker + " does not accept a last will with QoS 1", LOG);
+              lasting(broker + " has reached a limit of connections or messages", "raise it there");
+          case 153 -> lasting(broker + " does not accept JSON as the last will of a client", LOG);
+          case 154 -> lasting(broker + " does not accept a retained last will", LOG);
+          case 155 -> lasting(broker + " does not accept a last will with QoS 1", LOG);
           case 156, 157 -> elsewhere(broker, answer.map(Connack::otherServer).orElse(""));
-          case 159 -> slow(broker + " had too many new connections in a short time", "");
+          case 159 -> lasting(broker + " had too many new connections in a short time", "");
           default -> null;
         };
     return Optional.ofNullable(fault).map(known -> quoting(known, answer));
@@ -63,8 +67,8 @@ final class Refusals {
 
   private static MqttFault elsewhere(String broker, String other) {
     return other.isEmpty()
-        ? slow(broker + " serves this node no longer", "ask who runs it for the new address")
-        : slow(broker + " sends this node to " + other, "give the link that address");
+        ? lasting(broker + " serves this node no longer", "ask who runs it for the new address")
+        : lasting(broker + " sends this node to " + other, "give the link that address");
   }
 
   /** Adds the broker's own reason, if it gave one. */
@@ -74,13 +78,5 @@ final class Refusals {
         ? fault
         : new MqttFault(
             fault.reason() + ": \"" + words + "\"", fault.next(), fault.slow(), fault.denial());
-  }
-
-  private static MqttFault slow(String reason, String next) {
-    return new MqttFault(reason, next, true);
-  }
-
-  private static MqttFault soon(String reason, String next) {
-    return new MqttFault(reason, next, false);
   }
 }

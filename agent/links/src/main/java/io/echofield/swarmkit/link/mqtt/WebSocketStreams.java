@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * that the link has connected, so addresses, TLS, time limits and packet sizes stay under the
  * link's control. It does not buffer frames: their content is read from the socket as it arrives.
  */
-final class WebSocketStreams {
+record WebSocketStreams(InputStream input, OutputStream output) {
   /** Longest answer of the server to the handshake. */
   private static final int ANSWER_BYTES_MAX = 8_192;
 
@@ -41,14 +41,6 @@ final class WebSocketStreams {
   private static final int PING = 9;
   private static final int PONG = 10;
   private static final int CONTROL_BYTES_MAX = 125;
-
-  private final InputStream input;
-  private final OutputStream output;
-
-  private WebSocketStreams(InputStream input, OutputStream output) {
-    this.output = new Output(output);
-    this.input = new Input(input, (Output) this.output);
-  }
 
   /**
    * What to request from the server.
@@ -117,7 +109,8 @@ final class WebSocketStreams {
     if (header(answer, "sec-websocket-accept").filter(proof(key)::equals).isEmpty()) {
       throw new NoWebSocketException("its answer does not fit the question");
     }
-    return new WebSocketStreams(input, output);
+    Output frames = new Output(output);
+    return new WebSocketStreams(new Input(input, frames), frames);
   }
 
   private static NoWebSocketException refused(String first, String answer, Resource resource) {
@@ -163,14 +156,6 @@ final class WebSocketStreams {
     byte[] digest =
         Hashes.digest("SHA-1").digest((key + MAGIC).getBytes(StandardCharsets.US_ASCII));
     return Base64.getEncoder().encodeToString(digest);
-  }
-
-  InputStream input() {
-    return input;
-  }
-
-  OutputStream output() {
-    return output;
   }
 
   /** Sends each write as one frame. Any thread: the reader sends pongs. */

@@ -82,7 +82,7 @@ public final class Mdns implements AutoCloseable {
 
   private void open(Network network) {
     try {
-      speakers.put(network, new Speaker(node, network, vouched));
+      speakers.put(network, new Speaker(network));
       LOG.info("mdns={} state=up", network.own().getHostAddress());
     } catch (IOException e) {
       LOG.debug("mdns={} reason=\"{}\"", network.own().getHostAddress(), e.getMessage());
@@ -109,19 +109,14 @@ public final class Mdns implements AutoCloseable {
   }
 
   /** Multicast DNS on one network. The library calls the listener on threads of its own. */
-  private static final class Speaker implements ServiceListener {
-    private final NodeId node;
+  private final class Speaker implements ServiceListener {
     private final Network network;
-    private final BiPredicate<TxtRecord, Integer> vouched;
     private final JmDNS library;
     private final Map<String, DiscoveredBroker> seen = new ConcurrentSkipListMap<>();
     private Optional<MdnsAdvertisement> announced = Optional.empty();
 
-    Speaker(NodeId node, Network network, BiPredicate<TxtRecord, Integer> vouched)
-        throws IOException {
-      this.node = node;
+    Speaker(Network network) throws IOException {
       this.network = network;
-      this.vouched = vouched;
       String host = "echofield-" + node;
       // The library would look up a missing host name at a name server.
       InetAddress own = InetAddress.getByAddress(host, network.own().getAddress());

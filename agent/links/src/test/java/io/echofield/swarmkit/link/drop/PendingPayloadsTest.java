@@ -22,9 +22,9 @@ class PendingPayloadsTest {
     assertThat(pending.offer(BEACON, TWO)).isTrue();
     assertThat(pending.kept()).containsOnly(java.util.Map.entry(BEACON, TWO));
     pending.written(BEACON, ONE);
-    assertThat(pending.isEmpty()).as("the newer one still waits").isFalse();
+    assertThat(isEmpty()).as("the newer one still waits").isFalse();
     pending.written(BEACON, TWO);
-    assertThat(pending.isEmpty()).isTrue();
+    assertThat(isEmpty()).isTrue();
   }
 
   @Test
@@ -58,10 +58,14 @@ class PendingPayloadsTest {
     }
     assertThat(taken).isEqualTo(PendingPayloads.BYTES_MAX / large.size());
     assertThat(pending.dropFrames()).isEqualTo(taken);
-    assertThat(pending.isEmpty()).isTrue();
+    assertThat(isEmpty()).isTrue();
     for (int i = 0; i < PendingPayloads.FRAMES_MAX; i++) {
       assertThat(pending.offer(new Frame(Channel.SYNC, Bytes.EMPTY))).isTrue();
     }
     assertThat(pending.offer(new Frame(Channel.SYNC, Bytes.EMPTY))).isFalse();
+  }
+
+  private boolean isEmpty() {
+    return pending.kept().isEmpty() && pending.nextBatch().isEmpty();
   }
 }

@@ -151,13 +151,13 @@ abstract class HttpEnds {
   /** Connects by hand; returns the ID of the session. */
   static Bytes session(Hub hub, String node, Optional<Listening> wish) throws Exception {
     HubTestKeys keys = new HubTestKeys(node, HubTestKeys.SWARM);
-    Bytes challenge = Bytes.copyOf(answer(hub, HttpWire.call(Kind.ASK, out -> {})));
+    Bytes challenge = Bytes.copyOf(answer(hub, HttpWire.message(Kind.ASK, out -> {})));
     Opening opening = new Opening(challenge, 1, new NodeId(node), "x", "all", keys.publicKey());
     HubCredentials.Proof proof = keys.prove(opening.statement());
     byte[] answer =
         answer(
             hub,
-            HttpWire.call(
+            HttpWire.message(
                 Kind.OPEN,
                 out -> {
                   opening.write(out);

@@ -192,7 +192,7 @@ class HttpLinkIT extends HttpEnds {
     End a = new End("a", hub.link.port(), HubTestKeys.SWARM).awaitUp();
     Bytes id = session(hub, "deaf", Optional.empty());
     Call call = new Call(id, false, Optional.empty(), 25, 0, CallSizer.BYTES_MAX, 0, 1);
-    byte[] body = HttpWire.call(Kind.CALL, call::write);
+    byte[] body = HttpWire.message(Kind.CALL, call::write);
     Socket socket = new Socket();
     closing.add(() -> closeQuietly(socket));
     socket.setReceiveBufferSize(1_024);

@@ -45,14 +45,14 @@ class HttpWireFuzzTest {
   void aDamagedCallIsReadOrRefused() {
     List<byte[]> calls =
         List.of(
-            HttpWire.call(Kind.ASK, out -> {}),
-            HttpWire.call(
+            HttpWire.message(Kind.ASK, out -> {}),
+            HttpWire.message(
                 Kind.OPEN,
                 out -> {
                   OPENING.write(out);
                   out.write(new byte[HttpWire.MAC_BYTES + HttpWire.SIGNATURE_BYTES]);
                 }),
-            HttpWire.call(
+            HttpWire.message(
                 Kind.CALL,
                 out -> {
                   CALL.write(out);
@@ -64,7 +64,7 @@ class HttpWireFuzzTest {
   @Test
   void aDamagedAnswerIsReadOrRefused() {
     byte[] answer =
-        HttpWire.answer(
+        HttpWire.message(
             Code.DONE,
             out -> {
               out.writeLong(7);

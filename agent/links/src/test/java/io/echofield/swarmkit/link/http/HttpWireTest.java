@@ -50,7 +50,7 @@ class HttpWireTest {
     Call call =
         new Call(Bytes.ofHex("11".repeat(16)), false, Optional.empty(), 25, 0, 65_536, 7, 3);
     byte[] bytes =
-        HttpWire.call(
+        HttpWire.message(
             Kind.CALL,
             out -> {
               call.write(out);
@@ -71,7 +71,7 @@ class HttpWireTest {
       throws IOException {
     Call call =
         new Call(Bytes.ofHex("11".repeat(16)), false, Optional.of(wish), 240, 48, 65_536, 7, 3);
-    byte[] bytes = HttpWire.call(Kind.CALL, call::write);
+    byte[] bytes = HttpWire.message(Kind.CALL, call::write);
     assertThat(Bytes.copyOf(bytes).hex())
         .contains("11" + code + "f0" + "30010000" + "0000000000000007");
     String header = HttpWire.toHeader(out -> out.write(bytes));

@@ -25,7 +25,7 @@ record HubTestKeys(String node, String secret) implements HubCredentials {
   @Override
   public Proof prove(Bytes statement) {
     Bytes mac = hash(bytes(secret).concat(statement));
-    return new Proof(mac, mac.concat(mac));
+    return new Proof(mac, mac.concat(mac), Bytes.EMPTY);
   }
 
   /** Admits callers that know the secret. */

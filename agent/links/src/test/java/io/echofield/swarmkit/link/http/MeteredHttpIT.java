@@ -135,7 +135,7 @@ class MeteredHttpIT extends HttpEnds {
   @Shows("L-8")
   void aShortCallAndItsAnswerTravelInAHeader() throws Exception {
     Hub hub = new Hub(0);
-    byte[] ask = HttpWire.call(HttpWire.Kind.ASK, out -> {});
+    byte[] ask = HttpWire.message(HttpWire.Kind.ASK, out -> {});
     HttpResponse<byte[]> answer =
         HttpClient.newHttpClient()
             .send(
@@ -180,7 +180,7 @@ class MeteredHttpIT extends HttpEnds {
             new Traffic());
     calls.renew();
     HttpClientCalls.Running waiting =
-        calls.call(HttpWire.call(HttpWire.Kind.CALL, call::write), Waits.ample(), 1_000);
+        calls.call(HttpWire.message(HttpWire.Kind.CALL, call::write), Waits.ample(), 1_000);
     Duration longer = Duration.ofMillis(SILENT_MILLIS_MAX + 500);
     await(SOON).during(longer).until(() -> !waiting.isDone());
     hub.link.offer(out(Channel.FEED, 0, "feed"));
