@@ -54,7 +54,7 @@ public final class JournalRepair {
     this.batches = new WriteWire(entries);
     this.notices = notices;
     this.scrubber = new Scrubber(folder.disk(), true, notices).takingUnreadableForDamaged();
-    this.chain = new RunChain(folder, entries, batches, scrubber, notices);
+    this.chain = new RunChain(folder, entries, scrubber, notices);
   }
 
   /**

@@ -147,8 +147,7 @@ public final class MapDbStore implements NodeStore {
       FolderLock taken = FolderLock.takeToRead(folder.root(), settings.holder());
       lock = Optional.of(taken);
       readable.setReadOnly(taken.isShared());
-      Recovery.Recovered recovered =
-          new Recovery(folder, settings, entries, batches, notices).recover();
+      Recovery.Recovered recovered = new Recovery(folder, settings, entries, notices).recover();
       OpenLedger ledger =
           new OpenLedger(recovered, files, settings, background, compactor, notices);
       open = Optional.of(ledger);

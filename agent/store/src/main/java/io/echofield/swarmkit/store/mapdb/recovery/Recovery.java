@@ -31,18 +31,14 @@ public final class Recovery {
   private final RunChain chain;
 
   public Recovery(
-      StoreFolder folder,
-      StoreSettings settings,
-      EntryCodec entries,
-      WriteWire batches,
-      Consumer<String> notices) {
+      StoreFolder folder, StoreSettings settings, EntryCodec entries, Consumer<String> notices) {
     this.folder = folder;
     this.settings = settings;
     this.entries = entries;
-    this.batches = batches;
+    this.batches = new WriteWire(entries);
     this.notices = notices;
     this.scrubber = new Scrubber(folder.disk(), true, notices);
-    this.chain = new RunChain(folder, entries, batches, scrubber, notices);
+    this.chain = new RunChain(folder, entries, scrubber, notices);
   }
 
   /**

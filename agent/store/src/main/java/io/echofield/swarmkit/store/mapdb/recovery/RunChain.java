@@ -53,15 +53,11 @@ public final class RunChain {
   private long next = 1;
 
   public RunChain(
-      StoreFolder folder,
-      EntryCodec entries,
-      WriteWire batches,
-      Scrubber scrubber,
-      Consumer<String> notices) {
+      StoreFolder folder, EntryCodec entries, Scrubber scrubber, Consumer<String> notices) {
     this.folder = folder;
     this.files = new RunFiles(folder);
     this.entries = entries;
-    this.batches = batches;
+    this.batches = new WriteWire(entries);
     this.scrubber = scrubber;
     this.notices = notices;
   }
