@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * is rebuilt from what is durable. {@link StoreGuard} decides when the store works again. Until
  * then the core runs read-only, or not at all while the store cannot be read. The node's thread.
  */
-final class CommitLoop implements NodeLoop {
+final class CommitLoop {
   /** Most bytes of writes that one event may cause; an event that causes more is refused. */
   static final long OUTCOME_BYTES_MAX = NodeStore.BATCH_BYTES_MAX - Batch.BYTES_MAX;
 
@@ -234,8 +234,11 @@ final class CommitLoop implements NodeLoop {
     return clocks.get().monoMillis();
   }
 
-  @Override
-  public void apply(Function<Now, Event> event) {
+  /**
+   * Applies an event; its effects follow after the batch's commit. The event is dropped while the
+   * store cannot be read.
+   */
+  void apply(Function<Now, Event> event) {
     if (store.isDown() || batch.isOver()) {
       return;
     }
@@ -254,8 +257,8 @@ final class CommitLoop implements NodeLoop {
     }
   }
 
-  @Override
-  public void afterwards(Runnable last) {
+  /** Runs this after the batch's commit, or after the core was rebuilt if the store failed. */
+  void afterwards(Runnable last) {
     batch.last(last);
   }
 

@@ -29,7 +29,7 @@ final class Inbox {
 
   /** Something to do on the node's thread. */
   interface Item {
-    void run(NodeLoop loop);
+    void run(CommitLoop loop);
   }
 
   private record Waiting(long number, Item item, boolean frame, int bytes) {}

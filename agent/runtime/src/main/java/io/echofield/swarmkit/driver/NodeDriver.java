@@ -300,11 +300,6 @@ public final class NodeDriver {
     }
   }
 
-  /** Stops as planned; see {@link #stop(long, boolean)}. */
-  public void stop(long graceMillis) {
-    stop(graceMillis, true);
-  }
-
   private void run() {
     Optional<Throwable> cause = Optional.empty();
     StepTimer timer = new StepTimer();

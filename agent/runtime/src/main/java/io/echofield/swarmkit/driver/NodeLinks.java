@@ -94,7 +94,7 @@ final class NodeLinks {
   }
 
   /** Applies a LinkUp event for each link that is up, after a LinkDown with this reason if any. */
-  void introduce(NodeLoop loop, Optional<String> reason) {
+  void introduce(CommitLoop loop, Optional<String> reason) {
     up.forEach(
         (link, limits) -> {
           reason.ifPresent(why -> loop.apply(now -> new Event.LinkDown(now, link, why)));

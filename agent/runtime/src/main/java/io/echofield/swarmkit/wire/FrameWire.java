@@ -94,7 +94,10 @@ public final class FrameWire implements FrameCodec {
     return () -> keys;
   }
 
-  @Override
+  /**
+   * Returns a codec that compresses entries where that is shorter. Compressed bytes and their
+   * number may differ between machines; the decoded message does not.
+   */
   public FrameWire compressing() {
     return new FrameWire(hash, keys, self, entries, true, open);
   }

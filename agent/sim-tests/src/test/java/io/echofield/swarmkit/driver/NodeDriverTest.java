@@ -111,7 +111,7 @@ class NodeDriverTest {
 
   @AfterEach
   void stop() {
-    driver.stop(Waits.ample().toMillis());
+    driver.stop(Waits.ample().toMillis(), true);
   }
 
   @Test
@@ -344,7 +344,7 @@ class NodeDriverTest {
   @Test
   void aNodeWithLinksDoesNotStartOnAFullDiskButCanBeInspected() throws Exception {
     add();
-    driver.stop(Waits.ample().toMillis());
+    driver.stop(Waits.ample().toMillis(), true);
     store.fail(StoreException.Reason.NO_SPACE, ALWAYS);
     NodeDriver live = driver(List.of(new RecordingLink()));
     assertThatThrownBy(live::start).isInstanceOf(StoreException.class);
@@ -355,7 +355,7 @@ class NodeDriverTest {
       long tasks = resultOf(look.query(node -> node.ledger().index().taskCount()));
       assertThat(tasks).isEqualTo(1);
     } finally {
-      look.stop(Waits.ample().toMillis());
+      look.stop(Waits.ample().toMillis(), true);
     }
     assertThatThrownBy(live::startWithoutLinks).isInstanceOf(IllegalStateException.class);
   }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.broker.embed;
 
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerException.Reason;
+import io.echofield.swarmkit.machine.network.Sockets;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -28,7 +29,7 @@ final class Ports {
         probes.add(take(address));
       }
     } finally {
-      probes.forEach(Ports::release);
+      probes.forEach(Sockets::close);
     }
   }
 
@@ -39,23 +40,12 @@ final class Ports {
       probe.bind(address, 1);
       return probe;
     } catch (IOException e) {
-      release(probe);
+      Sockets.close(probe);
       String where = address.getAddress().getHostAddress();
       throw new BrokerException(
           Reason.PORT_IN_USE,
           "port " + address.getPort() + " on " + where + " is in use (" + e.getMessage() + ")",
           e);
-    }
-  }
-
-  private static void release(ServerSocket probe) {
-    if (probe == null) {
-      return;
-    }
-    try {
-      probe.close();
-    } catch (IOException e) {
-      throw new IllegalStateException("a listening socket did not close", e);
     }
   }
 }

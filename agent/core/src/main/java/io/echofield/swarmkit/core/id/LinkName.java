@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.id;
 
+import io.echofield.swarmkit.core.text.Texts;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -12,10 +13,7 @@ public record LinkName(String text) implements Comparable<LinkName> {
   private static final Pattern LEGAL = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
 
   public LinkName {
-    if (!LEGAL.matcher(text).matches()) {
-      throw new IllegalArgumentException(
-          "link name must match " + LEGAL + " but was \"" + text + "\"");
-    }
+    Texts.requireMatch("link name", LEGAL, text);
   }
 
   /** Returns the proposed name; if it is taken, with the next number behind it. */

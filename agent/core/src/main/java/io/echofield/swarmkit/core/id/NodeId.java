@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.id;
 
+import io.echofield.swarmkit.core.text.Texts;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -14,10 +15,7 @@ public record NodeId(String text) implements Comparable<NodeId> {
   private static final Pattern LEGAL = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
 
   public NodeId {
-    if (!isLegal(text)) {
-      throw new IllegalArgumentException(
-          "node id must match " + LEGAL + " but was \"" + text + "\"");
-    }
+    Texts.requireMatch("node id", LEGAL, text);
   }
 
   public static boolean isLegal(String text) {

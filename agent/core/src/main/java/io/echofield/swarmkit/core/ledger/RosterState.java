@@ -356,7 +356,7 @@ public final class RosterState implements Roster {
   public boolean isAuthoritative(StoredEntry stored) {
     Entry entry = stored.entry();
     return entry.body() instanceof Body.RosterItem
-        && authority.filter(entry.author()::equals).isPresent()
+        && isAuthority(entry.author())
         && stored.proven();
   }
 

@@ -46,14 +46,6 @@ public interface FrameCodec {
    */
   Optional<Author> claimedSender(Bytes frame);
 
-  /**
-   * Returns a codec that compresses entries where that is shorter, if this one can. Compressed
-   * bytes and their number may differ between machines; the decoded message does not.
-   */
-  default FrameCodec compressing() {
-    return this;
-  }
-
   /** Returns an upper bound for the bytes of a DELTA or ENTRIES frame beside its entries. */
   int overheadBytes();
 

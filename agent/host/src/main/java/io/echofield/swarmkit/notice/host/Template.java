@@ -159,11 +159,13 @@ public final class Template {
         .map(place -> place.group(1))
         .filter(name -> !NAMES.contains(name))
         .findFirst()
-        .map(name -> "has an unknown place {" + name + "}; there are {" + places() + "}");
-  }
-
-  private static String places() {
-    return String.join("}, {", NAMES);
+        .map(
+            name ->
+                "has an unknown place {"
+                    + name
+                    + "}; there are {"
+                    + String.join("}, {", NAMES)
+                    + "}");
   }
 
   static Form form(String template, String contentType) {

@@ -10,7 +10,6 @@ import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Frame;
-import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.wire.FrameKeys;
 import io.echofield.swarmkit.wire.FrameWire;
@@ -229,7 +228,7 @@ public final class VirtualSwarm {
   }
 
   /** Returns a codec that creates frames in any name, as anyone with the swarm key can. */
-  public FrameCodec frames(Author sender) {
+  public FrameWire frames(Author sender) {
     return new FrameWire(parts.hash(), () -> frameKeys, sender, parts.codec());
   }
 

@@ -27,7 +27,7 @@ public final class FingerprintTree {
   private final int recordBytes;
 
   // changed by add and remove
-  private TreeNode root;
+  TreeNode root;
 
   /** Count and sum of a range. */
   public record Summary(long count, IdSum sum) {
@@ -168,11 +168,6 @@ public final class FingerprintTree {
       bounds.add(bound(first + before));
     }
     return bounds;
-  }
-
-  /** Returns the root, for memory estimates. */
-  TreeNode root() {
-    return root;
   }
 
   private long count(Bytes from, Bytes to) {

@@ -19,8 +19,8 @@ final class TreeBranch extends TreeNode {
   private static final int JOINED_CHILDREN_MAX = CHILDREN_MAX * 3 / 4;
 
   // The first `size` places are in use.
-  private TreeNode[] children;
-  private int size;
+  TreeNode[] children;
+  int size;
   private TreeLeaf first;
 
   /** Creates a root over two nodes. */
@@ -148,19 +148,6 @@ final class TreeBranch extends TreeNode {
   /** Returns the child if there is only one, otherwise this node. */
   TreeNode only() {
     return size == 1 ? children[0] : this;
-  }
-
-  int size() {
-    return size;
-  }
-
-  TreeNode child(int place) {
-    return children[place];
-  }
-
-  /** Returns the number of references in the array, for memory estimates. */
-  int arrayReferences() {
-    return children.length;
   }
 
   /** Returns the last child whose lowest record is not above the bound, else the first. */

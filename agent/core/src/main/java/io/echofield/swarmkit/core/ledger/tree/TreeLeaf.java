@@ -21,7 +21,7 @@ final class TreeLeaf extends TreeNode {
   private static final int JOINED_RECORDS_MAX = RECORDS_MAX * 3 / 4;
 
   private final int recordBytes;
-  private byte[] records;
+  byte[] records;
 
   TreeLeaf(int recordBytes) {
     this(recordBytes, new byte[0]);
@@ -151,11 +151,6 @@ final class TreeLeaf extends TreeNode {
    */
   int compareFirst(byte[] bound) {
     return compare(0, bound);
-  }
-
-  /** Returns the bytes of the array, for memory estimates. */
-  int arrayBytes() {
-    return records.length;
   }
 
   /** Returns how many records sort before the bound. */

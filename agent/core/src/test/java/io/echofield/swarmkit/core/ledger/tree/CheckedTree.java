@@ -16,7 +16,7 @@ final class CheckedTree {
    * large.
    */
   static void check(FingerprintTree tree) {
-    height(tree.root(), true);
+    height(tree.root, true);
   }
 
   /**
@@ -24,7 +24,7 @@ final class CheckedTree {
    * lays them out: headers of 12 bytes, of arrays 16, everything rounded up to 8.
    */
   static long heapBytes(FingerprintTree tree) {
-    return heapBytes(tree.root());
+    return heapBytes(tree.root);
   }
 
   private static int height(TreeNode node, boolean root) {
@@ -34,13 +34,13 @@ final class CheckedTree {
       return 0;
     }
     TreeBranch branch = (TreeBranch) node;
-    assertThat(branch.size()).isGreaterThan(1);
-    assertThat(branch.first()).isSameAs(branch.child(0).first());
+    assertThat(branch.size).isGreaterThan(1);
+    assertThat(branch.first()).isSameAs(branch.children[0].first());
     Tally tally = new Tally();
-    int height = height(branch.child(0), false);
-    for (int i = 0; i < branch.size(); i++) {
-      tally.plus(branch.child(i));
-      assertThat(height(branch.child(i), false)).isEqualTo(height);
+    int height = height(branch.children[0], false);
+    for (int i = 0; i < branch.size; i++) {
+      tally.plus(branch.children[i]);
+      assertThat(height(branch.children[i], false)).isEqualTo(height);
     }
     assertThat(tally.count()).isEqualTo(branch.count());
     assertThat(tally.sum()).isEqualTo(branch.sum());
@@ -51,15 +51,15 @@ final class CheckedTree {
     if (node instanceof TreeLeaf leaf) {
       int fields = TALLY_BYTES + Integer.BYTES + REFERENCE_BYTES;
       return rounded(OBJECT_HEADER_BYTES + fields)
-          + rounded(ARRAY_HEADER_BYTES + leaf.arrayBytes());
+          + rounded(ARRAY_HEADER_BYTES + leaf.records.length);
     }
     TreeBranch branch = (TreeBranch) node;
     int fields = TALLY_BYTES + Integer.BYTES + 2 * REFERENCE_BYTES;
     long bytes =
         rounded(OBJECT_HEADER_BYTES + fields)
-            + rounded(ARRAY_HEADER_BYTES + REFERENCE_BYTES * branch.arrayReferences());
-    for (int i = 0; i < branch.size(); i++) {
-      bytes += heapBytes(branch.child(i));
+            + rounded(ARRAY_HEADER_BYTES + REFERENCE_BYTES * branch.children.length);
+    for (int i = 0; i < branch.size; i++) {
+      bytes += heapBytes(branch.children[i]);
     }
     return bytes;
   }
