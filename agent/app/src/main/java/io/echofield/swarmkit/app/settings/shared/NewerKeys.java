@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -26,6 +28,9 @@ public final class NewerKeys {
   /** Release 3775dedd would refuse the whole text for one of these keys in a schedule. */
   private static final List<String> OF_SCHEDULES =
       List.of(ScheduleReader.CRON, ScheduleReader.CATCH_UP, ScheduleReader.PARALLEL);
+
+  /** What may end a quoted string, a line, or the part of a line that an earlier release reads. */
+  private static final Pattern ESCAPED = Pattern.compile("[^ -~]|[\"\\\\#]");
 
   private NewerKeys() {}
 
@@ -70,15 +75,10 @@ public final class NewerKeys {
 
   private static String flow(Yaml value) {
     if (value instanceof Yaml.Scalar scalar) {
-      return scalar
-          .text()
-          .codePoints()
-          .mapToObj(
-              c ->
-                  c >= ' ' && c <= '~' && "\"\\#".indexOf(c) < 0
-                      ? Character.toString(c)
-                      : Texts.format("\\U%08x", c))
-          .collect(Collectors.joining("", "\"", "\""));
+      Matcher signs = ESCAPED.matcher(scalar.text());
+      return '"'
+          + signs.replaceAll(sign -> Texts.format("\\\\U%08x", sign.group().codePointAt(0)))
+          + '"';
     } else if (value instanceof Yaml.Items list) {
       return list.items().stream().map(NewerKeys::flow).toList().toString();
     }

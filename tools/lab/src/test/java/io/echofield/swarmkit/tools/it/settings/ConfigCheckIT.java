@@ -106,6 +106,10 @@ class ConfigCheckIT extends InLab {
     Files.writeString(file, "schedules: [{do: {restart: web}, at: '03:00'}]");
     assertThat(said(lab.run("config", "check", "--shared", file.toString())).strip())
         .endsWith("is valid");
+
+    Files.writeString(file, "schedules: [{do: {restart: web}, cron: '52 6 1 * *'}]");
+    assertThat(said(lab.run("config", "check", "--shared", file.toString())))
+        .containsPattern("Next runs:( \\w{3} 20..-..-01 06:52[,.]){3}");
   }
 
   @Test
