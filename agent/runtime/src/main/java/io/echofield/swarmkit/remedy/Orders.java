@@ -36,6 +36,7 @@ public record Orders(boolean accepted, List<Action> actions, SortedMap<String, S
   // Reasons of refused tasks. The ledger stores them, so their wording never changes.
   public static final String NOT_ACCEPTED = "the setting " + SETTING + " is not true";
   public static final String NO_SERVICE = "its configuration names no service";
+  public static final String NOT_COVERED = "refused: repairs=* does not cover ";
   public static final String BAD_SCRIPT = "its script is not run: ";
 
   public static final Orders NONE = new Orders(false, List.of(), new TreeMap<>());

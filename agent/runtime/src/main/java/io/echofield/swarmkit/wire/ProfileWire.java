@@ -59,7 +59,12 @@ public final class ProfileWire {
   private static NodeProfile with(
       NodeProfile profile, List<NodeProfile.Action> actions, boolean partial) {
     return new NodeProfile(
-        profile.labels(), profile.remediation(), profile.page(), actions, partial);
+        profile.labels(),
+        profile.remediation(),
+        profile.page(),
+        actions,
+        partial,
+        profile.consent());
   }
 
   private static NodeProfile.Action withoutHelp(NodeProfile.Action action) {
@@ -85,6 +90,14 @@ public final class ProfileWire {
         .forEach(
             (name, value) ->
                 proto.addLabels(Card.Label.newBuilder().setName(name).setValue(value)));
+    profile
+        .consent()
+        .ifPresent(
+            told ->
+                proto.setConsent(
+                    Card.Consent.newBuilder()
+                        .addAllAccepts(told.accepts())
+                        .addAllNeeds(told.needs())));
     for (NodeProfile.Action action : profile.actions()) {
       Card.Action.Builder one =
           Card.Action.newBuilder()
@@ -121,10 +134,16 @@ public final class ProfileWire {
               word(proto.getRemediation()),
               page(proto.getPage()),
               actions(proto.getActionsList()),
-              proto.getPartial()));
+              proto.getPartial(),
+              proto.hasConsent() ? Optional.of(consent(proto.getConsent())) : Optional.empty()));
     } catch (InvalidBytes refusal) {
       return Optional.empty();
     }
+  }
+
+  private static NodeProfile.Consent consent(Card.Consent proto) throws InvalidBytes {
+    line(String.join("", proto.getAcceptsList()) + String.join("", proto.getNeedsList()));
+    return new NodeProfile.Consent(proto.getAcceptsList(), proto.getNeedsList());
   }
 
   private static SortedMap<String, String> labels(List<Card.Label> protos) throws InvalidBytes {

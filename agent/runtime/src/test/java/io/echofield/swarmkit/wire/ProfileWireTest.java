@@ -41,6 +41,24 @@ class ProfileWireTest {
     assertThat(ProfileWire.fromProto(ProfileWire.toProto(profile))).contains(profile);
   }
 
+  @Test
+  void aNodeThatAcceptsNothingDiffersFromOneThatDoesNotTell() {
+    for (List<String> words : List.of(List.<String>of(), List.of("orders", "repairs=*"))) {
+      NodeProfile profile = telling(words);
+      assertThat(ProfileWire.fromProto(ProfileWire.toProto(ProfileWire.fit(profile))))
+          .contains(profile);
+    }
+    assertThat(
+            ProfileWire.fromProto(ProfileWire.toProto(NodeProfile.BLANK)).orElseThrow().consent())
+        .isEmpty();
+    assertThat(ProfileWire.fromProto(ProfileWire.toProto(telling(List.of("a\nb"))))).isEmpty();
+  }
+
+  private static NodeProfile telling(List<String> words) {
+    return new NodeProfile(
+        LABELS, "auto", "", List.of(), false, Optional.of(new NodeProfile.Consent(words, words)));
+  }
+
   private static Optional<String> usual(NodeProfile.Kind kind) {
     return kind == NodeProfile.Kind.TEXT ? Optional.empty() : Optional.of("");
   }

@@ -286,7 +286,9 @@ final class NodeDocuments {
     return new NodeRow.Profile(
         profile.<Map<String, String>>map(NodeProfile::labels).filter(labels -> !labels.isEmpty()),
         profile.map(NodeProfile::page).flatMap(Documents::unlessEmpty),
-        profile.map(NodeProfile::remediation).flatMap(Documents::unlessEmpty));
+        profile.map(NodeProfile::remediation).flatMap(Documents::unlessEmpty),
+        profile.flatMap(NodeProfile::consent).map(NodeProfile.Consent::accepts),
+        profile.map(NodeProfile::needs).filter(words -> !words.isEmpty()));
   }
 
   /** Returns the first {@link #FORKS_MAX} logs in which two entries have the same number. */

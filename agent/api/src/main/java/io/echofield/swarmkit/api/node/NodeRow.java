@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api.node;
 
 import io.echofield.swarmkit.api.JsonRecords.Inlined;
 import io.echofield.swarmkit.api.problem.Presence;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -46,9 +47,15 @@ public record NodeRow(
    *
    * @param page the address of its dashboard
    * @param remediation its mode
+   * @param accepts the words of its consent; missing if it does not tell them
+   * @param needs the words that shared settings need there, and that it has not accepted
    */
   public record Profile(
-      Optional<Map<String, String>> labels, Optional<String> page, Optional<String> remediation)
+      Optional<Map<String, String>> labels,
+      Optional<String> page,
+      Optional<String> remediation,
+      Optional<List<String>> accepts,
+      Optional<List<String>> needs)
       implements Inlined {}
 
   /**

@@ -193,6 +193,9 @@ final class HealthProblems {
       problem.by(Responsible.YOU);
     } else if (reason.is(ProblemCode.DISK_LOW)) {
       cleaning(machine).ifPresent(clean -> problem.advise(Responsible.YOU, clean));
+    } else if (reason.is(ProblemCode.SERVICE_DOWN)) {
+      MissingConsent.needed(node, machine.id(), "repairs=")
+          .ifPresent(words -> lacksConsent(problem, words, machine));
     }
     bad.stream()
         .findFirst()
@@ -317,8 +320,7 @@ final class HealthProblems {
         .stuck(task.kind().word());
   }
 
-  private static void withStalledTask(
-      Problem problem, StalledTask stalled, Problem.Machine machine) {
+  private void withStalledTask(Problem problem, StalledTask stalled, Problem.Machine machine) {
     Phrase phrase =
         switch (stalled.kind()) {
           case APPROVAL -> Phrase.REPAIR_ASKS;
@@ -371,7 +373,7 @@ final class HealthProblems {
         .with("rule", stalled.repair().map(RepairNote::condition).orElse(""));
   }
 
-  private static void mark(Problem problem, StalledTask stalled, Problem.Machine machine) {
+  private void mark(Problem problem, StalledTask stalled, Problem.Machine machine) {
     problem.about(Acknowledgement.task(stalled.task()), HealthState.DEGRADED);
     if (stalled.kind() == StalledTask.For.APPROVAL && stalled.mine()) {
       Phrase approve = stalled.repair().isPresent() ? Phrase.APPROVE : Phrase.APPROVE_ORDER;
@@ -380,7 +382,18 @@ final class HealthProblems {
       problem.advise(
           Responsible.ON_SITE,
           reason(Phrase.APPROVE_THERE, stalled).with("type_on", machine.name()));
+    } else if (stalled.kind() != StalledTask.For.BLOCKING) {
+      node.ledger()
+          .task(stalled.task())
+          .flatMap(task -> MissingConsent.of(node, task, stalled.reason()))
+          .ifPresent(word -> lacksConsent(problem, word, machine));
     }
+  }
+
+  private static void lacksConsent(Problem problem, String words, Problem.Machine machine) {
+    Reason missing =
+        Phrase.CONSENT_MISSING.reason().with("consent", words).with("type_on", machine.name());
+    problem.and(missing).advise(Responsible.ON_SITE, missing);
   }
 
   /** Returns the pause that a reading of a peer stands for. One without an end may be forgotten. */

@@ -13,6 +13,7 @@ public enum Phrase implements Reason.Code {
   REPAIR_IN_VAIN,
   REPAIR_FAILED,
   FIRST_FAILED_RUN,
+  CONSENT_MISSING,
   SAME_PROBLEM,
   SAME_AGAIN,
   START_UNKNOWN,

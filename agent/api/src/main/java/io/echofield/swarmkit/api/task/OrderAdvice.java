@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.text.DidYouMean;
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.KnownActions;
@@ -105,7 +106,8 @@ final class OrderAdvice {
               "on " + name + ", type sudo echofield config accept upgrades=KEY"));
     }
     String typed = service == null ? "NAME" : service;
-    String next = "on " + name + ", type sudo echofield config accept repairs=" + typed;
+    String next =
+        "on " + name + ", type sudo echofield config accept " + ShellWord.of("repairs=" + typed);
     if (!action.equals(Orders.RESTART)) {
       return Optional.empty();
     } else if (known.isEmpty()) {

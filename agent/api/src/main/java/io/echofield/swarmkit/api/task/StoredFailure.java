@@ -14,8 +14,9 @@ import java.util.regex.Pattern;
 /**
  * Why an attempt failed, read from the text in the ledger.
  *
- * <p>Only this class may look into such a text, and it must: the ledger stores no code, and
- * released versions write these texts. Their wording is therefore wire format and never changes.
+ * <p>Only this class and {@code MissingConsent} may look into such a text, and it must: the ledger
+ * stores no code, and released versions write these texts. Their wording is therefore wire format
+ * and never changes.
  */
 enum StoredFailure implements Reason.Code {
   // Another attempt cannot succeed.

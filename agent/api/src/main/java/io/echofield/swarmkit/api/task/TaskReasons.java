@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.NodeNames;
+import io.echofield.swarmkit.api.problem.MissingConsent;
 import io.echofield.swarmkit.api.problem.PeerPauses;
 import io.echofield.swarmkit.core.alert.AlertIndex;
 import io.echofield.swarmkit.core.health.NodeProfile;
@@ -178,9 +179,13 @@ final class TaskReasons {
             .map(target -> " --on " + names.typed(target))
             .orElse(labels.isEmpty() ? " --any" : labels);
     boolean isOver = task.spec().isExpired(nowMillis);
+    Reason kind =
+        MissingConsent.of(node, task, stored)
+            .filter(word -> word.contains("repairs=") && !isOver)
+            .map(word -> StoredFailure.FAILED_NO_SERVICE.reason().with("consent", word))
+            .orElseGet(() -> StoredFailure.read(task.body().action(), stored, isOver));
     Reason failure =
-        about(task, StoredFailure.read(task.body().action(), stored, isOver))
-            .with("add", "echofield task add " + task.body().action() + where);
+        about(task, kind).with("add", "echofield task add " + task.body().action() + where);
     return failure.is(StoredFailure.FAILED_NO_OPERATOR)
         ? failure.with("operators", operators())
         : failure;

@@ -84,6 +84,7 @@ class ReasonWordsTest {
     Reason cause =
         StoredFailure.read(stored, false)
             .with("add", "ADD")
+            .with("consent", "repairs=SERVICE")
             .with("node", "van")
             .with("task", "3f2a");
     return ReasonParts.next(

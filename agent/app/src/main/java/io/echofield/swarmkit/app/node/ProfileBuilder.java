@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.node;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
@@ -56,7 +57,8 @@ final class ProfileBuilder implements Supplier<NodeProfile> {
             settings.remediation().mode().word(),
             settings.tools().page().map(ProfileBuilder::page).orElse(""),
             open ? List.of() : ActionProfiles.told(catalog, settings.remediation().fromMembers()),
-            open));
+            open,
+            open ? Optional.empty() : Optional.of(Consent.told(settings))));
   }
 
   /** Empty if it takes any free port, or if only this machine reaches it. */

@@ -74,7 +74,7 @@ final class RemedyModule extends AbstractModule {
   RemedyModule(Settings settings, Memory memory) {
     this.settings = settings;
     this.memory = memory;
-    this.rootActions = new RootActions(memory.mounts());
+    this.rootActions = new RootActions(settings, memory.mounts());
   }
 
   @Override

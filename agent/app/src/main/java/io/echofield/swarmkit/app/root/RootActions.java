@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.root;
 
+import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.machine.ThisUser;
@@ -31,11 +32,13 @@ public final class RootActions {
   private static final long LOOK_SECONDS_MAX = 5;
 
   private final Mounts mounts;
+  private final AllServices all;
 
   /**
    * @param mounts knows which disk folders were on; the other process does not live long enough
    */
-  public RootActions(Mounts mounts) {
+  public RootActions(Settings settings, Mounts mounts) {
+    this.all = new AllServices(settings);
     this.mounts = mounts;
   }
 
@@ -69,9 +72,11 @@ public final class RootActions {
    * Returns what runs an action.
    *
    * @param job for which it runs
-   * @param local runs it with the rights of this process
+   * @param plain runs it with the rights of this process
    */
-  public RemediationHandler handler(Action action, Job.RunRemedy job, RemediationHandler local) {
+  public RemediationHandler handler(Action action, Job.RunRemedy job, RemediationHandler plain) {
+    RemediationHandler local =
+        action.handler().equals(RestartHandler.NAME) ? checked(action, job, plain) : plain;
     if (!isHandedOver(action)) {
       return local;
     }
@@ -100,6 +105,14 @@ public final class RootActions {
     };
   }
 
+  /** Without root's process, this one decides what {@code repairs=*} covers. */
+  private RemediationHandler checked(Action action, Job.RunRemedy job, RemediationHandler restart) {
+    return (parameters, dryRun, deadlineNanos) -> {
+      Action unused = dryRun ? action : all.check(action, parameters, job.order(), deadlineNanos);
+      return restart.run(parameters, dryRun, deadlineNanos);
+    };
+  }
+
   private static String read(String answer, Action action) throws RemedyException {
     // A reboot may end the other process before it answers.
     return answer.isEmpty() && POWER.contains(action.handler())
@@ -118,10 +131,12 @@ public final class RootActions {
     }
   }
 
-  private static RootRequest request(
+  private RootRequest request(
       Action action, Job.RunRemedy job, SortedMap<String, String> parameters) {
     SortedMap<String, String> values = new TreeMap<>(parameters);
-    values.keySet().removeAll(action.fixed().keySet());
+    if (job.order() || !action.handler().equals(RestartHandler.NAME) || !all.lacks(action.name())) {
+      values.keySet().removeAll(action.fixed().keySet());
+    }
     return new RootRequest(
         action.name(), job.order(), job.parallel(), values, Optional.of(Attempt.of(job)));
   }

@@ -74,7 +74,7 @@ public final class RootLogs implements LogSource {
       throws IOException {
     Map<String, String> values = request.values();
     String service = values.get(SERVICE);
-    if (!settings.features().get(TransferModule.LOGS).contains(service)) {
+    if (!TransferModule.acceptsLog(settings.features().get(TransferModule.LOGS), service)) {
       throw new IOException("accept.logs does not name " + service);
     } else if (!values.get(SINCE).matches("[0-9]{1,12}")
         || !values.get(LINES).matches("[0-9]{1,6}")) {

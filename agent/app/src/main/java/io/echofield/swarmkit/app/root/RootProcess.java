@@ -196,12 +196,19 @@ public final class RootProcess {
     if (RootLogs.isAsked(request) && mode != RemedyMode.OFF) {
       return RootLogs.serve(request, settings, caller());
     }
-    boolean actsInDryRun = request.order() || isAcceptedRepair(request.action(), settings);
+    AllServices all = new AllServices(settings);
+    Optional<Action> unnamed = all.asked(request);
+    boolean actsInDryRun =
+        request.order() || unnamed.isPresent() || isAcceptedRepair(request.action(), settings);
     if (mode == RemedyMode.OFF || (mode == RemedyMode.DRY_RUN && !actsInDryRun)) {
       throw refused("remediation.mode is " + mode.word() + " in " + RootSetup.CONFIG);
     }
-    Action action = action(request, settings);
-    SortedMap<String, String> parameters = accepted(ActionCatalog.check(action, request.values()));
+    Action named = unnamed.isPresent() ? unnamed.get() : action(request, settings);
+    SortedMap<String, String> parameters =
+        unnamed.isPresent()
+            ? named.fixed()
+            : accepted(ActionCatalog.check(named, request.values()));
+    Action action = all.check(named, parameters, request.order(), deadline);
     refuseOptions(action, parameters);
     if (parameters.containsKey("program")) {
       RootFiles.checkCommand(accepted(CommandLine.read(parameters.get("program"))).words());

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * What the agent asks for: an action of the configuration, and a value for each of its parameters
- * that tasks may set.
+ * that tasks may set. A restart that only {@code repairs=*} allows has its service as a value.
  *
  * <p>As text, the first line is the name, for an order after the word {@code order} or {@code
  * parallel}, and each further line is {@code parameter=value}. The attempt is in the last line.

@@ -2,50 +2,57 @@ package io.echofield.swarmkit.app.settings;
 
 import io.echofield.swarmkit.app.RemediationSetting;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.settings.rules.OwnServices;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.check.host.LocalService;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.setting.Setting;
 import io.echofield.swarmkit.setting.Wording;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * What the owner of a machine accepts from operators, in the words of {@code --accept}.
  *
- * @param orders operators may order a reboot, and a restart of the services that the machine names
- * @param scripts shared settings may bring scripts and schedules
- * @param nearby members on its local networks may find it, and sync with it directly
- * @param lists those that are not empty
+ * @param grants one word for each flag and for each item of a list: {@code orders}, {@code
+ *     repairs=nginx}
  */
-public record Consent(
-    boolean orders, boolean scripts, boolean nearby, SortedMap<Listed, SortedSet<String>> lists) {
-  public static final Consent NONE = new Consent(false, false, false, new TreeMap<>());
+public record Consent(SortedSet<String> grants) {
+  public static final Consent NONE = new Consent(new TreeSet<>());
 
-  /** Holds {@link #nearby} in the settings of a node. */
+  /** Holds the word {@code nearby} in the settings of a node. */
   public static final Setting<Boolean> ACCEPTS_NEARBY =
       Setting.flag(SettingKey.ACCEPT_NEARBY.name(), false);
 
   /** Most items in a list. */
   public static final int ITEMS_MAX = 64;
 
-  private static final String ORDERS = "orders";
-  private static final String SCRIPTS = "scripts";
-  private static final String NEARBY = "nearby";
+  /** Holds the words that the shared settings of a node need, and that it has not accepted. */
+  public static final Setting<List<String>> NEEDS = new Setting.Derived<>("accept.needs");
+
+  /** What {@code manage} stands for. Only these words are stored, so each can be taken back. */
+  private static final String MANAGE =
+      "orders,scripts,nearby,repairs=*,logs=*,files=/srv/echofield";
+
+  /** A profile must keep room for actions. */
+  private static final int TOLD_NEEDS_MAX = 8;
+
+  /** The words that name nothing. */
+  private static final List<String> FLAGS = List.of("orders", "scripts", "nearby");
 
   /** The kinds of consent that name what they apply to. */
   public enum Listed {
@@ -82,60 +89,82 @@ public record Consent(
   }
 
   public Consent {
-    SortedMap<Listed, SortedSet<String>> copy = new TreeMap<>();
-    lists.forEach(
-        (kind, items) -> {
-          if (items.size() > ITEMS_MAX) {
-            throw new IllegalArgumentException(
-                kind.word() + " takes at most " + ITEMS_MAX + " names");
-          } else if (!items.isEmpty()) {
-            copy.put(kind, Collections.unmodifiableSortedSet(new TreeSet<>(items)));
-          }
-        });
-    lists = Collections.unmodifiableSortedMap(copy);
+    grants = Collections.unmodifiableSortedSet(new TreeSet<>(grants));
+    for (Listed kind : Listed.values()) {
+      if (grants.stream().filter(grant -> kindOf(grant).equals(kind.word())).count() > ITEMS_MAX) {
+        throw new IllegalArgumentException(kind.word() + " takes at most " + ITEMS_MAX + " names");
+      }
+    }
   }
 
   /** Returns what a node with these settings accepts, from whichever file. */
   public static Consent of(Settings settings) {
     RemediationSetting own = settings.remediation();
-    return new Consent(
-        own.orders().accepted(),
-        own.sharing().scripts(),
-        settings.features().get(ACCEPTS_NEARBY),
-        each(
-            kind ->
-                switch (kind) {
-                  case REPAIRS -> own.sharing().repairs();
-                  case LOGS -> settings.features().get(TransferModule.LOGS);
-                  case FILES ->
-                      settings.features().get(TransferModule.FILES).stream()
-                          .filter(folder -> !folder.equals(UpgradeOrder.FOLDER))
-                          .toList();
-                  case UPGRADES -> UpgradeOrder.keys(own.orders().actions());
-                }));
+    return of(
+        Map.of(
+                "orders",
+                own.orders().accepted(),
+                "scripts",
+                own.sharing().scripts(),
+                "nearby",
+                settings.features().get(ACCEPTS_NEARBY))
+            ::get,
+        kind ->
+            switch (kind) {
+              case REPAIRS -> own.sharing().repairs();
+              case LOGS -> settings.features().get(TransferModule.LOGS);
+              case FILES ->
+                  settings.features().get(TransferModule.FILES).stream()
+                      .filter(folder -> !folder.equals(UpgradeOrder.FOLDER))
+                      .toList();
+              case UPGRADES -> UpgradeOrder.keys(own.orders().actions());
+            });
   }
 
-  /** Returns all lists. */
-  static SortedMap<Listed, SortedSet<String>> each(Function<Listed, Collection<String>> items) {
-    SortedMap<Listed, SortedSet<String>> lists = new TreeMap<>();
-    for (Listed kind : Listed.values()) {
-      lists.put(kind, new TreeSet<>(items.apply(kind)));
-    }
-    return lists;
+  /** Returns the consent with these flags, by their words, and these lists. */
+  public static Consent of(Predicate<String> flag, Function<Listed, Collection<String>> items) {
+    return of(
+        Stream.concat(
+            FLAGS.stream().filter(flag),
+            Stream.of(Listed.values())
+                .flatMap(
+                    kind -> items.apply(kind).stream().map(item -> kind.word() + "=" + item))));
   }
 
-  public SortedSet<String> items(Listed kind) {
-    return lists.getOrDefault(kind, Collections.emptySortedSet());
+  private static Consent of(Stream<String> grants) {
+    return new Consent(grants.collect(Collectors.toCollection(TreeSet::new)));
+  }
+
+  /** Returns what the profile of a node tells: long lists cut short, and no keys of upgrades. */
+  public static NodeProfile.Consent told(Settings settings) {
+    return new NodeProfile.Consent(
+        of(settings).words().stream()
+            .map(word -> kindOf(word).equals("upgrades") ? "upgrades" : word)
+            .map(word -> word.replaceFirst("^(.{100}).+", "$1..."))
+            .toList(),
+        settings.features().get(NEEDS).stream().limit(TOLD_NEEDS_MAX).toList());
+  }
+
+  private static String kindOf(String grant) {
+    return grant.split("=", 2)[0];
+  }
+
+  /** Returns the items of a list, in order. */
+  public List<String> items(Listed kind) {
+    return grants.stream()
+        .filter(grant -> kindOf(grant).equals(kind.word()))
+        .map(grant -> grant.split("=", 2)[1])
+        .toList();
   }
 
   /**
-   * Reads arguments such as {@code orders,scripts} and {@code repairs=nginx,gpsd}.
+   * Reads arguments such as {@code orders,scripts} and {@code repairs=nginx,gpsd}. Within a list,
+   * {@code manage} is the name of a service.
    *
    * @throws IllegalArgumentException with the wrong word and what to write
    */
   public static Consent parse(List<String> arguments) {
-    Set<String> words = new TreeSet<>();
-    SortedMap<Listed, SortedSet<String>> lists = each(kind -> List.of());
+    SortedSet<String> grants = new TreeSet<>();
     for (String argument : arguments) {
       Optional<Listed> open = Optional.empty();
       for (String word : argument.split(",", -1)) {
@@ -143,24 +172,25 @@ public record Consent(
             Stream.of(Listed.values())
                 .filter(kind -> word.startsWith(kind.word() + "="))
                 .findFirst();
-        if (word.equals(ORDERS) || word.equals(SCRIPTS) || word.equals(NEARBY)) {
-          words.add(word);
+        if (FLAGS.contains(word)) {
+          grants.add(word);
           open = Optional.empty();
         } else if (begun.isPresent() || open.isPresent()) {
           Listed kind = begun.isPresent() ? begun.get() : open.get();
           String item = begun.isPresent() ? word.substring(kind.word().length() + 1) : word;
-          lists.get(kind).add(item(kind, item));
+          grants.add(kind.word() + "=" + item(kind, item));
           open = Optional.of(kind);
+        } else if (word.equals("manage")) {
+          grants.addAll(parse(List.of(MANAGE)).grants);
         } else {
           throw new IllegalArgumentException(
               "cannot accept "
                   + Wording.shown(word)
-                  + "; write orders, scripts, nearby, repairs=SERVICE, logs=SERVICE, files=FOLDER or upgrades=KEY");
+                  + "; write manage, orders, scripts, nearby, repairs=SERVICE, logs=SERVICE, files=FOLDER or upgrades=KEY");
         }
       }
     }
-    return new Consent(
-        words.contains(ORDERS), words.contains(SCRIPTS), words.contains(NEARBY), lists);
+    return new Consent(grants);
   }
 
   private static String item(Listed kind, String text) {
@@ -169,7 +199,7 @@ public record Consent(
   }
 
   private static Decoded<String> service(String name) {
-    return LocalService.isLegalName(name)
+    return LocalService.isLegalName(name) || name.equals(OwnServices.ALL)
         ? new Decoded.Accepted<>(name)
         : new Decoded.Rejected<>(
             Wording.shown(name) + " is not the name of a service; write one like nginx");
@@ -184,11 +214,7 @@ public record Consent(
   }
 
   public Consent plus(Consent more) {
-    return new Consent(
-        orders || more.orders,
-        scripts || more.scripts,
-        nearby || more.nearby,
-        each(kind -> Stream.concat(items(kind).stream(), more.items(kind).stream()).toList()));
+    return of(Stream.concat(grants.stream(), more.grants.stream()));
   }
 
   /**
@@ -196,28 +222,31 @@ public record Consent(
    * list.
    */
   public Consent minus(List<String> arguments) {
+    List<String> less = named(arguments);
+    return of(grants.stream().filter(one -> !less.contains(one) && !less.contains(kindOf(one))));
+  }
+
+  /** Returns those words of the arguments of {@link #minus} that take nothing back. */
+  public List<String> lacking(List<String> arguments) {
+    return named(arguments).stream()
+        .filter(
+            word -> grants.stream().noneMatch(one -> one.equals(word) || kindOf(one).equals(word)))
+        .toList();
+  }
+
+  private static List<String> named(List<String> arguments) {
     List<String> whole = Stream.of(Listed.values()).map(Listed::word).toList();
-    Consent less = parse(arguments.stream().filter(word -> !whole.contains(word)).toList());
-    return new Consent(
-        orders && !less.orders,
-        scripts && !less.scripts,
-        nearby && !less.nearby,
-        each(
-            kind ->
-                items(kind).stream()
-                    .filter(
-                        item ->
-                            !arguments.contains(kind.word()) && !less.items(kind).contains(item))
-                    .toList()));
+    Consent single = parse(arguments.stream().filter(word -> !whole.contains(word)).toList());
+    return Stream.concat(single.grants.stream(), whole.stream().filter(arguments::contains))
+        .toList();
   }
 
   /** Returns its words, which {@link #parse} reads. */
   public List<String> words() {
-    List<String> words = new ArrayList<>();
-    Stream.of(orders ? ORDERS : "", scripts ? SCRIPTS : "", nearby ? NEARBY : "")
-        .filter(word -> !word.isEmpty())
-        .forEach(words::add);
-    lists.forEach((kind, items) -> words.add(kind.word() + "=" + String.join(",", items)));
-    return words;
+    Stream<String> lists =
+        Stream.of(Listed.values())
+            .filter(kind -> !items(kind).isEmpty())
+            .map(kind -> kind.word() + "=" + String.join(",", items(kind)));
+    return Stream.concat(FLAGS.stream().filter(grants::contains), lists).toList();
   }
 }

@@ -23,12 +23,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The file in which {@code join} and {@code config accept} store consent and labels. It adds to the
@@ -42,6 +43,8 @@ import java.util.stream.Collectors;
  */
 public record ConsentFile(Path path, boolean ofRoot) {
   private static final String NAME = "accept.yaml";
+  private static final List<SettingKey<Boolean>> FLAGS =
+      List.of(SettingKey.ACCEPT_ORDERS, SettingKey.ACCEPT_SCRIPTS, SettingKey.ACCEPT_NEARBY);
 
   /** What the file has. */
   public record Content(Consent consent, SortedMap<String, String> labels) {
@@ -92,13 +95,11 @@ public record ConsentFile(Path path, boolean ofRoot) {
     Layer stored = layer(notices);
     SortedMap<String, String> labels = new TreeMap<>();
     labels(stored).forEach((name, label) -> labels.put(name, label.value()));
-    return new Content(
-        new Consent(
-            isTrue(stored, SettingKey.ACCEPT_ORDERS),
-            isTrue(stored, SettingKey.ACCEPT_SCRIPTS),
-            isTrue(stored, SettingKey.ACCEPT_NEARBY),
-            Consent.each(kind -> items(stored, kind))),
-        labels);
+    Predicate<String> flag =
+        word ->
+            FLAGS.stream()
+                .anyMatch(key -> key.name().equals("accept." + word) && isTrue(stored, key));
+    return new Content(Consent.of(flag, kind -> items(stored, kind)), labels);
   }
 
   /**
@@ -106,8 +107,7 @@ public record ConsentFile(Path path, boolean ofRoot) {
    */
   void addTo(Layer own, List<String> notices) {
     Layer stored = layer(notices);
-    for (SettingKey<Boolean> key :
-        List.of(SettingKey.ACCEPT_ORDERS, SettingKey.ACCEPT_SCRIPTS, SettingKey.ACCEPT_NEARBY)) {
+    for (SettingKey<Boolean> key : FLAGS) {
       if (isTrue(stored, key) && !isTrue(own, key)) {
         own.put(key, stored.get(key));
       }
@@ -188,6 +188,7 @@ public record ConsentFile(Path path, boolean ofRoot) {
   }
 
   private static String text(Content content) {
+    Consent consent = content.consent();
     return """
         # What this machine accepts from operators, and its labels, beside its configuration file.
         # Show and change them with: echofield config accept
@@ -197,19 +198,20 @@ public record ConsentFile(Path path, boolean ofRoot) {
         %s%slabels: {%s}
         """
         .formatted(
-            content.consent().orders(),
-            content.consent().scripts(),
+            consent.grants().contains("orders"),
+            consent.grants().contains("scripts"),
             // Only if accepted: earlier releases warn of a key that they do not know.
-            content.consent().nearby() ? "  nearby: true\n" : "",
-            content.consent().lists().entrySet().stream()
-                .map(list -> "  " + list.getKey().word() + ": " + quoted(list.getValue()) + "\n")
+            consent.grants().contains("nearby") ? "  nearby: true\n" : "",
+            Stream.of(Consent.Listed.values())
+                .filter(kind -> !consent.items(kind).isEmpty())
+                .map(kind -> "  " + kind.word() + ": " + quoted(consent.items(kind)) + "\n")
                 .collect(Collectors.joining()),
             content.labels().entrySet().stream()
                 .map(label -> quoted(label.getKey()) + ": " + quoted(label.getValue()))
                 .collect(Collectors.joining(", ")));
   }
 
-  private static String quoted(Set<String> items) {
+  private static String quoted(List<String> items) {
     return items.stream().map(ConsentFile::quoted).collect(Collectors.joining(", ", "[", "]"));
   }
 

@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  */
 final class OwnOrders {
   private static final String SERVICE = "service";
+  private static final int NAME_BYTES_MAX = 128;
 
   private final Layer own;
 
@@ -51,8 +52,11 @@ final class OwnOrders {
         OwnServices.names(values(SettingKey.CHECKS_NAMED).toList(), actions().toList());
     own.get(SettingKey.ACCEPT_REPAIRS).ifPresent(repairs -> services.addAll(repairs.value()));
     if (!services.isEmpty()) {
-      Parameter service = Parameter.required(SERVICE, new Parameter.OneOf(List.copyOf(services)));
-      order(Orders.RESTART, List.of(service)).ifPresent(orders::add);
+      Parameter.Kind names =
+          services.contains(OwnServices.ALL)
+              ? new Parameter.Argument(NAME_BYTES_MAX)
+              : new Parameter.OneOf(List.copyOf(services));
+      order(Orders.RESTART, List.of(Parameter.required(SERVICE, names))).ifPresent(orders::add);
     }
     return orders;
   }

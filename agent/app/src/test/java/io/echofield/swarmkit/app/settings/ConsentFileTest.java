@@ -39,6 +39,32 @@ class ConsentFileTest {
     assertThat(Consent.NONE.plus(all)).isEqualTo(all);
   }
 
+  @Test
+  void manageIsStoredAsItsWordsSoThatEachCanBeTakenBack() throws IOException {
+    store(List.of("manage"));
+
+    Consent stored = ConsentFile.in(folder).read(new ArrayList<>()).consent();
+    assertThat(stored.words())
+        .containsExactly(
+            "orders", "scripts", "nearby", "repairs=*", "logs=*", "files=/srv/echofield");
+    assertThat(Consent.of(load("").settings())).isEqualTo(stored);
+    assertThat(stored.minus(List.of("scripts", "repairs")).words())
+        .containsExactly("orders", "nearby", "logs=*", "files=/srv/echofield");
+    assertThat(stored.minus(List.of("manage"))).isEqualTo(Consent.NONE);
+    assertThat(stored.lacking(List.of("scripts", "repairs=gpsd", "logs", "upgrades")))
+        .containsExactly("repairs=gpsd", "upgrades");
+    assertThat(Consent.parse(List.of("repairs=web,manage")).words())
+        .containsExactly("repairs=manage,web");
+  }
+
+  @Test
+  void aProfileTellsLongListsOnlyInPart() throws IOException {
+    store(List.of("orders", "files=/" + "a".repeat(300)));
+
+    assertThat(Consent.told(load("").settings()).accepts())
+        .containsExactly("orders", "files=/" + "a".repeat(93) + "...");
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -49,6 +75,8 @@ class ConsentFileTest {
         "repairs=",
         "repairs=/bin/sh",
         "repairs=a,mail=b",
+        "repairs=web*",
+        "files=*",
         "files=maps",
         "files=/srv/../etc",
         "files=/",

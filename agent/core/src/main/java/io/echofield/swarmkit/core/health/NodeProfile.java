@@ -16,13 +16,15 @@ import java.util.regex.Pattern;
  * @param page address of its page for browsers on other machines; empty if there is none
  * @param actions the actions that tasks of others may name, in the order of names
  * @param partial whether there are further actions
+ * @param consent empty if the node does not tell it
  */
 public record NodeProfile(
     SortedMap<String, String> labels,
     String remediation,
     String page,
     List<Action> actions,
-    boolean partial) {
+    boolean partial,
+    Optional<Consent> consent) {
   /** A profile without any details. */
   public static final NodeProfile BLANK = new NodeProfile(new TreeMap<>(), "", "", List.of(), true);
 
@@ -30,6 +32,29 @@ public record NodeProfile(
     labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     actions = List.copyOf(actions);
   }
+
+  /** A profile that tells no consent. */
+  public NodeProfile(
+      SortedMap<String, String> labels,
+      String remediation,
+      String page,
+      List<Action> actions,
+      boolean partial) {
+    this(labels, remediation, page, actions, partial, Optional.empty());
+  }
+
+  /** Returns {@link Consent#needs}; nothing if they are unknown. */
+  public List<String> needs() {
+    return consent.map(Consent::needs).orElse(List.of());
+  }
+
+  /**
+   * A node's consent in the words of {@code config accept}. Only for people: nothing is allowed or
+   * refused by it.
+   *
+   * @param needs what shared settings need there, and its owner has not accepted
+   */
+  public record Consent(List<String> accepts, List<String> needs) {}
 
   /**
    * An action that a task may name.

@@ -96,7 +96,7 @@ final class OutputTexts {
   private Optional<String> accepted(String log) {
     String other = log.endsWith(UNIT) ? log.substring(0, log.length() - UNIT.length()) : log + UNIT;
     return Stream.of(log, log.startsWith("/") ? log : other)
-        .filter(node.setting(TransferModule.LOGS)::contains)
+        .filter(name -> TransferModule.acceptsLog(node.setting(TransferModule.LOGS), name))
         .findFirst();
   }
 

@@ -24,6 +24,11 @@ public final class TransferModule extends FeatureModule {
   public static final Setting<List<Path>> CONFIGURATION =
       new Setting.Derived<>("accept.configuration");
 
+  /** Whether {@code accept.logs} has this name, or has {@code *} and it is a unit of a service. */
+  public static boolean acceptsLog(List<String> accepted, String log) {
+    return accepted.contains(log) || (accepted.contains("*") && log.matches("[^/]+\\.service"));
+  }
+
   @Provides
   @Singleton
   TransferFeature transfers(

@@ -9,13 +9,15 @@ import java.util.List;
 import java.util.TreeMap;
 import picocli.CommandLine.Option;
 
-/** The options with which a machine joins, and which an invitation prints for it. */
+/**
+ * The options with which a machine joins or creates a swarm, and which an invitation prints for it.
+ */
 public final class ConsentOptions {
   @Option(
       names = "--accept",
       paramLabel = "WHAT",
       description =
-          "what the machine lets operators do: orders, scripts, nearby, repairs=SERVICE, logs=SERVICE, files=FOLDER, upgrades=KEY")
+          "what the machine lets operators do: manage, or orders, scripts, nearby, repairs=SERVICE, logs=SERVICE, files=FOLDER, upgrades=KEY")
   private List<String> words = new ArrayList<>();
 
   @Option(
@@ -52,7 +54,7 @@ public final class ConsentOptions {
     return over(new ConsentFile.Content(Consent.NONE, new TreeMap<>()));
   }
 
-  /** Returns a {@code join} command with these options, which the service takes only from root. */
+  /** Returns a command with these options, which the service takes only from root. */
   public String addTo(String command) {
     StringBuilder line = new StringBuilder(isEmpty() ? "" : "sudo ").append(command);
     words.forEach(word -> line.append(" --accept ").append(ShellWord.of(word)));

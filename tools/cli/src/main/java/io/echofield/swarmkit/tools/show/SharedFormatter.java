@@ -8,6 +8,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -107,6 +109,15 @@ public final class SharedFormatter {
     if (lines.list().isEmpty()) {
       lines.add("No settings are shared. An operator shares them: echofield config share FILE");
     }
+    Map<List<String>, SortedSet<String>> lacking = new LinkedHashMap<>();
+    answer.docs("settings").stream()
+        .flatMap(settings -> settings.docs("nodes").stream())
+        .forEach(
+            node ->
+                lacking
+                    .computeIfAbsent(node.texts("needs"), any -> new TreeSet<>())
+                    .add(node.text("node")));
+    lacking.forEach((words, nodes) -> lines.all(needs(names(List.copyOf(nodes)), words)));
     for (AnswerFields ignored : answer.docs("ignored")) {
       String why =
           ignored.text("why").equals("no-operator")
@@ -115,6 +126,17 @@ public final class SharedFormatter {
       lines.add("").paragraph("Ignored: " + title(ignored, now) + ": " + why);
     }
     return lines.list();
+  }
+
+  /** Returns the command that gives the consent which shared settings need on some machines. */
+  static List<String> needs(String machines, List<String> words) {
+    String typed = words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
+    return words.isEmpty()
+        ? List.of()
+        : new Lines()
+            .paragraph("Shared settings need more consent. To give it, type on " + machines + ":")
+            .add(Paragraph.INDENT + "sudo echofield config accept " + typed)
+            .list();
   }
 
   private static long applied(AnswerFields settings) {

@@ -31,6 +31,8 @@ public final class WhyFormatter {
       Optional<Boolean> comesAndGoes,
       Optional<List<String>> heardThere,
       boolean self,
+      Optional<List<String>> accepts,
+      Optional<List<String>> needs,
       List<ProblemRow> problems,
       Optional<String> forget) {}
 
@@ -97,6 +99,13 @@ public final class WhyFormatter {
         .filter(any -> !why.self())
         .ifPresent(
             age -> lines.add("Its last report came " + TimeText.seconds(age) + " ago" + way + "."));
+    why.accepts()
+        .ifPresent(
+            words ->
+                lines.add(
+                    "It accepts from operators: "
+                        + (words.isEmpty() ? "nothing" : String.join(" ", words))));
+    lines.all(SharedFormatter.needs(name, why.needs().orElse(List.of())));
     // Whether the node's last link works for others.
     List<String> others = why.heardThere().orElse(List.of());
     if (gone && why.heardThere().isPresent()) {

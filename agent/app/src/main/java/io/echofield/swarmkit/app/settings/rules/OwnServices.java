@@ -14,12 +14,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The services that a machine's own file names. Shared rules and orders restart only these. */
+/**
+ * The services that a machine's own file names. Without {@code repairs=*}, shared rules and orders
+ * restart only these.
+ */
 public final class OwnServices {
+  /** Stands for all services in {@code accept.repairs} and {@code accept.logs}. */
+  public static final String ALL = "*";
+
   private static final String SERVICE = "service";
 
   private OwnServices() {}
@@ -29,17 +36,28 @@ public final class OwnServices {
     RemediationSetting own = settings.own().remediation();
     NavigableSet<String> names = names(settings.own().checks().named(), own.actions());
     names.addAll(own.sharing().repairs());
+    names.remove(ALL);
     return names;
+  }
+
+  /** Whether the machine accepts {@code repairs=*}. What that covers is decided at each restart. */
+  public static boolean acceptsAll(Settings settings) {
+    return settings.remediation().sharing().repairs().contains(ALL);
   }
 
   /** Whether an action only restarts a service of {@code accept.repairs}, for a shared rule. */
   public static boolean isAcceptedRepair(Action action, Settings settings) {
     SharingSetting sharing = settings.own().remediation().sharing();
+    return isPlainRestart(action)
+        && !sharing.keeps(SettingKey.RULES.name())
+        && (acceptsAll(settings) || sharing.repairs().contains(action.fixed().get(SERVICE)));
+  }
+
+  /** Whether an action restarts one fixed service. */
+  public static boolean isPlainRestart(Action action) {
     return action.handler().equals(RestartHandler.NAME)
         && action.variable().isEmpty()
-        && !sharing.keeps(SettingKey.RULES.name())
-        && sharing.repairs().stream()
-            .anyMatch(name -> action.fixed().equals(Map.of(SERVICE, name)));
+        && action.fixed().keySet().equals(Set.of(SERVICE));
   }
 
   /** Returns those that these checks look at or these actions restart. */
@@ -74,14 +92,18 @@ public final class OwnServices {
     own.actions().forEach(action -> all.put(action.name().text(), Optional.of(action)));
     if (!own.sharing().keeps(SettingKey.RULES.name())) {
       for (String service : names(settings)) {
-        String handler = RestartHandler.NAME;
-        RiskClass risk = HandlerForm.ALL.get(handler).risk();
-        Action restart =
-            InlineAction.named(
-                Action.of(handler, handler, risk, Map.of(SERVICE, service), List.of()), all);
+        Action restart = restart(service, all);
         all.put(restart.name().text(), Optional.of(restart));
       }
     }
     return all.values().stream().flatMap(Optional::stream).toList();
+  }
+
+  /** Returns {@code {restart: SERVICE}} under the name that it has among these actions. */
+  public static Action restart(String service, SortedMap<String, Optional<Action>> known) {
+    String handler = RestartHandler.NAME;
+    RiskClass risk = HandlerForm.ALL.get(handler).risk();
+    return InlineAction.named(
+        Action.of(handler, handler, risk, Map.of(SERVICE, service), List.of()), known);
   }
 }

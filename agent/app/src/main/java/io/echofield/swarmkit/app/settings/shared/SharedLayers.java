@@ -8,6 +8,7 @@ import io.echofield.swarmkit.app.RepairSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.SharingSetting;
+import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.SettingsResolver;
 import io.echofield.swarmkit.app.settings.explain.RuleSentences;
 import io.echofield.swarmkit.app.settings.rules.OwnServices;
@@ -26,6 +27,7 @@ import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.shared.RolloutRemarks;
 import io.echofield.swarmkit.feature.shared.SharedText;
@@ -49,6 +51,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -77,6 +80,7 @@ public final class SharedLayers {
   private final SortedMap<String, List<Allowance>> limits;
   private final Map<Rule, SharedText> sources = new LinkedHashMap<>();
   private final Map<String, List<String>> remarks = new LinkedHashMap<>();
+  private final SortedSet<String> needs = new TreeSet<>();
   private final SharedScripts scripts;
   private final SharedSchedules schedules;
   private HostThresholds thresholds;
@@ -180,7 +184,7 @@ public final class SharedLayers {
                     Optional.of(own),
                     sharing.scripts(),
                     sharing.repairs())))
-        .with(schedules.values());
+        .with(schedules.values().with(Consent.NEEDS, List.copyOf(needs)));
   }
 
   /** Returns what the operator should know about a text on this machine, in phrases. */
@@ -230,10 +234,7 @@ public final class SharedLayers {
       return;
     }
     if (sharing.keeps(REMEDIATION) || !sharing.scripts()) {
-      String why =
-          sharing.keeps(REMEDIATION)
-              ? "it keeps its own " + REMEDIATION
-              : "its owner can allow that with sudo echofield config accept scripts";
+      String why = sharing.keeps(REMEDIATION) ? "it keeps its own " + REMEDIATION : need("scripts");
       said.add(RolloutRemarks.lacksAll(names, read.schedules() > 0, why));
     } else {
       said.addAll(scripts.add(read.scripts(), text, name -> known.containsKey(name)));
@@ -241,6 +242,12 @@ public final class SharedLayers {
         said.addAll(schedules.add(layer));
       }
     }
+  }
+
+  /** Notes a word of consent as missing, and returns how to give it. */
+  private String need(String word) {
+    needs.add(word);
+    return "its owner can allow that with sudo echofield config accept " + ShellWord.of(word);
   }
 
   private void values() {
@@ -343,7 +350,7 @@ public final class SharedLayers {
                                         ? step + " is a script, which only orders run"
                                         : "this machine has no action " + step)))
             .flatMap(Optional::stream)
-            .findFirst();
+            .reduce((first, later) -> first); // every step notes the consent that it needs
     why.ifPresent(text -> said.add("the rule in line " + line(given) + " is left out: " + text));
     return why.isEmpty();
   }
@@ -368,8 +375,9 @@ public final class SharedLayers {
       case NotifyHandler.NAME, CollectDiagnosticsHandler.NAME -> Optional.empty();
       case RestartHandler.NAME ->
           Optional.of(fixed.get("service"))
-              .filter(service -> !OwnServices.names(own).contains(service))
-              .map(service -> "this machine's own file names no service " + service);
+              .filter(
+                  name -> !OwnServices.acceptsAll(own) && !OwnServices.names(own).contains(name))
+              .map(name -> "it restarts " + name + "; " + need("repairs=" + name));
       case CleanDirectoryHandler.NAME -> consent("deletes files");
       case PowerHandler.REBOOT, PowerHandler.POWEROFF ->
           (fixed.isEmpty() ? Optional.<String>empty() : consent("runs a program"))
@@ -470,15 +478,22 @@ public final class SharedLayers {
     }
   }
 
-  /** Whether all that a rule changes is to restart services of {@code accept.repairs}. */
+  /**
+   * Whether all that a rule changes is to restart services of {@code accept.repairs}. Notes the
+   * consent that would make it so.
+   */
   private boolean isAcceptedRepair(Rule rule, SharedReader.Read read) {
     List<Action> changes =
         rule.steps().stream()
             .map(step -> read.actions().get(step.text()).orElseThrow())
             .filter(action -> action.risk() != RiskClass.R0)
             .toList();
-    return !changes.isEmpty()
-        && changes.stream().allMatch(action -> OwnServices.isAcceptedRepair(action, own));
+    List<Action> others =
+        changes.stream().filter(one -> !OwnServices.isAcceptedRepair(one, own)).toList();
+    if (others.stream().allMatch(OwnServices::isPlainRestart)) {
+      others.forEach(restart -> needs.add("repairs=" + restart.fixed().get("service")));
+    }
+    return !changes.isEmpty() && others.isEmpty();
   }
 
   /** Returns the usual mode, or a more careful one of the machine's own rules like this one. */

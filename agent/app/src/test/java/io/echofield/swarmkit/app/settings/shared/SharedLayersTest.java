@@ -11,6 +11,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.rules.OwnServices;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.check.host.NamedCheck;
@@ -193,6 +194,38 @@ class SharedLayersTest {
                     merged.repairs().modes().getOrDefault(rule.name(), merged.mode())));
     assertThat(modes.get(when.replace(" down", "")).word()).isEqualTo(mode);
     assertThat(modes.get("mem").word()).as("an own rule").isEqualTo(machine);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "accept: {repairs: '*'} | {restart: gpsd} | auto | ''",
+        "accept: {repairs: '*'} | [{restart: gpsd}, clean-own-temp] | dry-run | ''",
+        "{accept: {repairs: '*'}, keep: [remediation]} | {restart: gpsd} | '' | ''",
+        "accept: {repairs: web} | [{restart: gpsd}, {restart: db}] | '' | repairs=db repairs=gpsd",
+        "health: {checks: {service: {gpsd: running}}} | {restart: gpsd} | dry-run | repairs=gpsd"
+      })
+  void aRuleForANewServiceActsWithTheConsentForAllOrNamesWhatItNeeds(
+      String own, String steps, String mode, String needs) throws IOException {
+    Settings merged =
+        over(own, "remediation: {rules: [{when: gpsd down, do: " + steps + "}]}").settings();
+
+    RemediationSetting remediation = merged.remediation();
+    assertThat(
+            remediation.rules().stream()
+                .filter(rule -> rule.name().equals("restart-gpsd"))
+                .map(
+                    rule ->
+                        remediation
+                            .repairs()
+                            .modes()
+                            .getOrDefault(rule.name(), remediation.mode())
+                            .word())
+                .findFirst()
+                .orElse(""))
+        .isEqualTo(mode);
+    assertThat(String.join(" ", Consent.told(merged).needs())).isEqualTo(needs);
   }
 
   @Test

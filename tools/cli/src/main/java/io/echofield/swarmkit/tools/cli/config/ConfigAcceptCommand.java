@@ -6,6 +6,7 @@ import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.ConsentFile;
+import io.echofield.swarmkit.app.settings.rules.OwnServices;
 import io.echofield.swarmkit.tools.cli.ActiveSettings;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.DryRun;
@@ -18,11 +19,12 @@ import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Plural;
 import io.echofield.swarmkit.tools.show.Table;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -39,22 +41,29 @@ import picocli.CommandLine.Parameters;
       "Shows or changes what this machine lets operators do, and its labels.",
       "A change applies without a restart. For the installed service it needs sudo.",
       "",
+      "  manage              orders, scripts, nearby, 'repairs=*', 'logs=*' and",
+      "                      files=/srv/echofield",
       "  orders              reboot it, and restart the services that it names",
       "  scripts             share scripts and schedules, which never run as root",
       "  nearby              sync with members on its network when the base is missing",
       "  repairs=nginx,gpsd  shared rules restart these, also in dry-run mode",
+      "  'repairs=*'         the same for all long-running services of systemd that",
+      "                      root has enabled or started, also later",
       "  logs=nginx,gpsd     fetch the logs of these services, or of a file by its path",
+      "  'logs=*'            fetch the journal of any service",
       "  files=/srv/maps     get and put files in these folders",
       "  upgrades=KEY        install packages of EchoField that this key has signed"
     },
     footer = {
       "  echofield config accept",
+      "  sudo echofield config accept manage",
       "  sudo echofield config accept scripts repairs=nginx --label site=north",
       "  sudo echofield config accept --remove scripts --remove repairs"
     })
 public final class ConfigAcceptCommand extends Subcommand {
   private static final Pattern KEYS =
-      Pattern.compile("accept\\.(orders|scripts|nearby|repairs|logs|files|upgrades)|labels\\..*");
+      Pattern.compile(
+          "accept\\.(orders|scripts|nearby|repairs|logs|files|upgrades)=|labels\\.|keep=|remediation\\.mode=(off|approve)");
 
   @Parameters(paramLabel = "WHAT", description = "accept this too")
   private List<String> added = new ArrayList<>();
@@ -81,14 +90,17 @@ public final class ConfigAcceptCommand extends Subcommand {
     } else if (changes) {
       stored.store(content);
     }
+    List<Row> configured = configured(stored.file());
+    Consent applied = content.consent().plus(consentOf(configured));
     Row document =
         Documents.of("config.accept")
             .with("file", stored.file().path().toString())
             .with("accepts", content.consent().words())
+            .with("applies", applied.words())
             .with("labels", content.labels())
-            .with("configured", configured(stored.file()))
-            .with("notices", changes ? List.of() : stored.notices());
-    return print(document.ok(), (doc, colours, now) -> lines(content, doc, colours));
+            .with("configured", configured)
+            .with("notices", changes ? notRemoved(stored, applied) : stored.notices());
+    return print(document.ok(), (doc, colours, now) -> lines(applied, content, doc, colours));
   }
 
   private ConsentFile.Content changed(ConsentFile.Content before) {
@@ -102,7 +114,31 @@ public final class ConfigAcceptCommand extends Subcommand {
     }
   }
 
-  /** Returns the consent and labels of the configuration file, which this command cannot remove. */
+  /** Says what was to be removed and was not there, or is still covered by {@code *}. */
+  private List<String> notRemoved(StoredConsent stored, Consent applied) {
+    Stream<String> absent =
+        stored.before().consent().lacking(removed).stream()
+            .map(word -> "Not removed: " + stored.file().path() + " has no " + word + ".");
+    Stream<String> covered =
+        Stream.of("repairs=", "logs=")
+            .filter(kind -> applied.grants().contains(kind + OwnServices.ALL))
+            .filter(String.join(",", removed)::contains)
+            .map(kind -> kind + "* still covers all services; remove it, and name those to keep.");
+    return Stream.concat(absent, covered).toList();
+  }
+
+  private static Consent consentOf(List<Row> configured) {
+    Map<Object, String> values = new HashMap<>();
+    configured.forEach(one -> values.put(one.get("setting"), one.get("value").toString()));
+    return Consent.of(
+        word -> values.containsKey("accept." + word),
+        kind ->
+            Stream.ofNullable(values.get("accept." + kind.word()))
+                .flatMap(list -> Stream.of(list.split(", ")))
+                .toList());
+  }
+
+  /** Returns what the configuration file adds or overrules, which this command cannot change. */
   private List<Row> configured(ConsentFile file) {
     Map<String, Object> settings =
         ActiveSettings.running(globals)
@@ -110,24 +146,27 @@ public final class ConfigAcceptCommand extends Subcommand {
             .orElseGet(() -> ActiveSettings.ofFiles(AgentChoice.chosen(globals), false));
     return new AnswerFields(settings)
         .docs("settings").stream()
-            .filter(one -> KEYS.matcher(one.text("setting")).matches())
+            .filter(one -> KEYS.matcher(one.text("setting") + "=" + one.text("value")).lookingAt())
             .filter(one -> !List.of("", "false").contains(one.text("value")))
             .filter(one -> !one.text("from").startsWith(file.path().toString()))
             .map(
                 one ->
-                    new Row().with("setting", one.text("setting")).with("from", one.text("from")))
+                    new Row()
+                        .with("setting", one.text("setting"))
+                        .with("value", one.text("value"))
+                        .with("from", one.text("from")))
             .toList();
   }
 
   private static List<String> lines(
-      ConsentFile.Content content, AnswerFields doc, Colours colours) {
-    Consent consent = content.consent();
+      Consent consent, ConsentFile.Content content, AnswerFields doc, Colours colours) {
+    Function<String, String> flag = word -> consent.grants().contains(word) ? "yes" : "no";
     Table table = new Table(colours, "WHAT", "ACCEPTED", "OPERATORS MAY");
-    table.row("orders", consent.orders() ? "yes" : "no", "reboot, and restart named services");
-    table.row("scripts", consent.scripts() ? "yes" : "no", "share scripts and schedules");
-    table.row("nearby", consent.nearby() ? "yes" : "no", "reach it through its neighbours");
+    table.row("orders", flag.apply("orders"), "reboot, and restart named services");
+    table.row("scripts", flag.apply("scripts"), "share scripts and schedules");
+    table.row("nearby", flag.apply("nearby"), "reach it through its neighbours");
     for (Consent.Listed kind : Consent.Listed.values()) {
-      SortedSet<String> items = consent.items(kind);
+      List<String> items = consent.items(kind);
       String named =
           kind == Consent.Listed.UPGRADES
               ? Plural.of(items.size(), "key")
@@ -147,9 +186,8 @@ public final class ConfigAcceptCommand extends Subcommand {
         .labels()
         .forEach((name, value) -> lines.add(Table.printable("Label " + name + "=" + value)));
     for (AnswerFields one : doc.docs("configured")) {
-      lines.addAll(
-          Paragraph.lines(
-              one.text("from") + " also sets " + one.text("setting") + "; change that there."));
+      String sets = one.text("from") + " also sets " + one.text("setting");
+      lines.addAll(Paragraph.lines(sets + " to " + one.text("value") + "; change that there."));
     }
     doc.texts("notices").forEach(notice -> lines.addAll(Paragraph.lines(notice)));
     return lines;

@@ -87,6 +87,8 @@ public class WhyNodeCommand extends Subcommand {
         row.absence().comesAndGoes(),
         row.link().filter(any -> row.isGone()).map(link -> reachableOn(link, nodes)),
         row.self(),
+        row.profile().accepts(),
+        row.profile().needs(),
         List.of(),
         Optional.of(forget).filter(any -> NodeRow.isGone(health.state())));
   }

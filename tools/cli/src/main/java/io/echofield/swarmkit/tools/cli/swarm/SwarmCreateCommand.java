@@ -1,24 +1,29 @@
 package io.echofield.swarmkit.tools.cli.swarm;
 
 import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.tools.cli.ConsentOptions;
+import io.echofield.swarmkit.tools.cli.StoredConsent;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 @Command(
     customSynopsis = {
       "echofield swarm create TITLE [--encrypt] [--keep N] [--port N]",
-      "                              [--no-broker] [--no-authority]"
+      "                              [--no-broker] [--no-authority]",
+      "                              [--accept WHAT] [--label KEY=VALUE]"
     },
     description = {
       "Closes the swarm of this machine: from now on only invited machines take part.",
       "This node becomes the first member and keeps its open tasks. Its broker accepts other",
       "machines, encrypted. Nodes of the present open swarm lose the connection until they",
-      "join: the command lists them and asks first."
+      "join: the command lists them and asks first. \"config accept --help\" explains --accept."
     },
     footer = {
       "  echofield swarm create \"North Sea\" --encrypt",
@@ -61,6 +66,8 @@ public final class SwarmCreateCommand extends Subcommand {
           "forget all but N finished tasks, as \"swarm keep\" does (default: ask at a terminal, else all)")
   private String keep;
 
+  @Mixin private ConsentOptions consent = new ConsentOptions();
+
   @Override
   public Integer call() {
     Map<String, Object> arguments = new LinkedHashMap<>();
@@ -87,9 +94,24 @@ public final class SwarmCreateCommand extends Subcommand {
       arguments.put("keep", SwarmKeepCommand.parse(keep));
       command.append(" --keep ").append(keep);
     }
+    consent.check();
+    String typed = consent.addTo(command.toString());
+    if (consent.isEmpty() || globals.isDryRun()) {
+      return create(arguments, typed, () -> {});
+    }
+    StoredConsent stored = new StoredConsent(globals);
+    return stored.afterJoin(
+        consent.over(stored.before()), store -> create(arguments, typed, store));
+  }
+
+  private int create(Map<String, Object> arguments, String typed, Runnable storeConsent) {
     try (AgentCalls agent = globals.agent(SwarmClosing.EFFORT)) {
-      return new SwarmClosing(globals, agent, command.toString())
-          .make(arguments, "echofield.swarm.create/1");
+      int exit =
+          new SwarmClosing(globals, agent, typed).make(arguments, "echofield.swarm.create/1");
+      if (exit == Exit.OK) {
+        storeConsent.run();
+      }
+      return exit;
     }
   }
 }

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.it.harness.InLab;
 import io.echofield.swarmkit.tools.it.harness.Lab;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,37 @@ class JoinConsentIT extends InLab {
 
     assertThat(lab.data("van").resolve("accept.yaml")).content().contains("scripts: false", "gpsd");
     assertThat(join.isAlive()).isTrue();
+  }
+
+  @Test
+  void theFirstMemberGivesItsConsentWhenItCreatesTheSwarm() throws Exception {
+    Path file = lab.data(start("base").name()).resolve("accept.yaml");
+    String[] create = {
+      "swarm", "create", "North", "--no-broker", "-n", "base", "--accept", "logs=*"
+    };
+
+    assertThat(lab.run(create).exit()).isZero();
+    assertThat(file).content().contains("logs: ['*']");
+
+    create[create.length - 1] = "scripts";
+    assertThat(lab.run(create).exit()).as("the swarm is closed already").isNotZero();
+    assertThat(file).content().contains("scripts: false");
+  }
+
+  @Test
+  void configAcceptShowsBothFilesAndWhatItCouldNotRemove() throws Exception {
+    Path own =
+        Files.writeString(folder.resolve("own.yaml"), "accept: {scripts: true, logs: [web]}");
+    Lab.Node unused = lab.agent("van", "--config", own.toString());
+    assertThat(lab.run("config", "accept", "repairs=*", "logs=db", "-n", "van").exit()).isZero();
+
+    Lab.Result result = lab.run("config", "accept", "--remove", "scripts,repairs=web", "-n", "van");
+
+    assertThat(result.exit()).isZero();
+    assertThat(result.out().replaceAll("\\s+", " "))
+        .contains("orders no ", "scripts yes ", "repairs * ", "logs db,web ")
+        .contains("also sets accept.scripts", "has no scripts.", "has no repairs=web.")
+        .contains("repairs=* still covers all services");
   }
 
   @Test

@@ -1,0 +1,49 @@
+package io.echofield.swarmkit.api.problem;
+
+import io.echofield.swarmkit.core.health.NodeProfile;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.Orders;
+import java.util.Optional;
+
+/**
+ * Finds the consent for lack of which a machine has refused a task. The ledger stores no code, so
+ * this reads the stored reasons, whose wording never changes.
+ */
+public final class MissingConsent {
+  private MissingConsent() {}
+
+  /** Returns what to type after {@code config accept}, quoted for a shell. */
+  public static Optional<String> of(SwarmNode node, TaskView task, String reason) {
+    String service = task.spec().parameters().getOrDefault("service", "SERVICE");
+    boolean restarts = task.body().action().text().equals(Orders.RESTART);
+    if (reason.startsWith(Orders.NOT_COVERED)) {
+      return repairs(reason.substring(Orders.NOT_COVERED.length()).split(": ", 2)[0]);
+    } else if (reason.equals(Orders.NO_SERVICE)
+        || (restarts && reason.startsWith("parameter service must be one of"))) {
+      return repairs(service);
+    } else if (!reason.equals(ActionCatalog.UNSUPPORTED)) {
+      return Optional.of("orders").filter(any -> reason.equals(Orders.NOT_ACCEPTED));
+    }
+    return switch (task.body().action().text()) {
+      case "upgrade" -> Optional.of("upgrades=KEY");
+      case "run-command" -> Optional.of("scripts");
+      default -> task.target().flatMap(machine -> needed(node, machine, "scripts"));
+    };
+  }
+
+  private static Optional<String> repairs(String service) {
+    return Optional.of(ShellWord.of("repairs=" + service));
+  }
+
+  /** Returns the words of one kind that shared settings need on a machine, quoted likewise. */
+  static Optional<String> needed(SwarmNode node, Author machine, String kind) {
+    return node.profile(machine).orElse(NodeProfile.BLANK).needs().stream()
+        .filter(word -> word.startsWith(kind))
+        .map(ShellWord::of)
+        .reduce((one, other) -> one + " " + other);
+  }
+}

@@ -1,0 +1,86 @@
+package io.echofield.swarmkit.app.root;
+
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.settings.rules.OwnServices;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.machine.network.Interfaces;
+import io.echofield.swarmkit.machine.service.ManagedUnits;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.remedy.RemedyMode;
+import io.echofield.swarmkit.remedy.host.RestartHandler;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Applies {@code repairs=*}, in the process that is about to restart a service. */
+final class AllServices {
+  static final String SERVICE = "service";
+
+  private final Settings settings;
+
+  /** The actions that the machine's own files give, by name. */
+  private final SortedMap<String, Optional<Action>> known = new TreeMap<>();
+
+  AllServices(Settings settings) {
+    this.settings = settings.own();
+    OwnServices.withRestarts(settings)
+        .forEach(action -> known.put(action.name().text(), Optional.of(action)));
+  }
+
+  /**
+   * Whether root's process cannot know an action of a rule, so that a request names its service.
+   */
+  boolean lacks(ActionName action) {
+    return OwnServices.acceptsAll(settings) && !known.containsKey(action.text());
+  }
+
+  /**
+   * Returns the restart that such a request asks for, unless the machine keeps shared rules out.
+   */
+  Optional<Action> asked(RootRequest request) {
+    return Optional.ofNullable(request.values().get(SERVICE))
+        .filter(service -> !request.order() && lacks(request.action()))
+        .map(service -> OwnServices.restart(service, known))
+        .filter(restart -> OwnServices.isAcceptedRepair(restart, settings));
+  }
+
+  /**
+   * Refuses a restart that only {@code repairs=*} could allow, unless that covers the service now.
+   *
+   * @return the action whose rate limits apply: an alias of a service has none of its own
+   */
+  Action check(Action action, Map<String, String> parameters, boolean order, long deadlineNanos)
+      throws RemedyException {
+    String service = parameters.get(SERVICE);
+    if (!action.handler().equals(RestartHandler.NAME) || !needsAll(action, service, order)) {
+      return action;
+    }
+    try {
+      if (new Interfaces().has(service)) {
+        throw new IOException("it is a network interface");
+      }
+      String unit = ManagedUnits.require(Path.of("/"), service, deadlineNanos);
+      return order ? action : OwnServices.restart(unit, known);
+    } catch (IOException e) {
+      throw RemedyException.untried(Orders.NOT_COVERED + service + ": " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new RemedyException("interrupted", e);
+    }
+  }
+
+  /** In dry-run mode, naming a service in the machine's own file allows only orders. */
+  private boolean needsAll(Action action, String service, boolean order) {
+    boolean isOwn =
+        known.containsKey(action.name().text()) || OwnServices.names(settings).contains(service);
+    return OwnServices.acceptsAll(settings)
+        && (service.equals(OwnServices.ALL)
+            || !settings.remediation().sharing().repairs().contains(service))
+        && !(isOwn && (order || settings.remediation().mode() != RemedyMode.DRY_RUN));
+  }
+}

@@ -1,0 +1,72 @@
+package io.echofield.swarmkit.machine.service;
+
+import io.echofield.swarmkit.machine.process.Program;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * Asks systemd whether a name stands for a long-running service that root has enabled or started.
+ * These are the services that {@code repairs=*} covers. Source: org.freedesktop.systemd1(5).
+ */
+public final class ManagedUnits {
+  /** Excludes a unit if the value of a property matches a regular expression. */
+  private record Exclusion(String property, String values, String why) {}
+
+  /** {@code Id} is the unit's own name, also if it was asked for by an alias. */
+  private static final List<Exclusion> EXCLUSIONS =
+      List.of(
+          new Exclusion("LoadState", "(?!loaded$).*", "systemd cannot load such a unit"),
+          new Exclusion("Id", ".*(?<!\\.service)", "it is no service"),
+          new Exclusion("Id", "echofield[-@.].*", "it belongs to EchoField"),
+          new Exclusion(
+              "Id", "(debug-shell|rescue|emergency|user)[@.].*", "it is a shell or login"),
+          new Exclusion("StandardInput", "tty.*|socket", "it serves one terminal or connection"),
+          new Exclusion("Transient", "yes", "it is transient"),
+          new Exclusion("Type", "oneshot", "it is a one-shot unit"),
+          new Exclusion("TriggeredBy", ".*\\.timer\\b.*", "it is the job of a timer"),
+          new Exclusion("CanStart", "no", "it refuses a manual start"),
+          new Exclusion("CanStop", "no", "it refuses a manual stop"),
+          new Exclusion("SuccessAction", "(?!none$).+", "its end stops the machine"),
+          new Exclusion("FailureAction", "(?!none$).+", "its end stops the machine"));
+
+  private ManagedUnits() {}
+
+  /**
+   * Returns the one name that a covered service has under all its aliases.
+   *
+   * @param root contains usr/bin/systemctl
+   * @throws IOException with the reason, if the service is not covered
+   */
+  public static String require(Path root, String name, long deadlineNanos)
+      throws IOException, InterruptedException {
+    if (!Services.isLegalName(name)) {
+      throw new IOException("it is not the name of a service");
+    }
+    String properties =
+        "--property=Id,StandardInput,Transient,Type,CanStart,CanStop,SuccessAction,FailureAction,UnitFileState,"
+            + UnitReport.PROPERTIES;
+    List<String> show =
+        List.of(root.resolve("usr/bin/systemctl").toString(), "show", properties, "--", name);
+    UnitReport unit = UnitReport.read(Program.run(show, deadlineNanos).output());
+    for (Exclusion exclusion : EXCLUSIONS) {
+      if (unit.value(exclusion.property()).matches(exclusion.values())) {
+        throw new IOException(exclusion.why());
+      }
+    }
+    // A unit that has crashed is "failed", until somebody resets or starts it.
+    if (unit.value("ActiveState").equals("inactive")
+        && !unit.value("UnitFileState").startsWith("enabled")) {
+      throw new IOException("it is neither enabled nor started");
+    }
+    // The crashed daemon of an init script looks to systemd like a script that has done its work.
+    if (unit.value("SubState").equals("exited")
+        && new Services(root)
+            .look(name, deadlineNanos)
+            .filter(one -> one.life() == Service.Life.DOWN)
+            .isEmpty()) {
+      throw new IOException("systemd knows no process of it");
+    }
+    return unit.units("Id").get(0).replaceFirst("\\.service$", "");
+  }
+}

@@ -1,0 +1,77 @@
+package io.echofield.swarmkit.tools.it.membership;
+
+import static io.echofield.swarmkit.testing.Waits.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.machine.network.FreePort;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The base shows what a machine accepts, and the line that gives the consent which it lacks. */
+@Needs.Time
+@Tag("words")
+class MissingConsentIT {
+  private static final String ACCEPT = "sudo echofield config accept ";
+
+  @TempDir Path folder;
+
+  @Test
+  void aRuleThatIsLeftOutAndARefusedOrderNameTheLineToType() throws Exception {
+    try (OrderedFleet fleet = new OrderedFleet(folder, 1, "")) {
+      fleet.join("van", "accept: {logs: [web]}\n");
+      fleet.awaitAll();
+      Path shared =
+          Files.writeString(
+              folder.resolve("fleet.yaml"),
+              """
+              health: {checks: {service: {ef_gps: "http://127.0.0.1:%s/"}}}
+              remediation: {rules: [{when: ef_gps down, do: {restart: ef-gps}}]}
+              """
+                  .formatted(FreePort.find()));
+      assertThat(fleet.type("config share " + shared + " --on van").exit()).isZero();
+      String order = fleet.add("task add restart --on van --param service=web --unchecked");
+
+      await("both problems have a command", OrderedFleet.PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(fleet.ask("overview", Map.of()).docs("problems"))
+                      .extracting(
+                          one ->
+                              one.text("code")
+                                  + " "
+                                  + one.text("type_on")
+                                  + ": "
+                                  + one.text("command"))
+                      .contains(
+                          "service-down van: " + ACCEPT + "repairs=ef-gps",
+                          "task-failed van: " + ACCEPT + "orders"));
+      await("the van has answered", OrderedFleet.PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(fleet.type("config shared").out().replaceAll("\\s+", " "))
+                      .contains(
+                          "it restarts ef-gps; its owner can allow that with "
+                              + ACCEPT
+                              + "repairs=ef-gps"));
+      assertThat(fleet.type("why node van").out().lines())
+          .contains("It accepts from operators: logs=web", "  " + ACCEPT + "repairs=ef-gps");
+      assertThat(fleet.type("why task " + order).out()).contains("config accept orders");
+
+      fleet.stop("van");
+      Files.writeString(fleet.file("van", "data/accept.yaml"), "accept: {repairs: ['*']}");
+      fleet.start("van");
+      await("the base knows the new consent", OrderedFleet.PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(fleet.type("why node van").out())
+                      .contains("It accepts from operators: repairs=* logs=web")
+                      .doesNotContain(ACCEPT + "repairs"));
+    }
+  }
+}
