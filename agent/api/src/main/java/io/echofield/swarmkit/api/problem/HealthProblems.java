@@ -386,6 +386,7 @@ final class HealthProblems {
       node.ledger()
           .task(stalled.task())
           .flatMap(task -> MissingConsent.of(node, task, stalled.reason()))
+          .filter(word -> !MissingConsent.isGiven(node, machine.id(), word, stalled.reason()))
           .ifPresent(word -> lacksConsent(problem, word, machine));
     }
   }

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.Orders;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -33,6 +34,21 @@ public final class MissingConsent {
       case "run-command" -> Optional.of("scripts");
       default -> task.target().flatMap(machine -> needed(node, machine, "scripts"));
     };
+  }
+
+  /** Whether a machine has accepted such a word since it refused a task for this reason. */
+  static boolean isGiven(SwarmNode node, Author machine, String word, String reason) {
+    String[] wanted = word.split("=", 2);
+    String all = reason.startsWith(Orders.NOT_COVERED) ? "" : "*";
+    return node.profile(machine).flatMap(NodeProfile::consent).stream()
+        .flatMap(consent -> consent.accepts().stream())
+        .map(given -> List.of(given.split("[=,]")))
+        .filter(given -> given.indexOf(wanted[0]) == 0)
+        .anyMatch(
+            given ->
+                given.size() == 1
+                    || given.contains(all)
+                    || given.contains(wanted[wanted.length - 1]));
   }
 
   private static Optional<String> repairs(String service) {

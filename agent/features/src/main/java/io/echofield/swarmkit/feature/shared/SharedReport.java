@@ -156,6 +156,7 @@ final class SharedReport {
         .with("outdated", answer.filter(one -> isOutdated(one, share)).isPresent())
         .with("repairs", answer.filter(RolloutRemarks::repairs).isPresent())
         .with("mode", node.profile(member.author()).map(NodeProfile::remediation).orElse(""))
+        .with("needs", node.profile(member.author()).orElse(NodeProfile.BLANK).needs())
         .with("version", view.flatMap(PeerView::peer).map(Peer::version));
   }
 

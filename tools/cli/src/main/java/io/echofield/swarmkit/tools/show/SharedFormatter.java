@@ -174,6 +174,8 @@ public final class SharedFormatter {
         nodes.stream()
             .filter(node -> List.of("off", "dry-run").contains(node.text("mode")))
             .filter(node -> node.text("state").equals("applied"))
+            .filter(
+                node -> node.texts("needs").stream().noneMatch(one -> one.startsWith("repairs=")))
             .map(node -> node.text("node"))
             .filter(name -> !repairing.contains(name))
             .toList();

@@ -97,8 +97,11 @@ public final class ScheduleCheck {
       return Orders.isBuiltIn(schedule.action().text())
           ? Optional.of(
               catalog.orders().accepted()
-                  ? "this machine's own file names no service; check it under health.checks.service"
-                  : schedule.action() + " is an order, which needs " + Orders.SETTING + ": true")
+                  ? "this machine's own file names no service; check it under health.checks.service, or type: sudo echofield config accept repairs=SERVICE"
+                  : schedule.action()
+                      + " is an order, which needs "
+                      + Orders.SETTING
+                      + ": true; type: sudo echofield config accept orders")
           : Optional.empty();
     }
     return schedule

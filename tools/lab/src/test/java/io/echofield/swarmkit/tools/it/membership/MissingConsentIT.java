@@ -24,7 +24,9 @@ class MissingConsentIT {
   @Test
   void aRuleThatIsLeftOutAndARefusedOrderNameTheLineToType() throws Exception {
     try (OrderedFleet fleet = new OrderedFleet(folder, 1, "")) {
-      fleet.join("van", "accept: {logs: [web]}\n");
+      fleet.join(
+          "van",
+          "accept: {logs: [web]}\nremediation: {actions: {reboot: {handler: reboot, program: /bin/true}}}\n");
       fleet.awaitAll();
       Path shared =
           Files.writeString(
@@ -59,19 +61,22 @@ class MissingConsentIT {
                           "it restarts ef-gps; its owner can allow that with "
                               + ACCEPT
                               + "repairs=ef-gps"));
+      assertThat(fleet.type("config shared").out().lines())
+          .last()
+          .isEqualTo("  " + ACCEPT + "repairs=ef-gps");
       assertThat(fleet.type("why node van").out().lines())
           .contains("It accepts from operators: logs=web", "  " + ACCEPT + "repairs=ef-gps");
       assertThat(fleet.type("why task " + order).out()).contains("config accept orders");
 
       fleet.stop("van");
-      Files.writeString(fleet.file("van", "data/accept.yaml"), "accept: {repairs: ['*']}");
+      Files.writeString(fleet.file("van", "data/accept.yaml"), "accept: {orders: true}");
       fleet.start("van");
       await("the base knows the new consent", OrderedFleet.PATIENCE)
           .untilAsserted(
               () ->
                   assertThat(fleet.type("why node van").out())
-                      .contains("It accepts from operators: repairs=* logs=web")
-                      .doesNotContain(ACCEPT + "repairs"));
+                      .contains("It accepts from operators: orders logs=web")
+                      .doesNotContain(ACCEPT + "orders"));
     }
   }
 }
