@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.remedy.host;
 
+import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.machine.process.CommandOutput;
 import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.machine.process.ScriptText;
 import io.echofield.swarmkit.remedy.Action;
@@ -9,6 +11,7 @@ import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.RiskClass;
 import io.echofield.swarmkit.remedy.ScriptEnd;
+import io.echofield.swarmkit.remedy.TimeSpan;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -18,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Runs a script of a {@link ScriptFolder} or a {@link SharedScript} without arguments, and ends all
- * that it started.
+ * Runs a script of a {@link ScriptFolder} or a {@link SharedScript} without arguments, or the
+ * command of a {@link CommandOrder}, and ends all that it started.
  *
  * <p>The result is the end of its output. After a failure, that follows the reason's line.
  */
@@ -71,7 +74,12 @@ public final class ScriptHandler implements RemediationHandler {
     if (dryRun) {
       return OneLine.result("would run " + file);
     }
-    long millis = Long.parseLong(Parameters.required(parameters, TIMEOUT));
+    boolean isCommand = parameters.containsKey(RemoteCommands.COMMAND);
+    long millis =
+        isCommand
+            ? TimeSpan.millis(Parameters.required(parameters, RemoteCommands.MAX_TIME))
+                .orElseThrow()
+            : Long.parseLong(Parameters.required(parameters, TIMEOUT));
     long timeout = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
     Program.Ended ended;
     try {
@@ -80,23 +88,24 @@ public final class ScriptHandler implements RemediationHandler {
               deadlineNanos, end -> run(file, parameters, end - timeout < 0 ? end : timeout));
     } catch (RemedyException e) {
       throw e.getCause() instanceof Program.Stopped stopped
-          ? new RemedyException("the script was stopped\n" + keep(stopped.output()), e)
+          ? new RemedyException("the script was stopped\n" + keep(stopped.output(), isCommand), e)
           : e;
     }
-    String output = keep(ended.output());
+    String output = keep(ended.output(), isCommand);
     if (ended.late()) {
       throw new RemedyException(ScriptEnd.killed(Spans.text(millis)) + "\n" + output);
     } else if (ended.exit() != 0) {
       throw new RemedyException(ScriptEnd.exited(ended.exit()) + "\n" + output);
     }
-    return ended.strays() == 0
+    return ended.strays() == 0 || isCommand
         ? output
         : ScriptOutput.end(output + "\n(ended the processes that the script left running)");
   }
 
   /** Returns the end of the output, and passes all of it on if there is more. */
-  private String keep(String output) {
-    String end = ScriptOutput.end(output);
+  private String keep(String output, boolean isCommand) {
+    String end =
+        isCommand ? CommandOrder.result(CommandOutput.read(output)) : ScriptOutput.end(output);
     if (end.startsWith(OneLine.CUT)) {
       whole.accept(output);
     }
@@ -105,8 +114,11 @@ public final class ScriptHandler implements RemediationHandler {
 
   private static Program.Ended run(String file, Map<String, String> parameters, long deadlineNanos)
       throws IOException, InterruptedException {
-    if (parameters.containsKey(SharedScript.TEXT)) {
-      return ScriptText.run(file, parameters.get(SharedScript.TEXT), deadlineNanos);
+    if (parameters.containsKey(RemoteCommands.COMMAND)) {
+      return ScriptText.run(
+          file, "exec " + parameters.get(RemoteCommands.COMMAND), true, deadlineNanos);
+    } else if (parameters.containsKey(SharedScript.TEXT)) {
+      return ScriptText.run(file, parameters.get(SharedScript.TEXT), false, deadlineNanos);
     }
     return Program.runVerboseScript(
         parameters.containsKey(ARGUMENT) ? List.of(file, parameters.get(ARGUMENT)) : List.of(file),

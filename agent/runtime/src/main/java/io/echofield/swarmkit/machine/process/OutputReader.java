@@ -31,7 +31,7 @@ final class OutputReader implements Runnable {
   private OutputReader(InputStream from, int bytesMax, String gap) {
     this.from = from;
     this.gap = gap.getBytes(StandardCharsets.UTF_8);
-    this.end = new byte[bytesMax - BEGINNING_BYTES - this.gap.length];
+    this.end = new byte[bytesMax - BEGINNING_BYTES];
     this.thread = Daemons.thread("program-output", this);
   }
 
@@ -76,8 +76,16 @@ final class OutputReader implements Runnable {
     cut |= dropped > 0;
   }
 
-  /** Returns the output so far, after a short wait for the rest of a program that has ended. */
+  synchronized boolean isCut() {
+    return cut;
+  }
+
   String text(long waitMillis) {
+    return new String(bytes(waitMillis), StandardCharsets.UTF_8);
+  }
+
+  /** Returns the output so far, after a short wait for the rest of a program that has ended. */
+  byte[] bytes(long waitMillis) {
     boolean interrupted = false;
     // In steps: a pause of this whole process, in which nothing was read, must not use up the wait.
     for (long left = waitMillis; left > 0 && thread.isAlive(); left -= STEP_MILLIS) {
@@ -94,11 +102,10 @@ final class OutputReader implements Runnable {
     synchronized (this) {
       ByteArrayOutputStream all = new ByteArrayOutputStream();
       all.writeBytes(beginning.toByteArray());
-      if (cut) {
-        all.writeBytes(gap);
-      }
-      all.write(end, 0, endBytes);
-      return all.toString(StandardCharsets.UTF_8);
+      int replaced = cut ? gap.length : 0;
+      all.write(gap, 0, replaced);
+      all.write(end, replaced, endBytes - replaced);
+      return all.toByteArray();
     }
   }
 }

@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.machine.process;
 
+import io.echofield.swarmkit.core.id.Bytes;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 
 /**
  * Runs programs of this machine without a shell, with standard input closed and an empty
@@ -126,6 +129,10 @@ public final class Program {
       this(launches, reads, pid -> false, false, false, false);
     }
 
+    boolean isCheck() {
+      return apart && !verbose;
+    }
+
     Terms ofScript() {
       return new Terms(launches, reads, judge, apart, true, verbose);
     }
@@ -174,7 +181,18 @@ public final class Program {
   /** Like {@link #runVerbose}, for a script. Its children get some time to finish. */
   public static Ended runVerboseScript(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
-    return script(command, "", Terms.VERBOSE, deadlineNanos);
+    return runVerboseScript(command, false, deadlineNanos);
+  }
+
+  /**
+   * Like {@link #runVerboseScript}.
+   *
+   * @param exact whether the output is the text of a {@link CommandOutput}
+   */
+  static Ended runVerboseScript(List<String> command, boolean exact, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return script(
+        command, "", new Terms(false, true, pid -> false, exact, true, true), deadlineNanos);
   }
 
   /** Like {@link #launch}, for a script. */
@@ -239,7 +257,7 @@ public final class Program {
     ProgramFile.check(command.get(0));
     // Checks run too often for more than a look.
     ScriptHome.of(System.getenv())
-        .filter(home -> !terms.apart() || !Files.exists(home.path()))
+        .filter(home -> !terms.isCheck() || !Files.exists(home.path()))
         .ifPresent(ScriptHome::repair);
     Optional<Interpreter> interpreter = Interpreter.of(Path.of(command.get(0)));
     if (interpreter.isEmpty()) {
@@ -272,10 +290,12 @@ public final class Program {
       ProcessTree tree = new ProcessTree(process, marker(launches) + "=" + mark, limit);
       boolean over = false;
       OutputReader output = null;
+      OutputReader errors = null;
       try {
-        output =
-            terms.verbose() ? OutputReader.ofLong(pipe.output()) : OutputReader.of(pipe.output());
-        OutputReader errors = terms.apart() ? OutputReader.of(process.getErrorStream()) : null;
+        Function<InputStream, OutputReader> reader =
+            terms.verbose() ? OutputReader::ofLong : OutputReader::of;
+        output = reader.apply(pipe.output());
+        errors = terms.apart() ? reader.apply(process.getErrorStream()) : null;
         give(process, input);
         boolean late =
             (terms.script() && terms.verbose())
@@ -298,13 +318,13 @@ public final class Program {
         }
         int exit = exit(process);
         String said = errors == null ? "" : errors.text(LAST_OUTPUT_MILLIS);
-        return new Ended(exit, output.text(LAST_OUTPUT_MILLIS), late, false, strays, said);
+        return new Ended(exit, text(output, errors, terms), late, false, strays, said);
       } catch (InterruptedException e) {
         if (!over) {
           tree.end(GRACE_MILLIS);
         }
         over = true;
-        Stopped stopped = new Stopped(output.text(LAST_OUTPUT_MILLIS));
+        Stopped stopped = new Stopped(text(output, errors, terms));
         Thread.interrupted(); // the exception stands for further interrupts too
         throw stopped;
       } finally {
@@ -313,6 +333,15 @@ public final class Program {
         }
       }
     }
+  }
+
+  private static String text(OutputReader output, OutputReader errors, Terms terms) {
+    if (!terms.apart() || terms.isCheck()) {
+      return output.text(LAST_OUTPUT_MILLIS);
+    }
+    Bytes out = Bytes.copyOf(output.bytes(LAST_OUTPUT_MILLIS));
+    String said = errors.text(LAST_OUTPUT_MILLIS);
+    return new CommandOutput(out, said, !output.isCut() && !errors.isCut()).text();
   }
 
   private static String marker(boolean launches) {
@@ -360,7 +389,7 @@ public final class Program {
             ? ScriptEnvironment.of(System.getenv())
             : Map.of("PATH", SEARCH_PATH, "LC_ALL", "C"));
     environment.put(marker(terms.launches()), mark);
-    return terms.script() && !terms.launches() && !terms.apart()
+    return terms.script() && !terms.launches() && !terms.isCheck()
         ? OutputPipe.lasting(builder)
         : OutputPipe.usual(builder);
   }

@@ -15,9 +15,11 @@ import java.util.stream.Stream;
 public final class ScriptText {
   private static final String NOBODY = "65534";
 
-  /** The pipe is root's, so that user could not open {@code /dev/stdout} or {@code /dev/stderr}. */
+  /**
+   * The pipes are root's, so that user could not open {@code /dev/stdout} or {@code /dev/stderr}.
+   */
   private static final String OPEN_OUTPUT =
-      "chmod a+w /proc/self/fd/1 2>&-; exec \"$@\" </dev/null";
+      "chmod a+w /proc/self/fd/1 /proc/self/fd/3 3>&2 2>&-; exec \"$@\" </dev/null";
 
   private static final String IN_HOME =
       "mkdir \"$0\" && cd \"$0\" && export HOME=\"$0\" USER=nobody LOGNAME=nobody && exec \"$@\"";
@@ -28,18 +30,20 @@ public final class ScriptText {
    * Like {@link Program#runVerboseScript}.
    *
    * @param name of the copy
+   * @param exact whether the output is the text of a {@link CommandOutput}
    */
-  public static Program.Ended run(String name, String text, long deadlineNanos)
+  public static Program.Ended run(String name, String text, boolean exact, long deadlineNanos)
       throws IOException, InterruptedException {
     if (ThisUser.isRoot()) {
-      return runAsNobody(name, text, deadlineNanos);
+      return runAsNobody(name, text, exact, deadlineNanos);
     }
     try (WorkFolder copy = WorkFolder.forCopy()) {
-      return Program.runVerboseScript(command(copy.write(name, text)), deadlineNanos);
+      return Program.runVerboseScript(command(copy.write(name, text)), exact, deadlineNanos);
     }
   }
 
-  private static Program.Ended runAsNobody(String name, String text, long deadlineNanos)
+  private static Program.Ended runAsNobody(
+      String name, String text, boolean exact, long deadlineNanos)
       throws IOException, InterruptedException {
     List<String> nobody =
         List.of(
@@ -59,7 +63,7 @@ public final class ScriptText {
       throw e;
     }
     try {
-      return Program.runVerboseScript(command, deadlineNanos);
+      return Program.runVerboseScript(command, exact, deadlineNanos);
     } finally {
       // Root must not walk a folder that another user can change.
       Stream<String> removal = Stream.of("/bin/rm", "-rf", copy.path().toString());

@@ -28,7 +28,7 @@ class CronHabitsIT {
   void aScriptWorksAsUnderCron(String line) throws Exception {
     Program.Ended expected = new Program.Ended(0, "one\ntwo\n", false, false, 0);
     String text = "#!/bin/bash\n" + line + "\n";
-    assertThat(ScriptText.run("job", text, Waits.ampleDeadlineNanos())).isEqualTo(expected);
+    assertThat(ScriptText.run("job", text, false, Waits.ampleDeadlineNanos())).isEqualTo(expected);
     for (String local : List.of(text, text.replace("\n", "\r\n"))) {
       List<String> command = List.of(new WorkFolder(folder, false).write("job", local).toString());
       assertThat(Program.runVerboseScript(command, Waits.ampleDeadlineNanos())).isEqualTo(expected);
@@ -38,7 +38,7 @@ class CronHabitsIT {
   @Test
   void aChildThatStaysIsAskedToEndAndNothingIsLeft() throws Exception {
     String text = "(trap 'echo $0; exit' TERM; sleep 600 & wait) &";
-    Program.Ended ended = ScriptText.run("job", text, Waits.ampleDeadlineNanos());
+    Program.Ended ended = ScriptText.run("job", text, false, Waits.ampleDeadlineNanos());
     assertThat(ended.strays()).isEqualTo(2);
     assertThat(ended.lastLine()).endsWith("/job");
     assertThat(Path.of(ended.lastLine()).getParent()).doesNotExist();

@@ -1,0 +1,51 @@
+package io.echofield.swarmkit.remedy.host;
+
+import io.echofield.swarmkit.core.ledger.RemoteCommands;
+import io.echofield.swarmkit.machine.process.CommandOutput;
+import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.remedy.Parameter;
+import io.echofield.swarmkit.remedy.RiskClass;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The order behind {@code echofield run}. It runs a command as the only line of a shared script, so
+ * with exactly the same rights.
+ */
+public final class CommandOrder {
+  private static final long MILLIS_MAX = TimeUnit.HOURS.toMillis(12);
+
+  public static final Action ACTION =
+      Action.of(
+              RemoteCommands.ACTION.text(),
+              Orders.SCRIPT,
+              RiskClass.R2,
+              Map.of(ScriptHandler.FILE, "run", ScriptHandler.TIMEOUT, Long.toString(MILLIS_MAX)),
+              List.of(
+                  Parameter.required(RemoteCommands.COMMAND, new Parameter.Anything()),
+                  Parameter.optional(
+                      RemoteCommands.MAX_TIME, new Parameter.Span(1_000, MILLIS_MAX), "10m")))
+          .withHelp("for echofield run");
+
+  private CommandOrder() {}
+
+  /** Returns the output as far as a task's result has it. That is complete unless it is marked. */
+  public static CommandOutput ofResult(String result) {
+    boolean isEmpty = result.isEmpty() || result.equals(ScriptOutput.NOTHING);
+    return CommandOutput.plain(isEmpty ? "" : result + "\n", !result.startsWith(OneLine.CUT));
+  }
+
+  /**
+   * Returns a task's result, which is marked as cut unless {@link #ofResult} restores all from it.
+   */
+  static String result(CommandOutput output) {
+    String printed =
+        (output.isBinary() && output.complete() ? "(binary output)\n" : output.outText())
+            + output.errors();
+    String end = ScriptOutput.end(printed);
+    boolean isCut = end.startsWith(OneLine.CUT);
+    return isCut || ofResult(end).equals(output) ? end : ScriptOutput.end(OneLine.CUT + end);
+  }
+}

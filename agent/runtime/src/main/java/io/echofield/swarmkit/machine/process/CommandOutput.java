@@ -1,0 +1,67 @@
+package io.echofield.swarmkit.machine.process;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a command of {@code echofield run} has printed. Machines store and send it as one {@link
+ * #text}, which people can read too (G-9). Pure.
+ *
+ * @param out standard output, byte for byte
+ * @param errors standard error
+ * @param complete false if a part of either is missing
+ */
+public record CommandOutput(Bytes out, String errors, boolean complete) {
+  private static final String MARK = "\n--- end of standard output";
+  private static final String BASE64 = " in Base64";
+  private static final String INCOMPLETE = ", incomplete";
+  private static final Pattern END =
+      Pattern.compile(MARK + "(" + BASE64 + ")?(" + INCOMPLETE + ")? ---\n");
+
+  /** Returns the output of a command that printed only this text. */
+  public static CommandOutput plain(String out, boolean complete) {
+    return new CommandOutput(Bytes.copyOf(out.getBytes(UTF_8)), "", complete);
+  }
+
+  /** Reads a {@link #text}. */
+  public static CommandOutput read(String text) {
+    int mark = text.lastIndexOf(MARK);
+    Matcher end = END.matcher(text).region(Math.max(0, mark), text.length());
+    if (!end.lookingAt()) {
+      return plain(text, true);
+    }
+    byte[] out = text.substring(0, mark).getBytes(UTF_8);
+    return new CommandOutput(
+        Bytes.copyOf(end.group(1) == null ? out : Base64.getMimeDecoder().decode(out)),
+        text.substring(end.end()),
+        end.group(2) == null);
+  }
+
+  /** Returns standard output, with a replacement for each byte that is no UTF-8. */
+  public String outText() {
+    return new String(out.toArray(), UTF_8);
+  }
+
+  public boolean isBinary() {
+    return !plain(outText(), true).out.equals(out);
+  }
+
+  /** Returns standard output alone if that says all; otherwise a line and standard error follow. */
+  public String text() {
+    // A cut may divide a character, which is no reason to make the rest unreadable.
+    boolean encoded = complete && isBinary();
+    if (!encoded && complete && errors.isEmpty() && !outText().contains(MARK)) {
+      return outText();
+    }
+    return (encoded ? Base64.getMimeEncoder().encodeToString(out.toArray()) : outText())
+        + MARK
+        + (encoded ? BASE64 : "")
+        + (complete ? "" : INCOMPLETE)
+        + " ---"
+        + ("\n" + errors).replace(MARK, "\n " + MARK.strip());
+  }
+}
