@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.ledger.Roster;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
@@ -118,6 +119,11 @@ public final class SafetyGate implements ExecutionGate {
      * @param restarts whether the action restarts the machine
      */
     Optional<String> held(boolean restarts);
+
+    /** Returns the part of {@link #held} that the owner of the machine has asked for. */
+    default Optional<String> heldByOwner() {
+      return Optional.empty();
+    }
 
     /** Returns what else an order must wait for; empty if nothing. */
     default Optional<String> ordersHeld(boolean parallel) {
@@ -245,7 +251,9 @@ public final class SafetyGate implements ExecutionGate {
     Optional<Action> order = asked.rule().isEmpty() ? order(task) : Optional.empty();
     Optional<Action> action = order.or(() -> catalog.action(asked.action()));
     boolean own = task.creator().equals(self) && task.specEntry().author().equals(self);
-    if (asked.rule().isEmpty() && (action.isEmpty() || order.isPresent())) {
+    if (asked.rule().isEmpty()
+        && (action.isEmpty() || order.isPresent())
+        && !RemoteCommands.is(task)) {
       Optional<Verdict> early = scriptAwaited(task, order, self, roster, now, wallMillis);
       if (early.isPresent()) {
         return early.get();
@@ -406,11 +414,13 @@ public final class SafetyGate implements ExecutionGate {
   private Optional<Verdict> machine(
       Action action, boolean order, boolean parallel, Situation situation) {
     boolean disturbs = action.risk().needsOperator() && situation.mode() != RemedyMode.DRY_RUN;
+    // A command may be how somebody finds out why an installation of packages hangs.
+    boolean isCommand =
+        order && action.name().equals(RemoteCommands.ACTION) && !action.variable().isEmpty();
+    Machine machine = situation.machine();
     return disturbs
-        ? situation
-            .machine()
-            .held(policy.precautions(action).restarts())
-            .or(() -> order ? situation.machine().ordersHeld(parallel) : Optional.empty())
+        ? (isCommand ? machine.heldByOwner() : machine.held(policy.precautions(action).restarts()))
+            .or(() -> order ? machine.ordersHeld(parallel || isCommand) : Optional.empty())
             .map(text -> new Wait(WaitCode.WAIT_MACHINE.reason().with("text", text)))
         : Optional.empty();
   }

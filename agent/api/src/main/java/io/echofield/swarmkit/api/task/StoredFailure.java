@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.remedy.ActionCatalog;
@@ -31,11 +32,15 @@ enum StoredFailure implements Reason.Code {
   FAILED_UNSUPPORTED(ActionCatalog.UNSUPPORTED),
   /** The same text, in a task for the order {@code upgrade}. */
   FAILED_NO_UPGRADES(ActionCatalog.UNSUPPORTED),
+  /** The same text, in a task that runs a command. */
+  FAILED_NO_COMMANDS(ActionCatalog.UNSUPPORTED),
   FAILED_BY_SETTING("the setting " + FromMembers.SETTING + ".*"),
   FAILED_NO_ORDERS(Pattern.quote(Orders.NOT_ACCEPTED)),
   FAILED_NO_SERVICE(Orders.NO_SERVICE),
   FAILED_BAD_SCRIPT(Orders.BAD_SCRIPT + ".*"),
   FAILED_SCRIPT_LATE(ScriptEnd.KILLED + ".*"),
+  /** The same text, in a task that runs a command. */
+  FAILED_COMMAND_LATE(ScriptEnd.KILLED + ".*"),
   FAILED_SCRIPT(ScriptEnd.ENDED + ".*"),
   FAILED_LIMIT("refused: the limit of (\\S+) is .*"),
   FAILED_FOLDER("refused to clean.*"),
@@ -51,6 +56,11 @@ enum StoredFailure implements Reason.Code {
   /** Like {@link #read(String, boolean)}, and more exact for some actions. */
   static Reason read(ActionName action, String stored, boolean isOver) {
     Reason kind = read(stored, isOver);
+    if (action.equals(RemoteCommands.ACTION)) {
+      return kind.is(FAILED_UNSUPPORTED)
+          ? FAILED_NO_COMMANDS.reason()
+          : kind.is(FAILED_SCRIPT_LATE) ? FAILED_COMMAND_LATE.reason() : kind;
+    }
     return kind.is(FAILED_UNSUPPORTED) && action.equals(Upgrades.ACTION)
         ? FAILED_NO_UPGRADES.reason()
         : kind;

@@ -8,6 +8,8 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.RemoteCommands;
+import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.node.event.Command;
@@ -98,6 +100,19 @@ public final class TaskCheck {
 
   private Found asReported(Command.AddTask task, Author target) {
     String name = node.nameOf(target);
+    if (RemoteCommands.is(task.action(), task.spec().parameters())) {
+      if (new PeerAbilities(node, target).isFirstRelease()) {
+        return Found.wrong(
+            name + " has an earlier release, which runs no commands", "upgrade it first");
+      } else if (!offers(target, task.action())
+          && (target.equals(node.self())
+              ? own.complete()
+              : node.profile(target).filter(told -> !told.partial()).isPresent())) {
+        return Found.wrong(
+            name + " does not accept commands",
+            "on " + name + ", type sudo echofield config accept scripts");
+      }
+    }
     if (target.equals(node.self())) {
       return OrderAdvice.ofOwn(task, name, own)
           .orElseGet(() -> withMode(look(task, name, own, ""), task, target));

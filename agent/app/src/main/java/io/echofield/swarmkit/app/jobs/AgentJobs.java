@@ -23,6 +23,11 @@ public record AgentJobs(RunningScripts scripts, StartHold hold) {
       }
 
       @Override
+      public Optional<String> heldByOwner() {
+        return machine.heldByOwner();
+      }
+
+      @Override
       public Optional<String> ordersHeld(boolean parallel) {
         return machine.ordersHeld(parallel);
       }

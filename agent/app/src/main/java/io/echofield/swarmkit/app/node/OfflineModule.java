@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.link.Link;
+import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import jakarta.inject.Singleton;
 import java.nio.file.Path;
@@ -36,7 +37,8 @@ final class OfflineModule extends AbstractModule {
   @Provides
   @Singleton
   ActionCatalog catalog(Settings settings) {
-    return new ActionCatalog(settings.remediation().actions(), () -> OrderRegistry.read(settings));
+    List<Action> actions = settings.remediation().actions();
+    return new ActionCatalog(actions, () -> OrderRegistry.offered(settings, actions));
   }
 
   @Provides

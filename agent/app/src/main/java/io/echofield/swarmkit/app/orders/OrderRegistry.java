@@ -4,15 +4,18 @@ import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.app.OrderSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.remedy.host.CommandOrder;
 import io.echofield.swarmkit.remedy.host.ScriptFolder;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +60,21 @@ public final class OrderRegistry implements Supplier<Orders> {
     return new Orders(setting.accepted(), actions, found.faults());
   }
 
+  /**
+   * Returns what tasks may name. That includes commands, which neither a schedule nor root's
+   * process runs. An owner's script or action of the same name keeps it.
+   */
+  public static Orders offered(Settings settings, List<Action> others) {
+    Orders orders = read(settings, others);
+    if (!settings.remediation().sharing().scripts()
+        || isTaken(RemoteCommands.ACTION, orders, others)) {
+      return orders;
+    }
+    List<Action> all =
+        Stream.concat(orders.actions().stream(), Stream.of(CommandOrder.ACTION)).toList();
+    return new Orders(orders.accepted(), all, orders.faults());
+  }
+
   /** No script from elsewhere stands in for a local one, not even for one that has a mistake. */
   private static boolean isTaken(ActionName name, Orders local, List<Action> others) {
     return local.action(name).isPresent()
@@ -86,7 +104,7 @@ public final class OrderRegistry implements Supplier<Orders> {
   @Override
   public synchronized Orders get() {
     if (System.nanoTime() - readNanos >= FRESH_NANOS) {
-      Orders now = read(settings, others);
+      Orders now = offered(settings, others);
       if (!now.actions().equals(last.actions())) {
         LOG.info("orders=\"{}\"", now.actions().stream().map(Action::name).toList());
       }

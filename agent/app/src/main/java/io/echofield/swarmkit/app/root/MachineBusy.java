@@ -64,13 +64,18 @@ public final class MachineBusy implements SafetyGate.Machine {
 
   @Override
   public Optional<String> held(boolean restarts) {
-    return hold.stream()
-        .filter(Files::exists)
-        .findFirst()
-        .map(file -> "held back while " + file + " exists")
+    return heldByOwner()
         .or(this::update)
         .or(this::shutdown)
         .or(() -> restarts ? young() : Optional.empty());
+  }
+
+  @Override
+  public Optional<String> heldByOwner() {
+    return hold.stream()
+        .filter(Files::exists)
+        .findFirst()
+        .map(file -> "held back while " + file + " exists");
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.GroupTasks;
+import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -85,7 +86,7 @@ public final class BlockingJobs {
   /** Returns the job for whose end the orders and schedules of a machine wait. */
   public Optional<TaskView> ahead(Author machine) {
     return on(machine)
-        .filter(job -> !ScheduleNote.isParallel(job))
+        .filter(job -> !ScheduleNote.isParallel(job) && !RemoteCommands.is(job))
         .min(Comparator.comparing(TaskView::updated));
   }
 
@@ -112,7 +113,7 @@ public final class BlockingJobs {
         running().isEmpty()
             ? List.of()
             : Stream.concat(jobs(TaskStatus.OPEN), jobs(TaskStatus.FAILED))
-                .filter(task -> isOverdue(task, silentAfterMillis))
+                .filter(task -> isOverdue(task, silentAfterMillis) && !RemoteCommands.is(task))
                 .toList();
     List<StalledTask> stalled = new ArrayList<>();
     for (TaskView job : running()) {

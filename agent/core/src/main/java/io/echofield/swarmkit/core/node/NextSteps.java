@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.ArrivingFloors;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -111,9 +112,17 @@ final class NextSteps {
       NextStep step = bound.look(task, true, true, now);
       return step instanceof NextStep.Starts starts ? new NextStep.Writes(starts.life()) : step;
     }
+    boolean isCommand = order && RemoteCommands.is(task);
+    if (isCommand
+        && !runs(task)
+        && running.count(RemoteCommands.ACTION) >= RemoteCommands.RUNNING_MAX) {
+      return new NextStep.Waits(
+          WaitCode.WAIT_COMMANDS.reason().with("count", RemoteCommands.RUNNING_MAX));
+    }
+    boolean free = isCommand || running.isFree(order);
     return task.target().isPresent()
-        ? bound.look(task, running.isFree(order), runs(task), now)
-        : claims.look(task, running.isFree(order), runs(task), now);
+        ? bound.look(task, free, runs(task), now)
+        : claims.look(task, free, runs(task), now);
   }
 
   /**

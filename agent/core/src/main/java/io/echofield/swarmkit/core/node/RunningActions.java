@@ -184,6 +184,10 @@ final class RunningActions {
     return !runs.isEmpty();
   }
 
+  long count(ActionName action) {
+    return runs.stream().filter(run -> run.job.action().equals(action)).count();
+  }
+
   boolean runs(TaskKey task) {
     Optional<TaskKey> key = Optional.of(task);
     return runs.stream().anyMatch(run -> run.task.equals(key) || run.second.equals(key));

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.node;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.GroupTasks;
+import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -47,6 +48,8 @@ public record StalledTask(
   /** Failures after the last action of a rule, from which on it is repeated only every hour. */
   private static final int QUICK_FAILURES = 3;
 
+  private static final long WATCHED_MILLIS = 60_000;
+
   /** What a task waits for. */
   public enum For {
     /** Somebody must approve it. */
@@ -90,7 +93,7 @@ public record StalledTask(
       Optional<StalledTask> found =
           node.ledger()
               .task(place.task())
-              .filter(task -> task.counts() && task.settled() && !isFetch(task))
+              .filter(task -> task.counts() && task.settled() && !isFetch(task) && !isWatched(task))
               .filter(
                   task ->
                       task.updated().wallMillis() >= failedAfterMillis
@@ -108,6 +111,12 @@ public record StalledTask(
   /** A failed fetch has changed nothing, and who asked for it reads why. */
   private static boolean isFetch(TaskView task) {
     return TransferKind.of(task).filter(kind -> kind != TransferKind.PUT).isPresent();
+  }
+
+  /** Whether a command ended so soon that the person who typed it has seen its exit code. */
+  private static boolean isWatched(TaskView task) {
+    return RemoteCommands.is(task)
+        && task.updated().wallMillis() - task.create().hlc().wallMillis() < WATCHED_MILLIS;
   }
 
   /** Returns a task as one that waits at this node for an approval. */

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -497,7 +498,8 @@ final class TaskRunner {
   private void begin(TaskView task, NextStep.Starts starts) {
     Body.Life life = starts.life();
     boolean order = starts.run().order();
-    if (!running.isFree(order)) {
+    boolean parallel = order && RemoteCommands.is(task);
+    if (!parallel && !running.isFree(order)) {
       // Its script came or went between two questions to the gate.
       due.await(task.id().key(), order ? DueTasks.For.ORDER : DueTasks.For.HANDS);
       return;
@@ -513,7 +515,9 @@ final class TaskRunner {
             starts.action(),
             starts.run().parameters(),
             starts.run().dryRun(),
-            order));
+            order,
+            false,
+            parallel));
   }
 
   /**

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.dashboard;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
+import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import java.util.Map;
@@ -34,10 +35,11 @@ final class ButtonRequests {
       return true;
     }
     // Without parameters it is a script of the same name.
-    boolean transfer =
-        Stream.of(TransferKind.values()).anyMatch(kind -> kind.action().equals(action))
+    boolean forOperators =
+        (action.equals(RemoteCommands.ACTION)
+                || Stream.of(TransferKind.values()).anyMatch(kind -> kind.action().equals(action)))
             && !Map.of().equals(arguments.getOrDefault("params", Map.of()));
-    return !transfer
+    return !forOperators
         && !arguments.containsKey("unchecked")
         && !InternalTasks.has(action, TaskStatus.DONE);
   }

@@ -121,7 +121,7 @@ final class OutputTexts {
 
   private String output(String id) throws IOException {
     TaskView known = task(id).orElseThrow(() -> new IOException("it does not know that task"));
-    String gone = result(known).startsWith(OneLine.CUT) ? "(the rest was not kept)\n" : "";
+    String gone = result(known).startsWith(OneLine.CUT) ? TaskOutputs.NOT_KEPT : "";
     return stored(known).orElse(gone + result(known));
   }
 

@@ -23,6 +23,7 @@ class PageLoginLimitsIT extends PageLoginRequests {
             "'action':'Swarm_Settings'",
             "'action':'file-get','on':'van-1','params':{'path':'/data/rover.csv'}",
             "'action':'update-maps','on':'van-1','unchecked':true",
+            "'action':'run-command','on':'van-1','params':{'command':'id'}",
             "'action':'update-maps','any':true")) {
       String body = "{" + task.replace('\'', '"') + "}";
       assertThat(send(post("task.add", token, body)).statusCode()).as(task).isEqualTo(403);
