@@ -142,7 +142,7 @@ public final class Lists {
     return table.linesOr("no links, so nothing is pending");
   }
 
-  static String shortId(String id) {
+  public static String shortId(String id) {
     return id.substring(0, Math.min(ID_DIGITS, id.length()));
   }
 

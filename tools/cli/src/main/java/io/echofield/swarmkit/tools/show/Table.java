@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -161,5 +162,12 @@ public final class Table {
   /** Replaces each control character by {@code ?}. */
   public static String printable(String text) {
     return INVISIBLE.matcher(text).replaceAll("?");
+  }
+
+  /** Like {@link #printable} for a line that a program wrote: it keeps tabs and drops colours. */
+  public static String printableOutput(String line) {
+    return Stream.of(line.replaceAll("\\e\\[[0-9;]{0,32}[mK]", "").split("\t", -1))
+        .map(Table::printable)
+        .collect(Collectors.joining("\t"));
   }
 }

@@ -98,7 +98,7 @@ final class GroupProgress {
         (doc, colours, now) -> GroupFormatter.summary(answer, true, colours));
   }
 
-  private static boolean isOpen(Machine machine) {
+  static boolean isOpen(Machine machine) {
     return OPEN.contains(machine.status()) || machine.isCancelling();
   }
 

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -56,12 +57,37 @@ public final class TaskWait {
     ApiAnswer first = ask("task.show");
     return read(first).machines().isPresent()
         ? untilGroupEnds(first, (any, answer) -> answer)
-        : print(until(task -> isOver(task.row()), first, List::of));
+        : print(until(task -> isOver(task.row()), first, task -> List.of(task.row().why())));
   }
 
   /** Waits until no machine runs a cancelled task or group any more, and returns its last state. */
   ApiAnswer untilStopped() {
-    return until(this::hasStopped, ask("task.show"), Paragraph::lines);
+    return until(this::hasStopped, ask("task.show"), task -> Paragraph.lines(task.row().why()));
+  }
+
+  /** Waits as long as {@link #untilEnd}, but leaves it to the caller to print each state. */
+  TaskShow follow(Consumer<TaskShow> shown) {
+    Predicate<TaskShow> ends =
+        task -> {
+          shown.accept(task);
+          return task.machines().isPresent() ? !isUnderWay(task) : isOver(task.row());
+        };
+    return read(until(ends, ask("task.show"), TaskWait::holdUps));
+  }
+
+  /** Returns what keeps a task, or the machines of a group, from starting. */
+  private static List<String> holdUps(TaskShow task) {
+    return task.machines().isEmpty() && !task.row().status().equals("running")
+        ? Paragraph.lines(task.row().why())
+        : task.allMachines().stream()
+            .filter(
+                one ->
+                    one.status().equals("waiting")
+                        && one.reachable()
+                        && one.id().isPresent()
+                        && !one.text().isEmpty())
+            .map(one -> one.node() + ": (" + one.text() + ")")
+            .toList();
   }
 
   private boolean hasStopped(TaskShow task) {
@@ -107,20 +133,20 @@ public final class TaskWait {
 
   /** Returns the first answer that ends the wait, and meanwhile prints each new reason. */
   private ApiAnswer until(
-      Predicate<TaskShow> ends, ApiAnswer first, Function<String, List<String>> layout) {
+      Predicate<TaskShow> ends, ApiAnswer first, Function<TaskShow, List<String>> reasons) {
     ApiAnswer answer = first;
-    String told = "";
+    List<String> told = List.of();
     for (long pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
       TaskShow task = read(answer);
       if (ends.test(task)) {
         return answer;
       }
       // A task that ends within a second needs no word about its steps.
-      if (pause == PAUSE_MILLIS_MAX && !task.row().why().equals(told)) {
-        told = task.row().why();
-        HintPrinter.print(globals, layout.apply(told));
+      if (pause == PAUSE_MILLIS_MAX && !reasons.apply(task).equals(told)) {
+        told = reasons.apply(task);
+        HintPrinter.print(globals, told);
       }
-      sleep(pause);
+      sleep(pause + task.allMachines().size());
       answer = ask("task.show");
     }
   }
@@ -144,7 +170,16 @@ public final class TaskWait {
 
   /** Makes a call about the task, and waits for an agent that restarts. */
   public ApiAnswer ask(String call) {
-    ApiAnswer answer = agent.call(call, Map.of("id", id));
+    return call(call, Map.of("id", id));
+  }
+
+  /** Like {@link #ask(String)}, about something else. */
+  AnswerFields ask(String call, Map<String, Object> arguments) {
+    return AnswerFields.of(call(call, arguments));
+  }
+
+  private ApiAnswer call(String call, Map<String, Object> arguments) {
+    ApiAnswer answer = agent.call(call, arguments);
     if (answer.exit() == Exit.UNAVAILABLE) {
       HintPrinter.print(globals, List.of("The agent does not answer; waiting for it."));
     }
@@ -154,7 +189,7 @@ public final class TaskWait {
       Optional<RunningAgent> next = AgentChoice.running(globals);
       if (next.isPresent()) {
         agent = AgentChoice.calls(next.get(), globals.timeoutMillis());
-        answer = agent.call(call, Map.of("id", id));
+        answer = agent.call(call, arguments);
       }
     }
     if (answer.isError()) {
@@ -177,13 +212,17 @@ public final class TaskWait {
       HintPrinter.print(globals, List.of("All of it: echofield task output " + id.substring(0, 8)));
     }
     if (!done) {
-      TaskWhy why = AnswerFields.of(ask("why.task")).as(TaskWhy.class);
       globals.terminal().err().println("echofield: " + Table.printable(task.why()));
-      if (!why.nothingToDo()) {
-        HintPrinter.print(globals, Paragraph.lines("Next: " + why.next() + "."));
-      }
+      printNext();
     }
     return exit;
+  }
+
+  void printNext() {
+    TaskWhy why = AnswerFields.of(ask("why.task")).as(TaskWhy.class);
+    if (!why.nothingToDo()) {
+      HintPrinter.print(globals, Paragraph.lines("Next: " + why.next() + "."));
+    }
   }
 
   private static List<String> result(List<Remark> remarks) {

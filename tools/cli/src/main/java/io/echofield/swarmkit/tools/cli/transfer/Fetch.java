@@ -30,8 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Asks one machine for something and waits until it is here. The task does not depend on the
@@ -235,13 +233,7 @@ final class Fetch implements AutoCloseable {
         globals,
         new ApiAnswer(Exit.OK, output.fields()),
         "",
-        (doc, colours, now) -> doc.text("text").lines().map(Fetch::plain).toList());
-  }
-
-  private static String plain(String line) {
-    return Stream.of(line.replaceAll("\\e\\[[0-9;]{0,32}[mK]", "").split("\t", -1))
-        .map(Table::printable)
-        .collect(Collectors.joining("\t"));
+        (doc, colours, now) -> doc.text("text").lines().map(Table::printableOutput).toList());
   }
 
   /** Copies a fetched file out of the node, and returns its size. */

@@ -45,6 +45,7 @@ import io.echofield.swarmkit.tools.cli.swarm.SwarmCreateCommand;
 import io.echofield.swarmkit.tools.cli.swarm.SwarmEncryptCommand;
 import io.echofield.swarmkit.tools.cli.swarm.SwarmKeepCommand;
 import io.echofield.swarmkit.tools.cli.swarm.SwarmLeaveCommand;
+import io.echofield.swarmkit.tools.cli.task.RunCommand;
 import io.echofield.swarmkit.tools.cli.task.TaskAddCommand;
 import io.echofield.swarmkit.tools.cli.task.TaskCommands;
 import io.echofield.swarmkit.tools.cli.transfer.FileGetCommand;
@@ -90,6 +91,7 @@ final class CommandTree {
           CommandEntry.of("watch", WatchCommand::new),
           CommandEntry.of("ack", AbsenceCommands.Ack::new),
           CommandEntry.of("doctor", DoctorCommand::new),
+          CommandEntry.of("run", RunCommand::new),
           CommandEntry.of("logs", LogsCommand::new),
           CommandEntry.group(
               "file",

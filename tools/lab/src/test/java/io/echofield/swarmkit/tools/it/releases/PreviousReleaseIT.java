@@ -224,6 +224,8 @@ class PreviousReleaseIT extends InLab {
   }
 
   private void theBaseSaysWhatTheEarlierReleaseCannotDo(Lab.Node base) throws Exception {
+    assertThat(lab.runProgram(command(now, "run -n base --on van -- uptime")).err())
+        .contains("van has an earlier release, which runs no commands");
     type(then, "config accept scripts -n van");
     base.ask(
         "config.share",

@@ -1,0 +1,124 @@
+package io.echofield.swarmkit.tools.cli.task;
+
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.task.TaskAdded;
+import io.echofield.swarmkit.tools.cli.AgentRequest;
+import io.echofield.swarmkit.tools.cli.AgentRequirement;
+import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.DurationArgument;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.MachineOptions;
+import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** What the commands that add a task share: where and when it runs. */
+abstract class AddingCommand extends Subcommand {
+
+  @Mixin MachineOptions machines;
+
+  @Option(names = "--any", description = "run it on any one node, whichever is free first")
+  boolean any;
+
+  @Option(
+      names = "--batch",
+      paramLabel = "N",
+      description =
+          "of several machines, N at a time; a failure or a machine that falls silent stops the rest")
+  private Integer batch;
+
+  @Option(
+      names = "--priority",
+      paramLabel = "N",
+      description = "0 to 9; highest first, then oldest first (default: 4)")
+  private Integer priority;
+
+  @Option(
+      names = "--expires",
+      paramLabel = "TIME",
+      description = "do not start it later than this from now: 30s, 5m, 2h, 1d")
+  Duration expires;
+
+  @Option(
+      names = "--after",
+      paramLabel = "ID",
+      description =
+          "start it only when that task is done; after a group, each machine waits for its own task")
+  private String after;
+
+  @Option(
+      names = "--unchecked",
+      description = "add it even if its node cannot run it or will refuse it")
+  private boolean unchecked;
+
+  /** Refuses options that contradict each other. {@code example}: a roll of this command. */
+  final void checkMachines(String example) {
+    if (batch != null && (!machines.isSeveral() || batch < 1)) {
+      throw new Failure(
+          Exit.USAGE,
+          "--batch needs several machines and a number from 1 on",
+          "for example: echofield " + example);
+    } else if (any && machines.isSeveral()) {
+      throw new Failure(
+          Exit.USAGE, "a task is for several machines or for any one, not both", "leave out --any");
+    } else if (machines.hasNames()
+        && (any || (!machines.isSeveral() && !machines.labels().isEmpty()))) {
+      throw new Failure(
+          Exit.USAGE,
+          "a task is for one node or for any, not both",
+          "use either --on or --any and --label");
+    }
+  }
+
+  /** Returns the call that adds or checks the task. */
+  final AgentRequest task(String call, String action, Map<String, String> parameters) {
+    return request(call)
+        .with("action", action)
+        .with("on", machines.hasNames() ? machines.names() : null)
+        .withIf(any, "any", true)
+        .withIf(!machines.labels().isEmpty(), "labels", machines.labels())
+        .with("batch", batch)
+        .with("params", parameters)
+        .with("priority", priority)
+        .with("expires_s", expires == null ? null : DurationArgument.seconds(expires))
+        .with("after", after)
+        .with(unchecked ? "unchecked" : "check", true);
+  }
+
+  final AgentRequirement effort(boolean onlyRunning) {
+    AgentRequirement usual =
+        machines.isSeveral() ? AgentRequirement.MANY_MACHINES : AgentRequirement.USUAL;
+    return new AgentRequirement(usual.timeout(), false, onlyRunning);
+  }
+
+  /** Lets the agent check the task without adding it, with the same errors. */
+  final int check(AgentRequest check, String what) {
+    AnswerFields checked = check.effort(effort(false)).ask();
+    notice(checked);
+    TaskAdded.OfGroup group = checked.as(TaskAdded.OfGroup.class);
+    List<String> names = group.nodes();
+    String where =
+        machines.isSeveral()
+            ? "each of "
+                + DryRun.counted(names)
+                + group.batch().map(size -> ", " + size + " at a time").orElse("")
+            : machines.hasNames()
+                ? machines.names()
+                : any || machines.isGiven() ? "any node" : "this node";
+    String end = expires == null ? "" : " that expires in " + DurationArgument.inSeconds(expires);
+    return DryRun.say(globals, what + " " + where + end, names);
+  }
+
+  final void notice(AnswerFields answer) {
+    HintPrinter.notice(globals, answer);
+    if (!any && !machines.hasNames() && machines.isGiven()) {
+      HintPrinter.print(
+          globals, List.of("One machine with that label runs it. For all of them, add --all."));
+    }
+  }
+}

@@ -1,0 +1,117 @@
+package io.echofield.swarmkit.tools.cli.task;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.task.TaskAdded;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.RemoteCommands;
+import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.core.time.WallTime;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.DurationArgument;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Table;
+import io.echofield.swarmkit.tools.show.TaskFormatter;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+@Command(
+    customSynopsis = {
+      "echofield run (--on NODE | --all | --any) [--batch N] [--expires TIME]",
+      "                     [--max-time TIME] [--no-wait] -- COMMAND [ARGUMENT]..."
+    },
+    description = {
+      "Runs a command on other machines, and prints its output.",
+      "The machines must accept \"scripts\". The command runs once, beside other jobs, never as",
+      "root and without input. No shell reads it: for a pipe, write sh -c 'a | b'. It expires",
+      "unless it starts within an hour. Ctrl-C ends only the wait.",
+      "",
+      "All members of the swarm can read the command and its output, so type no secrets."
+    },
+    footerHeading =
+        "%nFor one machine, output and exit code are the command's. For several, exit code%n"
+            + "1 if any failed, 2 if only absent ones are left. Incomplete output is a failure.%n"
+            + "%nExamples%n",
+    footer = {
+      "  echofield run --on 'van-*' -- df -h /data",
+      "  echofield run --on van-2 -- cat /data/rover.csv | wc -l",
+      "  echofield run --all --batch 5 -- sh -c 'du -s /data/* | sort -n | tail -3'"
+    })
+public final class RunCommand extends AddingCommand {
+  private static final Duration EXPIRES_USUAL = Duration.ofHours(1);
+  private static final String EXAMPLE = "run --all --batch 10 -- uptime";
+
+  /** Java puts it in place of the bytes of an argument that are no UTF-8. */
+  private static final char UNDECODED = 0xFFFD;
+
+  @Parameters(paramLabel = "COMMAND", arity = "1..*", description = "a program and its arguments")
+  private List<String> words;
+
+  @Option(
+      names = "--max-time",
+      paramLabel = "TIME",
+      description = "end the command after this time, at most 12h (default: 10m)")
+  private Duration maxTime;
+
+  @Option(names = "--no-wait", description = "only add the task, and print its ID")
+  private boolean detached;
+
+  /** Otherwise the {@code -h} of {@code df -h} would be an option of this program. */
+  @Spec
+  void leaveArgumentsToTheCommand(CommandSpec spec) {
+    spec.parser().stopAtPositional(true);
+  }
+
+  @Override
+  public Integer call() {
+    if (!machines.isGiven() && !any) {
+      throw new Failure(
+          Exit.USAGE, "name the machines before the command", "for example: echofield " + EXAMPLE);
+    }
+    checkMachines(EXAMPLE);
+    if (expires == null && WallTime.isPossible(System.currentTimeMillis())) {
+      expires = EXPIRES_USUAL;
+    }
+    Map<String, String> parameters = new TreeMap<>(Map.of(RemoteCommands.COMMAND, line()));
+    if (maxTime != null) {
+      parameters.put(RemoteCommands.MAX_TIME, DurationArgument.seconds(maxTime) + "s");
+    }
+    String action = RemoteCommands.ACTION.text();
+    if (globals.isDryRun()) {
+      return check(
+          task("task.check", action, parameters),
+          "add a task that runs " + Table.printable(line()) + " for");
+    }
+    try (AgentCalls agent = globals.agent(effort(!detached))) {
+      ApiAnswer answer = task("task.add", action, parameters).send(agent);
+      AnswerFields added = AnswerPrinter.check(answer);
+      notice(added);
+      return detached
+          ? print(answer, (doc, colours, now) -> TaskFormatter.added(doc.as(TaskAdded.class)))
+          : new RunReport(globals, agent, added.text("id")).untilEnd();
+    }
+  }
+
+  private String line() {
+    String line = words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
+    if (line.getBytes(StandardCharsets.UTF_8).length > Body.TEXT_BYTES_MAX
+        || line.indexOf(UNDECODED) >= 0) {
+      throw new Failure(
+          Exit.USAGE,
+          "a command is text of at most " + Body.TEXT_BYTES_MAX + " bytes in UTF-8",
+          "share it as a script: echofield help config share");
+    }
+    return line;
+  }
+}

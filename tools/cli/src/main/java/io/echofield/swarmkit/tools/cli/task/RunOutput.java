@@ -1,0 +1,145 @@
+package io.echofield.swarmkit.tools.cli.task;
+
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.TaskRow;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.feature.transfer.TaskOutputs;
+import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.machine.process.CommandOutput;
+import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.ScriptEnd;
+import io.echofield.swarmkit.remedy.host.CommandOrder;
+import io.echofield.swarmkit.remedy.host.OneLine;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Lists;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Collects the output of one machine's command: from the ledger if the task's result has all of it,
+ * otherwise by a transfer.
+ */
+final class RunOutput {
+  private static final long PAUSE_MILLIS = 100;
+
+  /** The end of a task may overtake its result. */
+  private static final int RESULT_LOOKS_MAX = 50;
+
+  private final TaskWait calls;
+  private final TaskRow task;
+  private AnswerFields known;
+  private Optional<String> transfer = Optional.empty();
+
+  /** Why the transfer brings nothing. */
+  private String obstacle = "";
+
+  /**
+   * Asks the machine for the output of a task that has ended, if that is needed.
+   *
+   * @param paid whether any amount may be fetched over a metered link
+   */
+  RunOutput(TaskWait calls, TaskRow task, boolean paid) {
+    this.calls = calls;
+    this.task = task;
+    known = output(task.id());
+    for (int looks = 0; lacksResult() && looks < RESULT_LOOKS_MAX; looks++) {
+      calls.sleep(PAUSE_MILLIS);
+      known = output(task.id());
+    }
+    if (!known.flag("stored") && known.text("text").startsWith(OneLine.CUT)) {
+      ask(paid);
+    }
+  }
+
+  private boolean lacksResult() {
+    return exitCode().isPresent() && known.text("text").isEmpty();
+  }
+
+  private void ask(boolean paid) {
+    Row fetch =
+        new Row()
+            .with("action", TransferKind.OUTPUT.action().text())
+            .with("on", known.text("node"))
+            .with(
+                "params",
+                new Row()
+                    .with(Transfer.TASK, task.id())
+                    .withNonEmpty(Transfer.PAID, paid ? "true" : ""));
+    obstacle = calls.ask("file.check", fetch).docs("machines").get(0).text("way");
+    if (obstacle.equals("free") || obstacle.equals("metered")) {
+      transfer = Optional.of(calls.ask("task.add", fetch.with("unchecked", true)).text("id"));
+    }
+  }
+
+  private AnswerFields output(String id) {
+    return calls.ask("task.output", Map.of("id", id));
+  }
+
+  private Optional<Integer> exitCode() {
+    return task.status().equals("done")
+        ? Optional.of(0)
+        : ScriptEnd.exitCode(task.reason()).map(Integer::valueOf);
+  }
+
+  /** Waits for the transfer as long as it moves, and cancels it otherwise. */
+  private void await(String id) {
+    AnswerFields fetched = output(id);
+    while (isOpen(fetched) && !fetched.doc("transfer").has("waits")) {
+      calls.sleep(PAUSE_MILLIS);
+      fetched = output(id);
+    }
+    obstacle = fetched.doc("transfer").text("waits");
+    if (fetched.flag("stored") && !fetched.text("text").startsWith(TaskOutputs.NOT_KEPT)) {
+      known = fetched;
+    } else if (isOpen(fetched)) {
+      AnswerFields unused =
+          calls.ask("task.cancel", Map.of("id", id, "reason", "nobody waits for it"));
+    }
+  }
+
+  private static boolean isOpen(AnswerFields fetched) {
+    return List.of("open", "running").contains(fetched.doc("transfer").text("status"));
+  }
+
+  RunOutcome result() {
+    transfer.ifPresent(this::await);
+    CommandOutput output =
+        known.flag("stored")
+            ? CommandOutput.read(known.text("text"))
+            : lacksResult()
+                ? CommandOutput.plain("", false)
+                : CommandOrder.ofResult(known.text("text"));
+    Optional<String> error =
+        exitCode().isEmpty()
+            ? Optional.of(whyNoExitCode())
+            : Optional.of("the output is incomplete: " + whyIncomplete())
+                .filter(any -> !output.complete());
+    return new RunOutcome(
+        task.holder().orElse(task.target()),
+        Optional.of(task.id()),
+        task.isExpired() ? "expired" : task.status(),
+        exitCode(),
+        output,
+        error);
+  }
+
+  private String whyNoExitCode() {
+    return task.reason().equals(ActionCatalog.UNSUPPORTED)
+        ? "it does not accept commands, or has an earlier release; type there: sudo echofield config accept scripts"
+        : task.why();
+  }
+
+  private String whyIncomplete() {
+    String fetch = "echofield task output " + Lists.shortId(task.id());
+    return known.flag("stored")
+        ? "beyond 1 MB the middle is left out; write it to a file, and use echofield file get"
+        : switch (obstacle) {
+          case "narrow" ->
+              "a radio, folder or USB drive carries only its end; over a broker or HTTP link: "
+                  + fetch;
+          case "metered" -> "the link is metered; to fetch it anyway: " + fetch + " --yes";
+          default -> "the machine has not sent it; try: " + fetch;
+        };
+  }
+}
