@@ -67,7 +67,10 @@ final class Operator {
             false,
             false,
             false);
-    String[] words = (line + " --yes --timeout 10m -c " + machine.config()).split(" ", -1);
+    String options = " --yes --timeout 10m -c " + machine.config();
+    String[] words =
+        (line.contains(" -- ") ? line.replace(" -- ", options + " -- ") : line + options)
+            .split(" ", -1);
     int exit =
         CommandLineRun.run(words, new Globals(terminal, false, globals -> machine.agent().api()));
     return new Typed(
@@ -80,7 +83,10 @@ final class Operator {
   }
 
   Optional<String> add(Machine machine, String line) {
-    Typed typed = type(machine, line + " -o json");
+    Typed typed =
+        type(
+            machine,
+            line.contains(" -- ") ? line.replace(" -- ", " -o json -- ") : line + " -o json");
     Optional<String> id =
         ID.matcher(typed.out()).results().map(found -> found.group(1)).findFirst();
     assertThat(id.isPresent()).as("%s", typed).isEqualTo(typed.isOk());

@@ -17,9 +17,11 @@ final class SeedTrial {
   final Scripts scripts;
   final List<Order> orders = new ArrayList<>();
   final List<FileWork> transfers = new ArrayList<>();
+  final CommandRuns commands = new CommandRuns();
 
   private final List<Check> checks =
       List.of(
+          commands,
           new RunCheck(),
           new RollCheck(),
           new ConsentCheck(),
@@ -85,6 +87,7 @@ final class SeedTrial {
     settle();
     scripts.unschedule();
     scripts.release();
+    commands.cancelAll(this);
     settle();
     findings.await(FaultKind.STUCK_UNTOLD, () -> ProblemCheck.unfinished(this));
     for (Check check : checks) {

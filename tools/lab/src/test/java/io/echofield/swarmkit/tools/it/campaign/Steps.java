@@ -19,6 +19,7 @@ final class Steps {
       Stream.of(
               weighted(10, JobSteps::order),
               weighted(5, JobSteps::roll),
+              weighted(5, (trial, dice) -> trial.commands.run(trial, dice)),
               weighted(4, JobSteps::changeScript),
               weighted(6, JobSteps::cancel),
               weighted(5, JobSteps::retry),
