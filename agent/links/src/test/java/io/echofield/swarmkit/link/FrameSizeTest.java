@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.sync.Channel;
@@ -11,6 +12,7 @@ import io.echofield.swarmkit.link.mqtt.MqttLink;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
 import io.echofield.swarmkit.testing.Shows;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +22,10 @@ class FrameSizeTest {
   private static final int FRAME_BYTES_MAX = 49_152;
 
   private final Link drop =
-      new DropLink(new DropLinkSettings(new LinkName("drop"), Path.of("drop"), "swarm", 1_000));
+      new DropLink(
+          new DropLinkSettings(new LinkName("drop"), Path.of("drop"), "swarm", 1_000),
+          new Author(Bytes.copyOf(new byte[Author.BYTES])),
+          beacon -> Optional.empty());
 
   @Test
   void framesForABrokerOrFolderFitInAPacketOf65536Bytes() {

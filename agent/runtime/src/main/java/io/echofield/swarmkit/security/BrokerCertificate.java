@@ -77,11 +77,13 @@ public final class BrokerCertificate {
     Path store = keysFolder.toAbsolutePath().resolve(STORE_NAME);
     Path passwordFile = store.resolveSibling(PASSWORD_NAME);
     Optional<String> password =
-        PrivateFiles.read(passwordFile, FILE_BYTES_MAX).map(BrokerCertificate::text);
+        PrivateFiles.read(passwordFile, FILE_BYTES_MAX)
+            .map(content -> FileText.lenient(content.toArray()).strip());
     Optional<Bytes> stored = PrivateFiles.read(store, FILE_BYTES_MAX);
     try {
       if (stored.isPresent()) {
-        return load(store, stored.get(), password.orElseThrow(() -> missing(passwordFile)));
+        String missing = passwordFile + " is missing; put it back from a backup";
+        return load(store, stored.get(), password.orElseThrow(() -> new KeyException(missing)));
       }
       String chosen = password.orElseGet(BrokerCertificate::newPassword);
       if (password.isEmpty()) {
@@ -225,14 +227,6 @@ public final class BrokerCertificate {
     return "-----BEGIN CERTIFICATE-----\n"
         + lines.encodeToString(CertificateWriter.authority(key).getEncoded())
         + "\n-----END CERTIFICATE-----\n";
-  }
-
-  private static KeyException missing(Path passwordFile) {
-    return new KeyException(passwordFile + " is missing; put it back from a backup");
-  }
-
-  private static String text(Bytes content) {
-    return FileText.lenient(content.toArray()).strip();
   }
 
   private static String newPassword() {

@@ -7,7 +7,6 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.Signature;
 import java.security.cert.CertificateFactory;
@@ -67,7 +66,7 @@ final class CertificateWriter {
   private static X509Certificate signed(
       KeyPair key, String subject, byte[] constraints, byte[] usage, byte[] further)
       throws GeneralSecurityException {
-    byte[] keyId = keyId(key.getPublic());
+    byte[] keyId = Arrays.copyOf(BrokerCertificate.pinOf(key.getPublic()).toArray(), KEY_ID_BYTES);
     byte[] extensions =
         Der.sequence(
             extension(SUBJECT_KEY_ID, false, Der.value(Der.OCTET_STRING, keyId)),
@@ -118,9 +117,5 @@ final class CertificateWriter {
   private static byte[] name(String common) {
     return Der.sequence(
         Der.set(Der.sequence(Der.objectId(0x55, 4, 3), Der.text(Der.UTF8_STRING, common))));
-  }
-
-  private static byte[] keyId(PublicKey key) {
-    return Arrays.copyOf(BrokerCertificate.pinOf(key).toArray(), KEY_ID_BYTES);
   }
 }

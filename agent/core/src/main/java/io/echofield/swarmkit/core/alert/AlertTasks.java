@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Writes and reads the ledger's records about alerts: finished tasks, because every released
@@ -267,13 +268,10 @@ public final class AlertTasks {
 
   /** Returns the key IDs in a text; anything else in it is ignored. */
   public static List<Author> machines(String text) {
-    List<Author> machines = new ArrayList<>();
-    for (String word : text.split(" ", -1)) {
-      if (word.matches("[0-9a-f]{" + 2 * Author.BYTES + "}")) {
-        machines.add(new Author(Bytes.ofHex(word)));
-      }
-    }
-    return machines;
+    return Stream.of(text.split(" ", -1))
+        .filter(word -> word.matches("[0-9a-f]{" + 2 * Author.BYTES + "}"))
+        .map(word -> new Author(Bytes.ofHex(word)))
+        .toList();
   }
 
   private static long number(SortedMap<String, String> facts, String name) {

@@ -54,7 +54,7 @@ public final class HostChecks {
       checks.put("load", new LoadCheck(proc, sys, thresholds.loadPerCore()));
       checks.put("memory", new MemoryCheck(proc, sys, thresholds.memoryPct()));
     } else {
-      checks.put("load", new JvmLoadCheck(thresholds.loadPerCore()));
+      checks.put("load", LoadCheck.ofJvm(thresholds.loadPerCore()));
       checks.put("memory", new JvmMemoryCheck(thresholds.memoryPct()));
     }
     Map<String, ScheduledCheck> named = new TreeMap<>();

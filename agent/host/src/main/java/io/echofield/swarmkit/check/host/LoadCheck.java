@@ -4,6 +4,7 @@ import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.machine.KernelFiles;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -36,6 +37,16 @@ final class LoadCheck implements HealthCheck {
     }
     double load = Double.parseDouble(first.group(1));
     return List.of(reading(load, Processors.online(sys), perProcessor));
+  }
+
+  /** Asks the JVM, on systems without {@code /proc}. No reading if the system reports no load. */
+  static HealthCheck ofJvm(Limit limit) {
+    Hysteresis perProcessor = Hysteresis.high(limit);
+    return deadlineNanos -> {
+      double load = ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage();
+      int processors = Runtime.getRuntime().availableProcessors();
+      return load < 0 ? List.of() : List.of(reading(load, processors, perProcessor));
+    };
   }
 
   static Reading reading(double load, int processors, Hysteresis perProcessor) {

@@ -91,11 +91,6 @@ public final class DropLink extends RecordingLink {
   private String lastRefusal = "";
   private String firstRefusal = ""; // since the last line about them in the log
 
-  /** Creates a link for a node whose name is unique. */
-  public DropLink(DropLinkSettings settings) {
-    this(settings, new Author(Bytes.copyOf(new byte[Author.BYTES])), beacon -> Optional.empty());
-  }
-
   /**
    * Creates a link that uses another folder if a node with the same name already writes to the
    * usual one.

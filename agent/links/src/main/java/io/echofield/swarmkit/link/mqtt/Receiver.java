@@ -46,7 +46,8 @@ final class Receiver {
     // MQTT 3.1.1 has no no-local, so drop the link's own messages here. The node needs two kinds:
     // retained ones, which show how old they are, and beacons with its name, because only the node
     // can tell that another one sent them.
-    boolean echo = isOwn(place.get()) && !retained && echoes.contains(bytes);
+    boolean own = place.get().writer().filter(self::equals).isPresent();
+    boolean echo = own && !retained && echoes.contains(bytes);
     if (echo && place.get().channel() != Channel.BEACON) {
       return;
     }
@@ -72,10 +73,6 @@ final class Receiver {
     } else {
       link.recorder.refused(1);
     }
-  }
-
-  private boolean isOwn(Topics.Place place) {
-    return place.writer().filter(self::equals).isPresent();
   }
 
   private void health(Topics.Place place, boolean retained, Bytes payload) {

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.link.drop;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
@@ -49,7 +51,7 @@ class DropLinkIT {
     final DropLink link;
 
     End(String node, long session, long pollMillis) {
-      link = new DropLink(new DropLinkSettings(new LinkName("drop"), folder, "swarm", pollMillis));
+      link = linkOf(new DropLinkSettings(new LinkName("drop"), folder, "swarm", pollMillis));
       links.add(link);
       link.start(new LinkHello(new NodeId(node), session, bytes("offline")), events);
     }
@@ -188,7 +190,7 @@ class DropLinkIT {
     CompletableFuture<Thread> hangs = new CompletableFuture<>();
     CountDownLatch answer = new CountDownLatch(1);
     LinkRecorder events = new LinkRecorder();
-    DropLink link = new DropLink(new DropLinkSettings(new LinkName("drop"), folder, "swarm", 50));
+    DropLink link = linkOf(new DropLinkSettings(new LinkName("drop"), folder, "swarm", 50));
     links.add(link);
     LinkHello hello = new LinkHello(new NodeId("node-b"), 1, bytes("offline"));
     link.start(hello, new HangingEvents(events, hangs, answer));
@@ -221,7 +223,7 @@ class DropLinkIT {
     a.send(Channel.HEAD, 0, "head");
     CompletableFuture<Thread> hangs = new CompletableFuture<>();
     CountDownLatch answer = new CountDownLatch(1);
-    DropLink link = new DropLink(new DropLinkSettings(new LinkName("drop"), folder, "swarm", 50));
+    DropLink link = linkOf(new DropLinkSettings(new LinkName("drop"), folder, "swarm", 50));
     LinkHello hello = new LinkHello(new NodeId("node-b"), 1, bytes("offline"));
     link.start(hello, new HangingEvents(new LinkRecorder(), hangs, answer));
     awaitHanging(hangs);
@@ -311,5 +313,11 @@ class DropLinkIT {
 
   private static String text(Bytes bytes) {
     return new String(bytes.toArray(), StandardCharsets.UTF_8);
+  }
+
+  /** A link of a node whose name is unique. */
+  private static DropLink linkOf(DropLinkSettings settings) {
+    Author key = new Author(Bytes.copyOf(new byte[Author.BYTES]));
+    return new DropLink(settings, key, beacon -> Optional.empty());
   }
 }

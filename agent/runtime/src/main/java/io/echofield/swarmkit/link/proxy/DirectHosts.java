@@ -4,7 +4,6 @@ import io.echofield.swarmkit.core.id.Bytes;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -67,11 +66,8 @@ public final class DirectHosts {
 
   /** Reads a list with commas or blanks between its entries; leaves out those without a meaning. */
   public static DirectHosts of(String text) {
-    List<Entry> entries = new ArrayList<>();
-    for (String entry : SEPARATOR.split(text)) {
-      entry(entry).ifPresent(entries::add);
-    }
-    return new DirectHosts(entries);
+    return new DirectHosts(
+        SEPARATOR.splitAsStream(text).flatMap(word -> entry(word).stream()).toList());
   }
 
   /** The addresses of one network. */

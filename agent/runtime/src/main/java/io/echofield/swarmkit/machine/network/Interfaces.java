@@ -105,7 +105,8 @@ public final class Interfaces {
       remembered.remove(name);
     }
     read(name, deadlineNanos);
-    Optional<NetworkManager> manager = NetworkManager.of(name, index(name), root, deadlineNanos);
+    String index = text(name, "ifindex");
+    Optional<NetworkManager> manager = NetworkManager.of(name, index, root, deadlineNanos);
     if (manager.isPresent()) {
       manager.get().restart(deadlineNanos);
       return "by " + manager.get().up().get(0);
@@ -135,10 +136,6 @@ public final class Interfaces {
   private int flags(String name) {
     String text = text(name, "flags");
     return text.isEmpty() ? 0 : Integer.decode(text);
-  }
-
-  private String index(String name) {
-    return text(name, "ifindex");
   }
 
   /** Returns an empty text if the interface is down or gone. */

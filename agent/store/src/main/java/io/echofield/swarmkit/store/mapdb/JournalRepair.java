@@ -108,7 +108,8 @@ public final class JournalRepair {
       }
       flush();
       for (Path segment : damaged) {
-        folder.disk().rename(segment, quarantineName(segment));
+        Path quarantined = segment.resolveSibling(StoreFolder.name(segment) + RunChain.ending());
+        folder.disk().rename(segment, quarantined);
         notices.accept("%s is damaged and was quarantined".formatted(segment));
       }
       folder.disk().forceFolder(folder.journal());
@@ -149,9 +150,5 @@ public final class JournalRepair {
       chain.add(span);
       begin(expected);
     }
-  }
-
-  private static Path quarantineName(Path segment) {
-    return segment.resolveSibling(StoreFolder.name(segment) + RunChain.ending());
   }
 }

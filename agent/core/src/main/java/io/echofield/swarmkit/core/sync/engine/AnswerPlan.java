@@ -45,7 +45,7 @@ final class AnswerPlan implements MessageSender {
           .thenComparingLong(stored -> stored.entry().seq());
 
   private final LinkSession link;
-  private final PendingAnswers pending;
+  final PendingAnswers pending;
   private long dueMono = NEVER;
   private long leftBytes;
   private int readEntries;
@@ -87,11 +87,6 @@ final class AnswerPlan implements MessageSender {
               ? (long) RADIO_FRAMES_MAX * link.limits.frameBytesMax()
               : LAN_BYTES_MAX;
     }
-  }
-
-  /** Returns the number of ranges still to be sent. */
-  int waitingRanges() {
-    return pending.ranges().size();
   }
 
   /** Returns whether an answer is waiting or under way. */

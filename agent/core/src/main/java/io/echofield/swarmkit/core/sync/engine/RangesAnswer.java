@@ -179,12 +179,8 @@ public final class RangesAnswer {
       report(lower, upper);
       skip(upper);
     } else {
-      list(lower, upper);
+      ranges.add(new Range(upper, items(lower, upper, EntryId.PREFIX_BYTES)));
     }
-  }
-
-  private void list(Bytes lower, Bytes upper) {
-    ranges.add(new Range(upper, items(lower, upper, EntryId.PREFIX_BYTES)));
   }
 
   /** Adds whole IDs, few in a range, so that each range fits the smallest frame. */

@@ -102,7 +102,7 @@ class BoundedAnswersTest {
     }
     link.answers.asked(new Message.Want(new Message.Stamp(1, 1), ranges, List.of(), List.of()), 0);
     link.answers.overheard(entries.stream().filter(e -> e.seq() % 2 == 0).toList(), 0);
-    assertThat(link.answers.waitingRanges()).isLessThanOrEqualTo(PendingAnswers.RANGES_MAX);
+    assertThat(link.answers.pending.ranges()).hasSizeLessThanOrEqualTo(PendingAnswers.RANGES_MAX);
   }
 
   @Test
