@@ -15,17 +15,7 @@ import java.util.TreeMap;
  * Reads the arguments of one call with their types. A wrong one causes an {@link
  * IllegalArgumentException} that names it.
  */
-public final class Arguments {
-  private final Map<String, Object> values;
-
-  public Arguments(Map<String, Object> values) {
-    this.values = values;
-  }
-
-  /** Returns all arguments as they were given. */
-  public Map<String, Object> values() {
-    return values;
-  }
+public record Arguments(Map<String, Object> values) {
 
   public String text(String name) {
     return optionalText(name)

@@ -23,18 +23,12 @@ import java.util.stream.Stream;
  * Finds nodes by name or key, and tasks by the first digits of their ID. Called on the node's
  * thread.
  */
-public final class Lookup {
+public record Lookup(SwarmNode node) {
   private static final Pattern TASK_PREFIX = Pattern.compile("[0-9a-f]{4,32}");
   private static final int KEY_DIGITS = 2 * TaskKey.BYTES;
 
   /** Two matches prove that more digits are needed; a few more show how many match. */
   private static final int FOUND_MAX = 8;
-
-  private final SwarmNode node;
-
-  public Lookup(SwarmNode node) {
-    this.node = node;
-  }
 
   /**
    * Finds the task whose ID begins with these digits.

@@ -25,16 +25,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Declares machines away, and here again. Any thread but the node's own. */
-final class AbsenceCalls {
-  private final NodeClient client;
-  private final AgentInfo info;
-  private final AlertIndex alertIndex;
-
-  AbsenceCalls(NodeClient client, AgentInfo info, AlertIndex alertIndex) {
-    this.client = client;
-    this.info = info;
-    this.alertIndex = alertIndex;
-  }
+record AbsenceCalls(NodeClient client, AgentInfo info, AlertIndex alertIndex) {
 
   ApiAnswer away(Arguments arguments) {
     Instant until = arguments.time("until");

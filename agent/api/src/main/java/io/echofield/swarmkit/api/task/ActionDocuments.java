@@ -21,17 +21,9 @@ import java.util.regex.Pattern;
  * Answers {@code task.actions}: what a node can do, with an example to copy for each action. Called
  * on the node's thread.
  */
-final class ActionDocuments {
+record ActionDocuments(SwarmNode node, KnownActions own) {
   /** Text that needs no quotes in a shell. */
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@%+=,-]+");
-
-  private final SwarmNode node;
-  private final KnownActions own;
-
-  ActionDocuments(SwarmNode node, KnownActions own) {
-    this.node = node;
-    this.own = own;
-  }
 
   ActionList of(Author author) {
     boolean self = author.equals(node.self());

@@ -24,22 +24,13 @@ import java.util.function.Function;
  * comes from the ledger. In both, the head of a group stands for the whole group, except in its
  * history.
  */
-final class NamedTasks {
+record NamedTasks(
+    NodeClient client, TaskSources sources, Function<SwarmNode, TaskDocuments> documents) {
   /** {@code archived}: the task's entries, if the archive has it. */
   private record Found(String id, Optional<List<StoredEntry>> archived) {
     TaskView task(SwarmNode node) {
       return archived.flatMap(node.ledger()::taskOf).orElseGet(() -> new Lookup(node).task(id));
     }
-  }
-
-  private final NodeClient client;
-  private final TaskSources sources;
-  private final Function<SwarmNode, TaskDocuments> documents;
-
-  NamedTasks(NodeClient client, TaskSources sources, Function<SwarmNode, TaskDocuments> documents) {
-    this.client = client;
-    this.sources = sources;
-    this.documents = documents;
   }
 
   TaskShow show(Arguments arguments) {

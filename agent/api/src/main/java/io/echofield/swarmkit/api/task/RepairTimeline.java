@@ -25,25 +25,14 @@ import java.util.TreeMap;
  * Describes a task of a rule: why the rule fired, each attempt with its outcome, and the next step.
  * Called on the node's thread.
  */
-final class RepairTimeline {
+record RepairTimeline(SwarmNode node, TaskView task, RepairNote note, Optional<Episode> episode) {
   private static final int ENTRIES_MAX = 1_100;
-
-  private final SwarmNode node;
-  private final TaskView task;
-  private final RepairNote note;
-  private final Optional<Episode> episode;
-
-  private RepairTimeline(SwarmNode node, TaskView task, RepairNote note) {
-    this.node = node;
-    this.task = task;
-    this.note = note;
-    this.episode = node.healer().of(task.id().key());
-  }
 
   /** Returns empty if no rule created the task. */
   static Optional<RepairTimeline> of(SwarmNode node, TaskView task) {
     return task.counts()
-        ? RepairNote.of(task).map(note -> new RepairTimeline(node, task, note))
+        ? RepairNote.of(task)
+            .map(note -> new RepairTimeline(node, task, note, node.healer().of(task.id().key())))
         : Optional.empty();
   }
 

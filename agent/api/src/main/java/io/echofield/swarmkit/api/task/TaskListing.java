@@ -26,27 +26,13 @@ import java.util.stream.Stream;
  * filter it is for people, and has one row for each group. Any other list has the single tasks of
  * the ledger that fit the filter.
  */
-final class TaskListing {
+record TaskListing(
+    NodeClient client,
+    NodeId self,
+    TaskSources sources,
+    Function<SwarmNode, TaskDocuments> documents) {
   /** The most tasks in one page of a list, and entries in one page of a history. */
   private static final int PAGE_MAX = 1_000;
-
-  private final NodeClient client;
-  private final NodeId self;
-  private final TaskSources sources;
-  private final Function<SwarmNode, TaskDocuments> documents;
-  private final TaskSearch search;
-
-  TaskListing(
-      NodeClient client,
-      NodeId self,
-      TaskSources sources,
-      Function<SwarmNode, TaskDocuments> documents) {
-    this.client = client;
-    this.self = self;
-    this.sources = sources;
-    this.documents = documents;
-    this.search = new TaskSearch(client);
-  }
 
   static int limit(Arguments arguments) {
     return (int) arguments.number("limit", PAGE_MAX, 1, PAGE_MAX);
@@ -79,7 +65,7 @@ final class TaskListing {
 
   private TaskList fromArchive(Arguments arguments, int limit) {
     TaskFilter filter = filter(arguments);
-    SearchTerms words = search.terms(arguments.optionalText("search").orElse(""));
+    SearchTerms words = new TaskSearch(client).terms(arguments.optionalText("search").orElse(""));
     ListPage<TaskView> page =
         sources
             .archive()
@@ -104,7 +90,7 @@ final class TaskListing {
         arguments
             .optionalText("search")
             .filter(text -> !text.isBlank())
-            .map(text -> search.find(text, filter, after, limit))
+            .map(text -> new TaskSearch(client).find(text, filter, after, limit))
             .orElseGet(() -> page(filter, after, limit));
     List<TaskRow> rows = new ArrayList<>();
     client.inSlices(

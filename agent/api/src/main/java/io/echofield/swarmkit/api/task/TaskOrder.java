@@ -9,17 +9,9 @@ import java.util.Optional;
  * Finds the tasks that must be done before others, and tasks that will never start. Called on the
  * node's thread.
  */
-final class TaskOrder {
+record TaskOrder(SwarmNode node, long nowMillis) {
   /** Longest chain of waiting tasks that is searched for the cause. */
   private static final int ROW_MAX = 64;
-
-  private final SwarmNode node;
-  private final long nowMillis;
-
-  TaskOrder(SwarmNode node, long nowMillis) {
-    this.node = node;
-    this.nowMillis = nowMillis;
-  }
 
   /** Returns whether the task's time ran out before it was done, so that no node starts it. */
   boolean expired(TaskView task) {

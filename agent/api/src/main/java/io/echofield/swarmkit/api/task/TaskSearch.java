@@ -14,18 +14,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Finds tasks by {@link SearchTerms}. Any thread but the node's own. */
-final class TaskSearch {
+record TaskSearch(NodeClient client) {
   /** Tasks that one call reads, in under a second of CPU time; a further call continues there. */
   static final int READ_MAX = 3_000;
 
   /** Rows that are sorted in one step: some milliseconds of the node's thread. */
   private static final int PAGE_TASKS = 1_000;
-
-  private final NodeClient client;
-
-  TaskSearch(NodeClient client) {
-    this.client = client;
-  }
 
   /** Returns the places in the order of lists. */
   ListPage<TaskSortKey> find(String text, TaskFilter filter, Optional<TaskSortKey> after, int max) {

@@ -11,14 +11,7 @@ import java.util.Optional;
 /**
  * The health documents that a node writes: its own, and as a gateway those of others. Any thread.
  */
-final class HealthDocuments implements HealthText {
-  private final NodeId self;
-  private final String version;
-
-  HealthDocuments(NodeId self, String version) {
-    this.self = self;
-    this.version = version;
-  }
+record HealthDocuments(NodeId self, String version) implements HealthText {
 
   @Override
   public Bytes render(long session, Optional<HealthReport> report) {

@@ -18,19 +18,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Calls {@link RootProcess}: by the socket that systemd holds, or by sudo where there is none. */
-final class RootCall {
+record RootCall(boolean hasSocket) {
   /** Only the service's user may write to it. */
   private static final Path SOCKET = Path.of("/run/echofield-root.sock");
 
   private static final int ANSWER_BYTES_MAX = 4_096;
   private static final List<String> SUDO = List.of("/usr/bin/sudo", "-n");
   private static final List<String> COMMAND = List.of("/usr/bin/echofield", RootSetup.COMMAND);
-
-  private final boolean hasSocket;
-
-  private RootCall(boolean hasSocket) {
-    this.hasSocket = hasSocket;
-  }
 
   /** Returns the way that this process may use; empty if it has none. */
   static Optional<RootCall> find(long deadlineNanos) {

@@ -34,23 +34,16 @@ import java.util.stream.Stream;
  * <p>An agent runs one job in each lane at a time, so there is one file for the latest of each. Its
  * first line names the {@link Attempt} and the action, its second is the {@link RootAnswer}. Root's
  * process locks the file while it works, and never reads it.
+ *
+ * @param root contains var and run
  */
-public final class RootResults {
+public record RootResults(Path root) {
   /** The second one serves while the disk is full. */
   private static final List<String> FOLDERS =
       List.of("var/lib/echofield-results", "run/echofield-results");
 
   private static final int BYTES_MAX = 8_192;
   private static final String TEXT = ".txt";
-
-  private final Path root;
-
-  /**
-   * @param root contains var and run
-   */
-  public RootResults(Path root) {
-    this.root = root;
-  }
 
   /** The file of an action that runs. */
   record Pending(FileChannel file) implements Closeable {

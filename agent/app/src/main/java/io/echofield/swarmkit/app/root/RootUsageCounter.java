@@ -25,20 +25,12 @@ import java.util.stream.Collectors;
  * Counts how often each action ran with root's rights, in a folder that only root can change. The
  * agent observes the same limits, but it may have been taken over.
  */
-public final class RootUsageCounter {
+public record RootUsageCounter(Path folder, InstantSource clock) {
   /** Where the counts are, below the machine's root folder. */
   public static final String FOLDER = "var/lib/echofield-root";
 
   /** More than any limit needs within a day. */
   private static final int KEPT_MAX = 1_000;
-
-  private final Path folder;
-  private final InstantSource clock;
-
-  public RootUsageCounter(Path folder, InstantSource clock) {
-    this.folder = folder;
-    this.clock = clock;
-  }
 
   /**
    * Counts one more use, on the disk before the action begins, so that a reboot counts too.

@@ -21,18 +21,8 @@ import java.util.Optional;
 /**
  * Finds the node's name and its data folder: if only one of them is given, it leads to the other.
  */
-final class NodeAndFolder {
+record NodeAndFolder(Surroundings surroundings, Faults faults, List<String> notices) {
   private static final String FOLDER_VARIABLE = "ECHOFIELD_DATA";
-
-  private final Surroundings surroundings;
-  private final Faults faults;
-  private final List<String> notices;
-
-  private NodeAndFolder(Surroundings surroundings, Faults faults, List<String> notices) {
-    this.surroundings = surroundings;
-    this.faults = faults;
-    this.notices = notices;
-  }
 
   /** Both, with their origins. */
   record Found(SourcedValue<NodeId> node, SourcedValue<Path> folder) {}

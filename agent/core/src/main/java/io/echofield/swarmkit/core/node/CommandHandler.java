@@ -29,28 +29,14 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Carries out the commands of operators and programs at this node, or returns why not. */
-final class CommandHandler implements Command.Visitor {
-  private final NodeContext node;
-  private final LedgerWriter writer;
-  private final PeerTracker peers;
-  private final Function<Author, String> names;
-  private final HealthReporter reporter;
-  private final Consumer<Command.Goodbye> leave;
-
-  CommandHandler(
-      NodeContext node,
-      LedgerWriter writer,
-      PeerTracker peers,
-      HealthReporter reporter,
-      Function<Author, String> names,
-      Consumer<Command.Goodbye> leave) {
-    this.node = node;
-    this.writer = writer;
-    this.peers = peers;
-    this.names = names;
-    this.reporter = reporter;
-    this.leave = leave;
-  }
+record CommandHandler(
+    NodeContext node,
+    LedgerWriter writer,
+    PeerTracker peers,
+    HealthReporter reporter,
+    Function<Author, String> names,
+    Consumer<Command.Goodbye> leave)
+    implements Command.Visitor {
 
   @Override
   public Reply.Result addTask(Command.AddTask add) {

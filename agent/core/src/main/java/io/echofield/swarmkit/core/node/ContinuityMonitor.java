@@ -62,7 +62,7 @@ public final class ContinuityMonitor {
     now = at;
     node.incarnations.started(new HybridTime(restored.counter(Write.Counter.Name.HYBRID_TIME)), at);
     Optional<ContinuityBreak> broken =
-        ContinuityCheck.judge(node.self, restored, found, at.wallMillis());
+        new ContinuityCheck(node.self, restored, found, at.wallMillis()).judge();
     if (broken.isPresent()) {
       lastBreak = broken;
       writer.openEpoch(Body.EpochStart.Cause.NONCE, floor());

@@ -20,14 +20,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Encodes and sends the messages of the sync engine, and fills in the node's part of beacons. */
-final class SyncSender implements SyncHost {
-  private final NodeCore core;
-
-  /** The core may still be under construction: it is used only when the engine sends something. */
-  SyncSender(NodeCore core) {
-    this.core = core;
-  }
+/**
+ * Encodes and sends the messages of the sync engine, and fills in the node's part of beacons.
+ *
+ * @param core may still be under construction: it is used only when the engine sends something
+ */
+record SyncSender(NodeCore core) implements SyncHost {
 
   @Override
   public Message.Beacon beacon(

@@ -23,22 +23,10 @@ import java.util.Optional;
  * <p>If a task is RUNNING, but not in this process, its attempt failed with an unknown outcome. One
  * thread, no state.
  */
-final class TargetedTasks {
+record TargetedTasks(
+    NodeContext node, ExecutionGate gate, RepairRecorder repairs, BacklogGate backlog) {
   /** A new task may overtake the roster by this time, before any beacon shows that. */
   private static final long OVERTAKE_MILLIS = 3_000;
-
-  // fixed
-  private final NodeContext node;
-  private final ExecutionGate gate;
-  private final RepairRecorder repairs;
-  private final BacklogGate backlog;
-
-  TargetedTasks(NodeContext node, ExecutionGate gate, RepairRecorder repairs, BacklogGate backlog) {
-    this.backlog = backlog;
-    this.node = node;
-    this.gate = gate;
-    this.repairs = repairs;
-  }
 
   /**
    * Decides the next step of a task that is unsettled, accepted and waits for no other task.

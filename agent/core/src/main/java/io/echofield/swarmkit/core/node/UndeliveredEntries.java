@@ -25,17 +25,9 @@ import java.util.stream.Collectors;
  * restored image wrote at old sequence numbers, and a task that was reopened too late (O-7).
  * Nothing that it writes starts an action. One thread.
  */
-final class UndeliveredEntries {
+record UndeliveredEntries(NodeContext node, LedgerWriter writer) {
   /** The record of a task that may never have reached the other nodes. */
   static final ActionName ACTION = new ActionName("swarm-undelivered");
-
-  private final NodeContext node;
-  private final LedgerWriter writer;
-
-  UndeliveredEntries(NodeContext node, LedgerWriter writer) {
-    this.node = node;
-    this.writer = writer;
-  }
 
   /** Looks at all entries of a task; returns what to write once the forgotten ones are removed. */
   Runnable rescue(List<StoredEntry> history, StoredFloor stored) {

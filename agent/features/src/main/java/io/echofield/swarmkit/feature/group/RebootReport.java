@@ -30,17 +30,9 @@ import java.util.Optional;
  * Reports in the task of a reboot that this machine is back, if the task asks for that. A file
  * names the attempt and the boot in which it ran, so a restart of the agent alone reports nothing.
  */
-final class RebootReport implements ExecutionHook {
+record RebootReport(FeatureContext context) implements ExecutionHook {
   private static final String BACK = "back after the reboot, attempt ";
   private static final int FILE_BYTES_MAX = 256;
-
-  private final FeatureContext context;
-  private final Path file;
-
-  RebootReport(FeatureContext context) {
-    this.context = context;
-    this.file = context.dataDir().resolve("reboot");
-  }
 
   static boolean isWanted(Map<String, String> parameters) {
     return "true".equals(parameters.get(Orders.CONFIRM));
@@ -75,9 +67,9 @@ final class RebootReport implements ExecutionHook {
             .ask(node -> running(node, action))
             .orElseThrow(() -> RemedyException.untried("its task was cancelled"));
     try {
-      PrivateText.write(file, task.id().key() + " " + task.term() + " " + ProcessTable.boot());
+      PrivateText.write(file(), task.id().key() + " " + task.term() + " " + ProcessTable.boot());
     } catch (IOException e) {
-      throw new RemedyException("cannot write " + file + ": " + FileErrors.of(e), e);
+      throw new RemedyException("cannot write " + file() + ": " + FileErrors.of(e), e);
     }
   }
 
@@ -90,12 +82,12 @@ final class RebootReport implements ExecutionHook {
 
   /** Whether a reboot was begun and is not reported yet. */
   boolean isDue() {
-    return Files.exists(file);
+    return Files.exists(file());
   }
 
   /** Writes the note if the machine has booted since. Call after a start. */
   void report() throws IOException {
-    String[] words = PrivateText.read(file, FILE_BYTES_MAX).strip().split(" ", 3);
+    String[] words = PrivateText.read(file(), FILE_BYTES_MAX).strip().split(" ", 3);
     if (words.length == 3 && words[2].equals(ProcessTable.boot())) {
       return;
     }
@@ -111,6 +103,10 @@ final class RebootReport implements ExecutionHook {
         client.write(new Command.AddNote(key, BACK + words[1]));
       }
     }
-    Files.delete(file);
+    Files.delete(file());
+  }
+
+  private Path file() {
+    return context.dataDir().resolve("reboot");
   }
 }

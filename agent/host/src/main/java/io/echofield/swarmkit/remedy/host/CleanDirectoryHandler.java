@@ -40,8 +40,13 @@ import java.util.SortedMap;
  * <p>It fails if no file was old enough or no space became free, and names the cause of the full
  * disk. That tells a rule that cleaning does not help. In the node's own {@code tmp}, nothing to
  * delete is a success.
+ *
+ * @param dataFolder of this node, never cleaned except for its {@code tmp}
+ * @param home of the user that runs this node, never cleaned
+ * @param mounts knows which disk the folders were on before
  */
-public final class CleanDirectoryHandler implements RemediationHandler {
+public record CleanDirectoryHandler(Path dataFolder, Path home, InstantSource clock, Mounts mounts)
+    implements RemediationHandler {
   public static final String NAME = "clean-directory";
 
   /** Most files deleted in one run; the result says that there are more. */
@@ -54,23 +59,6 @@ public final class CleanDirectoryHandler implements RemediationHandler {
 
   /** Most file accesses that are spent on deleting the oldest files first. */
   private static final int ORDER_LOOKS = 100_000;
-
-  private final Path dataFolder;
-  private final Path home;
-  private final InstantSource clock;
-  private final Mounts mounts;
-
-  /**
-   * @param dataFolder of this node, never cleaned except for its {@code tmp}
-   * @param home of the user that runs this node, never cleaned
-   * @param mounts knows which disk the folders were on before
-   */
-  public CleanDirectoryHandler(Path dataFolder, Path home, InstantSource clock, Mounts mounts) {
-    this.dataFolder = dataFolder;
-    this.home = home;
-    this.clock = clock;
-    this.mounts = mounts;
-  }
 
   @Override
   public String run(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)

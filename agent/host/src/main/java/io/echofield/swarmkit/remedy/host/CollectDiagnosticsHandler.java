@@ -28,8 +28,12 @@ import java.util.stream.Collectors;
  *
  * <p>Leaves out everything that may be secret: configuration, keys, environment and command lines.
  * Keeps the newest {@value #FILES_MAX} files.
+ *
+ * @param written receives each new report
  */
-public final class CollectDiagnosticsHandler implements RemediationHandler {
+public record CollectDiagnosticsHandler(
+    Path dataFolder, InstantSource clock, Supplier<String> nodeSummary, Consumer<Path> written)
+    implements RemediationHandler {
   public static final String NAME = "collect-diagnostics";
   public static final String FOLDER = "diagnostics";
 
@@ -45,11 +49,6 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
   private static final int BUSIEST_MAX = 8;
   private static final int MOUNTS_MAX = 100;
 
-  private final Path dataFolder;
-  private final InstantSource clock;
-  private final Supplier<String> nodeSummary;
-  private final Consumer<Path> written;
-
   /**
    * {@code nodeSummary}: returns the state of the node, in any number of lines; called from the
    * worker thread.
@@ -57,15 +56,6 @@ public final class CollectDiagnosticsHandler implements RemediationHandler {
   public CollectDiagnosticsHandler(
       Path dataFolder, InstantSource clock, Supplier<String> nodeSummary) {
     this(dataFolder, clock, nodeSummary, file -> {});
-  }
-
-  /** {@code written}: receives each new report. */
-  public CollectDiagnosticsHandler(
-      Path dataFolder, InstantSource clock, Supplier<String> nodeSummary, Consumer<Path> written) {
-    this.written = written;
-    this.dataFolder = dataFolder;
-    this.clock = clock;
-    this.nodeSummary = nodeSummary;
   }
 
   @Override

@@ -8,18 +8,11 @@ import java.util.TreeMap;
 /**
  * Records the state of the machine before another handler acts, because a restart removes the
  * traces of the cause.
+ *
+ * @param diagnostics called without parameters; the action continues if it fails
  */
-public final class DiagnosedHandler implements RemediationHandler {
-  private final RemediationHandler handler;
-  private final RemediationHandler diagnostics;
-
-  /**
-   * @param diagnostics called without parameters; the action continues if it fails
-   */
-  public DiagnosedHandler(RemediationHandler handler, RemediationHandler diagnostics) {
-    this.handler = handler;
-    this.diagnostics = diagnostics;
-  }
+public record DiagnosedHandler(RemediationHandler handler, RemediationHandler diagnostics)
+    implements RemediationHandler {
 
   @Override
   public String run(SortedMap<String, String> parameters, boolean dryRun, long deadlineNanos)

@@ -28,7 +28,9 @@ import org.slf4j.LoggerFactory;
  * topic ({@code topic}) and to a program like sendmail ({@code mail}). What cannot leave now leaves
  * later.
  */
-public final class NotifyHandler implements RemediationHandler {
+public record NotifyHandler(
+    Path dataFolder, InstantSource clock, String node, AlertSink desk, String action)
+    implements RemediationHandler {
   public static final String NAME = "notify";
   public static final String FILE = "notifications.log";
 
@@ -42,13 +44,6 @@ public final class NotifyHandler implements RemediationHandler {
   private static final int TEXT_BYTES_MAX = 512;
   private static final List<String> WAYS = List.of("webhook", "topic", "mail");
 
-  private final Path file;
-  private final Path old;
-  private final InstantSource clock;
-  private final String node;
-  private final AlertSink desk;
-  private final String action;
-
   /**
    * @param node name of this node, for people who receive alerts from several
    * @param desk for alerts that leave this machine
@@ -57,19 +52,9 @@ public final class NotifyHandler implements RemediationHandler {
     this(dataFolder, clock, node, desk, "");
   }
 
-  private NotifyHandler(
-      Path dataFolder, InstantSource clock, String node, AlertSink desk, String action) {
-    this.file = dataFolder.resolve(FILE);
-    this.old = dataFolder.resolve(FILE + ".1");
-    this.clock = clock;
-    this.node = node;
-    this.desk = desk;
-    this.action = action;
-  }
-
   /** Returns the handler for one action: an alert that waits tells whether its trouble is over. */
   public NotifyHandler of(String name) {
-    return new NotifyHandler(file.getParent(), clock, node, desk, name);
+    return new NotifyHandler(dataFolder, clock, node, desk, name);
   }
 
   /** Returns the text of an action that names no address; empty if it names one. */
@@ -93,7 +78,7 @@ public final class NotifyHandler implements RemediationHandler {
       append(now + " " + text + "\n");
     } catch (IOException e) {
       // The alert may be about this full disk, so still send it elsewhere.
-      faults.add("cannot write " + file);
+      faults.add("cannot write " + dataFolder.resolve(FILE));
     }
     // Some services show only the text.
     Alert alert = new Alert(node, node + ": " + text, "", now, false);
@@ -128,8 +113,9 @@ public final class NotifyHandler implements RemediationHandler {
   }
 
   private void append(String line) throws IOException {
+    Path file = dataFolder.resolve(FILE);
     if (Files.exists(file) && Files.size(file) >= FILE_BYTES_MAX) {
-      AtomicFile.rename(file, old);
+      AtomicFile.rename(file, dataFolder.resolve(FILE + ".1"));
     }
     Files.writeString(
         file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND, StandardOpenOption.DSYNC);

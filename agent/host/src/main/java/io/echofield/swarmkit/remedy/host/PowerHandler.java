@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * Reboots the machine or switches it off. Uses the first of the usual programs that exists, or
  * another one ({@code program}).
  */
-public final class PowerHandler implements RemediationHandler {
+public record PowerHandler(Path root, String word) implements RemediationHandler {
   public static final String REBOOT = "reboot";
   public static final String POWEROFF = "poweroff";
 
@@ -25,28 +25,18 @@ public final class PowerHandler implements RemediationHandler {
    */
   private static final long SYNC_SECONDS_MAX = 10;
 
-  private final Path root;
-  private final String word;
-  private final List<String> shutdown;
-
-  private PowerHandler(Path root, String word, List<String> shutdown) {
-    this.root = root;
-    this.word = word;
-    this.shutdown = shutdown;
-  }
-
   /**
    * Returns a handler that reboots.
    *
    * @param root folder in which the programs are, {@code /} for those of this machine
    */
   public static PowerHandler reboot(Path root) {
-    return new PowerHandler(root, REBOOT, List.of("-r", "now"));
+    return new PowerHandler(root, REBOOT);
   }
 
   /** Returns a handler that switches the machine off; like {@link #reboot}. */
   public static PowerHandler poweroff(Path root) {
-    return new PowerHandler(root, POWEROFF, List.of("-h", "now"));
+    return new PowerHandler(root, POWEROFF);
   }
 
   @Override
@@ -77,7 +67,7 @@ public final class PowerHandler implements RemediationHandler {
     if (Files.isDirectory(root.resolve("run/systemd/system"))) {
       all.add(List.of("usr/bin/systemctl", word));
     }
-    all.add(List.of("sbin/shutdown", shutdown.get(0), shutdown.get(1)));
+    all.add(List.of("sbin/shutdown", word.equals(REBOOT) ? "-r" : "-h", "now"));
     all.add(List.of("sbin/" + word));
     for (List<String> command : all) {
       Path program = root.resolve(command.get(0));

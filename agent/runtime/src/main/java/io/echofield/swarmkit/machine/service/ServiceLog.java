@@ -11,8 +11,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the log of a service: from the journal, or from the engine of its container. */
-public final class ServiceLog {
+/**
+ * Reads the log of a service: from the journal, or from the engine of its container.
+ *
+ * @param root contains run and usr
+ */
+public record ServiceLog(Path root) {
   /** As many lines as {@link Program#LONG_OUTPUT_BYTES_MAX} can hold. */
   public static final int LINES_MAX = 100_000;
 
@@ -24,13 +28,6 @@ public final class ServiceLog {
   /** Releases of systemd differ in the colon of the offset. */
   private static final Pattern ENTRY_TIME =
       Pattern.compile("(?m)^([0-9-]{10}T[0-9:]{8}[+-][0-9]{2}):?([0-9]{2}) ");
-
-  private final Path root;
-
-  /** {@code root}: contains run and usr. */
-  public ServiceLog(Path root) {
-    this.root = root;
-  }
 
   /**
    * Returns the last lines.

@@ -22,7 +22,7 @@ import java.util.Optional;
  * of the file is that of the command's end. Only one process can delete it, so only one command
  * repeats the request. If the folder cannot be used, nothing is remembered.
  */
-final class UnansweredTasks {
+record UnansweredTasks(Path folder) {
   /**
    * Long enough to look and to type again. A later command means another task: timers often start
    * one every 5 minutes.
@@ -34,12 +34,6 @@ final class UnansweredTasks {
 
   private static final int HASH_DIGITS = 32;
   private static final int ID_DIGITS = 32;
-
-  private final Path folder;
-
-  UnansweredTasks(Path folder) {
-    this.folder = folder;
-  }
 
   /**
    * A request that got no answer.

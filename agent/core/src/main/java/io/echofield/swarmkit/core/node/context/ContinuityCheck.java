@@ -9,93 +9,78 @@ import io.echofield.swarmkit.core.node.event.Write;
 import java.util.Optional;
 
 /** Compares a store with the continuity record beside it. Pure. */
-public final class ContinuityCheck {
-  private ContinuityCheck() {}
+public record ContinuityCheck(
+    Author self, Restored restored, ContinuityFound found, long nowWallMillis) {
 
   /** Returns why the store may not be what this node wrote last; empty if its log may continue. */
-  public static Optional<ContinuityBreak> judge(
-      Author self, Restored restored, ContinuityFound found, long nowWallMillis) {
+  public Optional<ContinuityBreak> judge() {
     if (found.kept().isEmpty()) {
-      return withoutRecord(self, restored, found, nowWallMillis);
+      return withoutRecord();
     }
     // A new key begins a new log, so the old log's record no longer matters.
-    return found.kept().get().author().equals(self)
-        ? judge(self, restored, found, found.kept().get(), nowWallMillis)
-        : Optional.empty();
+    return found.kept().get().author().equals(self) ? judge(found.kept().get()) : Optional.empty();
   }
 
   /** Without own entries no number can be used twice, so a missing record does not matter. */
-  private static Optional<ContinuityBreak> withoutRecord(
-      Author self, Restored restored, ContinuityFound found, long nowWallMillis) {
+  private Optional<ContinuityBreak> withoutRecord() {
     if (found.damaged()) {
-      return broken(ContinuityBreak.Kind.RESTORED, found.detail(), nowWallMillis);
-    } else if (!ownEntries(self, restored)) {
+      return broken(ContinuityBreak.Kind.RESTORED, found.detail());
+    } else if (!ownEntries()) {
       return Optional.empty();
     } else if (restored.counter(Write.Counter.Name.EPOCH) == 0) {
-      return lostEpoch(nowWallMillis);
+      return lostEpoch();
     }
-    return broken(
-        ContinuityBreak.Kind.RESTORED,
-        "the file continuity is missing beside the store",
-        nowWallMillis);
+    return broken(ContinuityBreak.Kind.RESTORED, "the file continuity is missing beside the store");
   }
 
-  private static Optional<ContinuityBreak> judge(
-      Author self, Restored restored, ContinuityFound found, Continuity kept, long nowWallMillis) {
+  private Optional<ContinuityBreak> judge(Continuity kept) {
     return switch (found.place()) {
-      case OTHER_MACHINE, COPIED ->
-          broken(ContinuityBreak.Kind.COPIED, found.detail(), nowWallMillis);
-      case PUT_BACK -> broken(ContinuityBreak.Kind.RESTORED, found.detail(), nowWallMillis);
-      case SAME -> inPlace(self, restored, kept, nowWallMillis);
+      case OTHER_MACHINE, COPIED -> broken(ContinuityBreak.Kind.COPIED, found.detail());
+      case PUT_BACK -> broken(ContinuityBreak.Kind.RESTORED, found.detail());
+      case SAME -> inPlace(kept);
     };
   }
 
-  private static Optional<ContinuityBreak> inPlace(
-      Author self, Restored restored, Continuity kept, long nowWallMillis) {
+  private Optional<ContinuityBreak> inPlace(Continuity kept) {
     long nonce = restored.counter(Write.Counter.Name.NONCE);
     long epoch = restored.counter(Write.Counter.Name.EPOCH);
     long seq = restored.counter(Write.Counter.Name.OWN_SEQ);
-    if (nonce == 0 && epoch == 0 && !ownEntries(self, restored)) {
+    if (nonce == 0 && epoch == 0 && !ownEntries()) {
       return broken(
           ContinuityBreak.Kind.LOST_PARTS,
-          "the store is empty but this node wrote " + written(kept),
-          nowWallMillis);
+          "the store is empty but this node wrote " + written(kept));
     } else if (epoch == 0) {
-      return lostEpoch(nowWallMillis);
+      return lostEpoch();
     } else if (kept.nonce() != nonce
         && kept.nonce() != restored.counter(Write.Counter.Name.NONCE_BEFORE)) {
       return broken(
           ContinuityBreak.Kind.RESTORED,
-          "the store and the file continuity beside it are of different times",
-          nowWallMillis);
+          "the store and the file continuity beside it are of different times");
     } else if (kept.epoch() == epoch && seq < kept.ownSeq()) {
       return broken(
           ContinuityBreak.Kind.LOST_PARTS,
-          "the store ends at entry " + seq + " but this node wrote " + written(kept),
-          nowWallMillis);
+          "the store ends at entry " + seq + " but this node wrote " + written(kept));
     }
     return Optional.empty();
   }
 
-  private static Optional<ContinuityBreak> lostEpoch(long nowWallMillis) {
+  private Optional<ContinuityBreak> lostEpoch() {
     return broken(
         ContinuityBreak.Kind.LOST_PARTS,
-        "the store was damaged and no longer knows what this node wrote last",
-        nowWallMillis);
+        "the store was damaged and no longer knows what this node wrote last");
   }
 
   private static String written(Continuity kept) {
     return "up to entry " + kept.ownSeq() + " of epoch " + Long.toHexString(kept.epoch());
   }
 
-  private static boolean ownEntries(Author self, Restored restored) {
+  private boolean ownEntries() {
     return restored.counter(Write.Counter.Name.OWN_SEQ) > 0
         || restored.logs().stream()
             .anyMatch(log -> log.log().author().equals(self) && log.count() > 0);
   }
 
-  private static Optional<ContinuityBreak> broken(
-      ContinuityBreak.Kind kind, String detail, long nowWallMillis) {
+  private Optional<ContinuityBreak> broken(ContinuityBreak.Kind kind, String detail) {
     return Optional.of(new ContinuityBreak(kind, nowWallMillis, detail));
   }
 

@@ -62,7 +62,8 @@ class ContinuityCheckTest {
     Continuity kept = new Continuity(author, nonce, 1, epoch, ownSeq, Optional.empty());
     ContinuityFound found =
         new ContinuityFound(false, Optional.of(kept), ContinuityFound.Place.SAME, "");
-    return ContinuityCheck.judge(SELF, restored, found, NOW_MILLIS)
+    return new ContinuityCheck(SELF, restored, found, NOW_MILLIS)
+        .judge()
         .map(broken -> broken.kind().word())
         .orElse("whole");
   }

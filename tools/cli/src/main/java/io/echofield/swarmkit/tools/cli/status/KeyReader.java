@@ -12,19 +12,11 @@ import java.util.concurrent.TimeUnit;
  * <p>{@link #close} restores the terminal. Ctrl-Z is off until then: otherwise the shell would
  * continue on a terminal that does not echo.
  */
-final class KeyReader implements AutoCloseable {
+record KeyReader(InputStream in, Optional<String> before) implements AutoCloseable {
   static final int NONE = -1;
 
   /** Longest wait for a key, in tenths of a second. */
   private static final int WAIT_TENTHS = 2;
-
-  private final InputStream in;
-  private final Optional<String> before;
-
-  private KeyReader(InputStream in, Optional<String> before) {
-    this.in = in;
-    this.before = before;
-  }
 
   /**
    * Opens the keyboard; {@code typed} is false if the input is no terminal, and then no key ever
