@@ -142,7 +142,7 @@ public final class AgentNode implements AutoCloseable {
             settings.dataDir(),
             live,
             injector.getInstance(IncidentSettings.class),
-            this::brokerText,
+            () -> broker.map(BrokerHost::text).orElse(""),
             this::problems,
             injector.getInstance(DataUseSource.class));
     // Commands must be quick, so they leave out the actions of plugins: loading takes a while.
@@ -477,9 +477,5 @@ public final class AgentNode implements AutoCloseable {
     broker.flatMap(BrokerHost::problem).ifPresent(problems::add);
     problems.addAll(features.problems());
     return problems;
-  }
-
-  private String brokerText() {
-    return broker.map(BrokerHost::text).orElse("");
   }
 }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.node;
 
-import com.google.inject.AbstractModule;
+import com.google.inject.Binder;
+import com.google.inject.Module;
 import com.google.inject.Provider;
 import com.google.inject.multibindings.MapBinder;
 import io.echofield.swarmkit.app.Settings;
@@ -11,18 +12,13 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The checks of this machine, by name. */
-final class CheckModule extends AbstractModule {
-  private final Settings settings;
-
-  CheckModule(Settings settings) {
-    this.settings = settings;
-  }
+record CheckModule(Settings settings) implements Module {
 
   @Override
-  protected void configure() {
+  public void configure(Binder binder) {
     MapBinder<String, HealthCheck> checks =
-        MapBinder.newMapBinder(binder(), String.class, HealthCheck.class);
-    Provider<Set<ExecutionHook>> hooks = getProvider(NodeComposition.HOOKS);
+        MapBinder.newMapBinder(binder, String.class, HealthCheck.class);
+    Provider<Set<ExecutionHook>> hooks = binder.getProvider(NodeComposition.HOOKS);
     Set<String> named =
         settings.checks().named().stream().map(NamedCheck::name).collect(Collectors.toSet());
     LocalChecks.configured(settings.dataDir(), settings)

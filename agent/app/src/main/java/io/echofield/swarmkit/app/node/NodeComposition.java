@@ -6,6 +6,7 @@ import com.google.inject.Key;
 import com.google.inject.Module;
 import com.google.inject.Stage;
 import com.google.inject.multibindings.MapBinder;
+import com.google.inject.multibindings.OptionalBinder;
 import io.echofield.swarmkit.app.BrokerFactory;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.jobs.AgentJobs;
@@ -51,7 +52,12 @@ record NodeComposition(LinkModule links, RemedyModule.Memory memory, Injector in
                 .to(LostFilesCheck.class)
                 .asEagerSingleton());
     modules.add(new RemedyModule(settings, memory));
-    modules.add(new BrokerModule(brokers));
+    modules.add(
+        binder -> {
+          OptionalBinder<BrokerFactory> own =
+              OptionalBinder.newOptionalBinder(binder, BrokerFactory.class);
+          brokers.ifPresent(factory -> own.setDefault().toInstance(factory));
+        });
     modules.add(features);
     return new NodeComposition(links, memory, injector(stage, settings, identity, modules));
   }

@@ -25,8 +25,12 @@ public final class Episode {
   /** Whether the condition had held for long enough in the newest cycle. */
   private boolean heldLately;
 
-  private boolean relapsed;
-  private boolean notified;
+  /** Whether the trouble returned soon after the last repair. */
+  boolean relapsed;
+
+  /** Whether the newest action only notified people. */
+  boolean notified;
+
   private long lookedMono;
   private long seenMono;
   private EpisodeState state;
@@ -53,24 +57,6 @@ public final class Episode {
   /** Returns the task of this episode; empty while the rule is calm. */
   public Optional<TaskKey> task() {
     return state.phase() == Phase.CALM ? Optional.empty() : state.task();
-  }
-
-  /** Whether the trouble returned soon after the last repair. */
-  boolean relapsed() {
-    return relapsed;
-  }
-
-  void relapsed(boolean now) {
-    relapsed = now;
-  }
-
-  /** Whether the newest action only notified people. */
-  boolean notified() {
-    return notified;
-  }
-
-  void notified(boolean now) {
-    notified = now;
   }
 
   /** Returns the action that runs now or next. */

@@ -10,7 +10,6 @@ import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -173,9 +172,9 @@ public final class Healer {
     EpisodeState state = episode.state();
     boolean unsure = state.task().isPresent() && run - state.ended() <= verifyMillis;
     if (unsure && episode.trouble().equals(Optional.of(true))) {
-      episode.relapsed(true);
+      episode.relapsed = true;
     } else if (episode.cleared()) {
-      episode.relapsed(false);
+      episode.relapsed = false;
     }
     return episode.satisfied(mono) && run >= state.notBefore()
         ? Optional.of(new Decision.Begin(episode))
@@ -215,8 +214,8 @@ public final class Healer {
    *     count, and the new episode continues after it.
    */
   public boolean begun(Episode episode, TaskKey task, long run) {
-    boolean again = episode.relapsed();
-    episode.relapsed(false);
+    boolean again = episode.relapsed;
+    episode.relapsed = false;
     if (again) {
       history.relapsed(episode.rule().name());
       episode.become(episode.state().relapsed(task));
@@ -300,37 +299,35 @@ public final class Healer {
    * @return whether there is one
    */
   public boolean fallsBack(Episode episode, Held held, boolean alone, long run) {
-    OptionalInt step = meanwhile(episode, held, alone, run);
+    Optional<Integer> step = meanwhile(episode, held, alone, run);
     if (step.isEmpty()) {
       return false;
     }
     EpisodeState state = episode.state();
-    boolean notifies = step.getAsInt() > state.step();
+    boolean notifies = step.get() > state.step();
     long pause = notifies ? 0 : RetryBackoff.after(Math.max(1, state.failures()), random);
     long notBefore = Math.max(run, state.acted() + pause);
-    episode.become(state.next(step.getAsInt(), state.failures(), notBefore));
+    episode.become(state.next(step.get(), state.failures(), notBefore));
     return true;
   }
 
   /** Returns the action that would run instead of one that is held back; empty if none would. */
   public Optional<ActionName> instead(Episode episode, Held held, boolean alone, long run) {
-    OptionalInt step = meanwhile(episode, held, alone, run);
-    return step.isPresent()
-        ? Optional.of(episode.rule().steps().get(step.getAsInt()))
-        : Optional.empty();
+    return meanwhile(episode, held, alone, run).map(episode.rule().steps()::get);
   }
 
-  private OptionalInt meanwhile(Episode episode, Held held, boolean alone, long run) {
+  private Optional<Integer> meanwhile(Episode episode, Held held, boolean alone, long run) {
     List<ActionName> steps = episode.rule().steps();
     int barred = Math.min(episode.state().step(), steps.size() - 1);
     if (held.untilRun() - run <= verifyMillis) {
-      return OptionalInt.empty();
+      return Optional.empty();
     }
     boolean onlyNotifies = !anyChanges(steps.subList(barred + 1, steps.size()));
-    if (!episode.notified() && barred + 1 < steps.size() && onlyNotifies) {
-      return OptionalInt.of(barred + 1);
+    if (!episode.notified && barred + 1 < steps.size() && onlyNotifies) {
+      return Optional.of(barred + 1);
     }
     return IntStream.range(0, barred)
+        .boxed()
         .filter(step -> mayChange(episode, steps.get(step), alone, run))
         .findFirst();
   }
@@ -344,7 +341,7 @@ public final class Healer {
   /** Call when the action starts. */
   public void acts(Episode episode, boolean dryRun, long run, long boot) {
     ActionName action = episode.action();
-    episode.notified(!precautions.apply(action).changes());
+    episode.notified = !precautions.apply(action).changes();
     if (!dryRun && precautions.apply(action).changes()) {
       history.add(new ActionRun(episode.rule().name(), action, run, false));
     }

@@ -30,7 +30,8 @@ record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
       throw new IOException("the text is too long");
     }
     String name = spool.fetched(transfer).getFileName().toString();
-    return new PartialFile(spool.open(), Spool.partName(transfer), name, manifest);
+    return new PartialFile(
+        spool.open(), Spool.partName(transfer), name, manifest, FileAccess.PRIVATE);
   }
 
   private static String partName(Transfer transfer) {

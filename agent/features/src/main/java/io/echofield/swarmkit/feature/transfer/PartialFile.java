@@ -35,12 +35,6 @@ final class PartialFile implements Closeable {
   private long written;
   private String remark = "";
 
-  /** A file that only this node reads. */
-  PartialFile(OpenFolder folder, String partName, String name, Manifest manifest)
-      throws IOException {
-    this(folder, partName, name, manifest, FileAccess.PRIVATE);
-  }
-
   /** Closes the folder with itself, also if it fails. {@code mode}: that of the source. */
   PartialFile(OpenFolder folder, String partName, String name, Manifest manifest, int mode)
       throws IOException {

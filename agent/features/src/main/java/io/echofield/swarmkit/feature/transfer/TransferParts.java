@@ -37,8 +37,7 @@ record TransferParts(
     Offers offers = new Offers(node, folders, spool, texts);
     Sender sender = new Sender(router, offers, board);
     TransferRunner runner =
-        new TransferRunner(
-            node, router, offers, new Destinations(folders, spool, texts), spool, board);
+        new TransferRunner(node, router, offers, new Destinations(folders, spool, texts), board);
     router.deliverTo(sender::take, runner::take);
     return new TransferParts(folders, spool, texts, board, router, sender, runner);
   }

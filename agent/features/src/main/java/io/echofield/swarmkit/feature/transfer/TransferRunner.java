@@ -99,14 +99,13 @@ final class TransferRunner implements AutoCloseable {
       TransferRouter router,
       Offers offers,
       Destinations destinations,
-      Spool spool,
       ProgressBoard board) {
     this.node = node;
     this.self = node.signer().author();
     this.router = router;
     this.offers = offers;
     this.destinations = destinations;
-    this.spool = spool;
+    this.spool = destinations.spool();
     this.board = board;
     this.downloads = new Downloads(router::to, this::moved);
     this.stored = new StoredPuts(node.dataDir());

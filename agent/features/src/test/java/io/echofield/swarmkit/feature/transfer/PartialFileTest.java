@@ -38,7 +38,8 @@ class PartialFileTest {
             content.length, (at, length) -> Bytes.copyOf(content, (int) at, (int) at + length));
     long reached = 0;
     while (Files.notExists(folder.resolve("file"))) {
-      try (PartialFile file = new PartialFile(OpenFolder.at(folder), "part", "file", manifest)) {
+      try (PartialFile file =
+          new PartialFile(OpenFolder.at(folder), "part", "file", manifest, FileAccess.PRIVATE)) {
         while (!file.check()) {
           assertThat(file.written()).isLessThanOrEqualTo(content.length);
         }

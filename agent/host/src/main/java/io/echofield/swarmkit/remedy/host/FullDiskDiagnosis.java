@@ -6,6 +6,7 @@ import io.echofield.swarmkit.machine.process.OpenFiles;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
+import java.nio.file.FileVisitor;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
@@ -176,8 +177,7 @@ record FullDiskDiagnosis(Path folder, long deadlineNanos) {
         .filter(use -> use.written() && !use.deleted())
         .forEach(use -> files.put(key(use.path()), new Sized(use.path(), use.bytes())));
     try {
-      Files.walkFileTree(
-          folder, EnumSet.noneOf(FileVisitOption.class), DEPTH_MAX, new Sizes(files));
+      Files.walkFileTree(folder, EnumSet.noneOf(FileVisitOption.class), DEPTH_MAX, sizes(files));
     } catch (IOException e) {
       // Use the files found so far.
       return files;
@@ -201,29 +201,26 @@ record FullDiskDiagnosis(Path folder, long deadlineNanos) {
   /** A file with its size, or with its growth per second. */
   private record Sized(Path path, long bytes) {}
 
-  private static final class Sizes extends SimpleFileVisitor<Path> {
-    private final Map<String, Sized> files;
+  private static FileVisitor<Path> sizes(Map<String, Sized> files) {
+    return new SimpleFileVisitor<>() {
 
-    Sizes(Map<String, Sized> files) {
-      this.files = files;
-    }
-
-    @Override
-    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-      if (attributes.isRegularFile()) {
-        files.put(key(attributes), new Sized(file, attributes.size()));
+      @Override
+      public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+        if (attributes.isRegularFile()) {
+          files.put(key(attributes), new Sized(file, attributes.size()));
+        }
+        return files.size() < FILES_MAX ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
       }
-      return files.size() < FILES_MAX ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
-    }
 
-    @Override
-    public FileVisitResult visitFileFailed(Path file, IOException failure) {
-      return FileVisitResult.CONTINUE;
-    }
+      @Override
+      public FileVisitResult visitFileFailed(Path file, IOException failure) {
+        return FileVisitResult.CONTINUE;
+      }
 
-    @Override
-    public FileVisitResult postVisitDirectory(Path below, IOException failure) {
-      return FileVisitResult.CONTINUE;
-    }
+      @Override
+      public FileVisitResult postVisitDirectory(Path below, IOException failure) {
+        return FileVisitResult.CONTINUE;
+      }
+    };
   }
 }

@@ -62,7 +62,7 @@ public final class ProgramHandler implements RemediationHandler {
     Program.Ended ended =
         MachineCall.within(
             deadlineNanos,
-            end -> daemon ? Program.launchScript(words, end) : Program.runScript(words, end));
+            end -> daemon ? Program.tell(words, "", end) : Program.runScript(words, end));
     return result(words.get(0), ended, daemon);
   }
 

@@ -195,13 +195,7 @@ public final class Program {
         command, "", new Terms(false, true, pid -> false, exact, true, true), deadlineNanos);
   }
 
-  /** Like {@link #launch}, for a script. */
-  public static Ended launchScript(List<String> command, long deadlineNanos)
-      throws IOException, InterruptedException {
-    return tell(command, "", deadlineNanos);
-  }
-
-  /** Like {@link #launchAndRead}, for a script. */
+  /** Like {@link #askAndLaunch}, for a script without input. */
   public static Ended launchScriptAndRead(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
     return script(command, "", new Terms(true, true), deadlineNanos);
@@ -215,8 +209,8 @@ public final class Program {
   }
 
   /**
-   * Like {@link #launchScript}, with this text on standard input. Used for mailers, which may
-   * deliver later.
+   * Like {@link #launch}, for a script with this text on standard input, such as a mailer, which
+   * may deliver later.
    */
   public static Ended tell(List<String> command, String input, long deadlineNanos)
       throws IOException, InterruptedException {
@@ -240,13 +234,10 @@ public final class Program {
     return run(command, "", new Terms(true, false, judge, false, false, false), deadlineNanos);
   }
 
-  /** Like {@link #launch}, but reads the output. For programs whose services write elsewhere. */
-  public static Ended launchAndRead(List<String> command, long deadlineNanos)
-      throws IOException, InterruptedException {
-    return run(command, "", new Terms(true, true), deadlineNanos);
-  }
-
-  /** Like {@link #launchAndRead}, with this text on standard input. */
+  /**
+   * Like {@link #launch}, with this text on standard input, and reads the output. For programs
+   * whose services write elsewhere.
+   */
   public static Ended askAndLaunch(List<String> command, String input, long deadlineNanos)
       throws IOException, InterruptedException {
     return run(command, input, new Terms(true, true), deadlineNanos);

@@ -124,8 +124,8 @@ final class Containers implements ServiceManager {
   public String start(String name, long deadlineNanos) throws IOException, InterruptedException {
     // Podman has no engine: what runs the container comes from this call.
     Program.Ended ended =
-        Program.launchAndRead(
-            List.of(program.toString(), "restart", "--time", "5", name), deadlineNanos);
+        Program.askAndLaunch(
+            List.of(program.toString(), "restart", "--time", "5", name), "", deadlineNanos);
     if (ended.late() || ended.exit() != 0) {
       throw new IOException(
           program

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 
 /**
  * What is known of this machine's health for a configuration file.
@@ -82,11 +83,8 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
   }
 
   /** Asks an agent, whose answer to {@code config.show} is known. */
-  private interface Question<T> {
-    Optional<T> ask(AgentCalls calls, ApiAnswer settings);
-  }
-
-  private static <T> Optional<T> fromAgent(SettingsResult.Loaded loaded, Question<T> question) {
+  private static <T> Optional<T> fromAgent(
+      SettingsResult.Loaded loaded, BiFunction<AgentCalls, ApiAnswer, Optional<T>> question) {
     RunningAgents known = RunningAgents.of(Surroundings.ofThisProcess());
     Set<RunningAgent> agents =
         new LinkedHashSet<>(known.find(Optional.empty(), Optional.of(loaded.settings().dataDir())));
@@ -103,12 +101,14 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
 
   /** Empty if the agent uses another file. */
   private static <T> Optional<T> ask(
-      RunningAgent agent, SettingsResult.Loaded loaded, Question<T> question) {
+      RunningAgent agent,
+      SettingsResult.Loaded loaded,
+      BiFunction<AgentCalls, ApiAnswer, Optional<T>> question) {
     try (AgentCalls calls = agent.calls(CALL_MILLIS_MAX)) {
       ApiAnswer settings = calls.call("config.show", Map.of("effective", false));
       return settings.isError() || !isSame(loaded.file(), AnswerFields.of(settings).text("file"))
           ? Optional.empty()
-          : question.ask(calls, settings);
+          : question.apply(calls, settings);
     } catch (IOException e) {
       return Optional.empty(); // it has just ended, or does not answer this user
     }
