@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -21,14 +22,7 @@ public final class PeerRepairCounts {
 
   private static final int LINES_MAX = 5;
 
-  private record Cure(String reading, Author node, String action) implements Comparable<Cure> {
-    @Override
-    public int compareTo(Cure other) {
-      int byReading = reading.compareTo(other.reading);
-      int byNode = byReading != 0 ? byReading : node.compareTo(other.node);
-      return byNode != 0 ? byNode : action.compareTo(other.action);
-    }
-  }
+  private record Cure(String reading, Author node, String action) {}
 
   private record Count(int helped, int tried, long lastMillis) {
     Count and(boolean cured, long wallMillis) {
@@ -39,7 +33,11 @@ public final class PeerRepairCounts {
     }
   }
 
-  private final SortedMap<Cure, Count> cures = new TreeMap<>();
+  private final SortedMap<Cure, Count> cures =
+      new TreeMap<>(
+          Comparator.comparing(Cure::reading)
+              .thenComparing(Cure::node)
+              .thenComparing(Cure::action));
 
   /** Counts the actions of a task if a rule of another node created it. */
   public void add(TaskView task, Author self) {

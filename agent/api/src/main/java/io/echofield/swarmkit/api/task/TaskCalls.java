@@ -190,13 +190,11 @@ public final class TaskCalls {
 
   private ActionList actions(Arguments arguments) {
     return client.ask(
-        node ->
-            new ActionDocuments(node, actions)
-                .of(
-                    arguments
-                        .optionalText("node")
-                        .map(name -> new Lookup(node).node(name, info.node()))
-                        .orElse(node.self())));
+        node -> new ActionDocuments(node, actions).of(named(arguments.optionalText("node"), node)));
+  }
+
+  private Author named(Optional<String> name, SwarmNode node) {
+    return name.map(typed -> new Lookup(node).node(typed, info.node())).orElse(node.self());
   }
 
   private Command.AddTask addTask(Arguments arguments, SwarmNode node) {
@@ -216,11 +214,7 @@ public final class TaskCalls {
     if (any && on.isPresent()) {
       throw new IllegalArgumentException("a task is either for one node or for any node");
     }
-    Optional<Author> target =
-        any
-            ? Optional.empty()
-            : Optional.of(
-                on.map(name -> new Lookup(node).node(name, info.node())).orElse(node.self()));
+    Optional<Author> target = any ? Optional.empty() : Optional.of(named(on, node));
     return new Command.AddTask(
         new ActionName(text),
         target,

@@ -31,11 +31,10 @@ public record FileClock(long startMillis, long uptimeMillis, List<Long> readings
   /** Reads the clock and what it showed before, at the start and when services started. */
   public static FileClock read() throws IOException {
     long uptime = Uptime.millis();
-    long firstProcess = ProcessTable.stat(1).map(ProcessTable.Stat::startTicks).orElse(0L);
     List<Long> readings = new ArrayList<>();
     readings.add(
         Files.getLastModifiedTime(ProcessTable.PROC).toMillis()
-            - firstProcess * ProcessTable.TICK_MILLIS);
+            - ProcessTable.bootTicks() * ProcessTable.TICK_MILLIS);
     if (Files.isDirectory(RUN) && Files.getFileStore(RUN).type().equals("tmpfs")) {
       FolderListing.of(RUN).forEach(entry -> changed(entry).ifPresent(readings::add));
     }

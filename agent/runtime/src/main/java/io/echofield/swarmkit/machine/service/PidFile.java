@@ -61,7 +61,6 @@ record PidFile(Path path) {
 
   private Holder byTime(ProcessTable.Stat process) throws IOException {
     long now = System.currentTimeMillis();
-    long firstProcess = ProcessTable.stat(1).map(ProcessTable.Stat::startTicks).orElse(0L);
     return new PidFileTimes(
             Files.getLastModifiedTime(path).toMillis(),
             IN_MEMORY.contains(Files.getFileStore(path).type()),
@@ -69,7 +68,7 @@ record PidFile(Path path) {
             now,
             now - Uptime.millis(),
             Files.getLastModifiedTime(ProcessTable.PROC).toMillis()
-                - firstProcess * ProcessTable.TICK_MILLIS)
+                - ProcessTable.bootTicks() * ProcessTable.TICK_MILLIS)
         .holder();
   }
 

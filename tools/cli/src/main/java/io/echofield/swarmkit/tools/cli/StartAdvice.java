@@ -3,7 +3,6 @@ package io.echofield.swarmkit.tools.cli;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.tools.doctor.Diagnosis;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -62,9 +61,7 @@ public final class StartAdvice {
     if (value instanceof Map<?, ?> map) {
       return in(map, start);
     } else if (value instanceof List<?> list) {
-      List<Object> completed = new ArrayList<>(list.size());
-      list.forEach(each -> completed.add(within(each, start)));
-      return completed;
+      return list.stream().map(each -> within(each, start)).toList();
     }
     return value;
   }
