@@ -34,17 +34,9 @@ import java.util.TreeSet;
  * Checks before a task is added whether its node can run it, as far as this node knows. Missing
  * knowledge is no fault: other nodes may run another version. Called on the node's thread.
  */
-public final class TaskCheck {
+public record TaskCheck(SwarmNode node, KnownActions own) {
   private static final String ALL = "echofield task actions";
   private static final String ANYWAY = "or add it anyway with --unchecked";
-
-  private final SwarmNode node;
-  private final KnownActions own;
-
-  TaskCheck(SwarmNode node, KnownActions own) {
-    this.node = node;
-    this.own = own;
-  }
 
   /**
    * The result of a check.

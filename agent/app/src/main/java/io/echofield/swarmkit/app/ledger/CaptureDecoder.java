@@ -28,19 +28,10 @@ import java.util.function.Function;
 /**
  * Shows a captured frame or a bundle as text, with the keys of a member or with the recovery file.
  */
-public final class CaptureDecoder {
-  private final Function<Bytes, Decoded<String>> frames;
-  private final Function<BundleHead, Optional<Bytes>> keys;
-  private final SwarmId swarm;
-
-  private CaptureDecoder(
-      SwarmId swarm,
-      Function<Bytes, Decoded<String>> frames,
-      Function<BundleHead, Optional<Bytes>> keys) {
-    this.swarm = swarm;
-    this.frames = frames;
-    this.keys = keys;
-  }
+public record CaptureDecoder(
+    SwarmId swarm,
+    Function<Bytes, Decoded<String>> frames,
+    Function<BundleHead, Optional<Bytes>> keys) {
 
   static CaptureDecoder of(StoredKeys member) {
     Identity identity = member.identity();

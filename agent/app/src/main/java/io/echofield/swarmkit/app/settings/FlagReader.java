@@ -21,20 +21,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** Reads the settings that options give. */
-public final class FlagReader {
-  private final AgentFlags flags;
-  private final Surroundings surroundings;
-  private final Faults faults;
-  private final Layer layer = new Layer();
-
-  private FlagReader(AgentFlags flags, Surroundings surroundings, Faults faults) {
-    this.flags = flags;
-    this.surroundings = surroundings;
-    this.faults = faults;
-  }
+public record FlagReader(AgentFlags flags, Surroundings surroundings, Faults faults, Layer layer) {
 
   public static Layer read(AgentFlags flags, Surroundings surroundings, Faults faults) {
-    FlagReader reader = new FlagReader(flags, surroundings, faults);
+    FlagReader reader = new FlagReader(flags, surroundings, faults, new Layer());
     reader.read();
     return reader.layer;
   }

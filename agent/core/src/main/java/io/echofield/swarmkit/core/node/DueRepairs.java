@@ -16,17 +16,9 @@ import java.util.List;
  * Reports that this node's rules are about to repair its worst readings. The ledger shows a repair
  * only once its rule has fired, and peers do not know the rules. One thread.
  */
-public final class DueRepairs {
+public record DueRepairs(NodeContext node, RepairRecorder repairs) {
   /** Name of the reading that carries this. Its value is 1 and its state OK. */
   public static final String READING = "repair_due";
-
-  private final NodeContext node;
-  private final RepairRecorder repairs;
-
-  DueRepairs(NodeContext node, RepairRecorder repairs) {
-    this.node = node;
-    this.repairs = repairs;
-  }
 
   /**
    * Returns whether a report announces the repair of one of its readings.

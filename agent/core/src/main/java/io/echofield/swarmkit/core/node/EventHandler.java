@@ -14,14 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Passes each event to the parts of the node that it concerns. One thread. */
-final class EventHandler implements Event.Visitor {
-  private final NodeCore core;
-  private final NodeContext node;
-
-  EventHandler(NodeCore core) {
-    this.core = core;
-    this.node = core.node;
-  }
+record EventHandler(NodeCore core, NodeContext node) implements Event.Visitor {
 
   @Override
   public void tick(Event.Tick tick) {

@@ -86,7 +86,7 @@ public final class SwarmNode {
       NodeSettings settings, NodeParts parts, Restored restored, ContinuityFound found) {
     this.core = new NodeCore(settings, parts, restored, found);
     this.node = core.node;
-    this.handler = new EventHandler(core);
+    this.handler = new EventHandler(core, node);
   }
 
   /** Applies an event and returns what follows from it. */

@@ -18,18 +18,12 @@ import java.util.Map;
  * <p>On other systems it finds none. There, {@link ProtectedData} still protects the package
  * database, and {@link CleanableFolder} the folders in which packages keep their programs.
  */
-final class PackageFiles {
+record PackageFiles(Path lists) {
   private static final String ENDING = ".list";
-
-  private final Path lists;
 
   /** Uses the packages of this machine. */
   PackageFiles() {
     this(Path.of("/var/lib/dpkg/info"));
-  }
-
-  PackageFiles(Path lists) {
-    this.lists = lists;
   }
 
   /**

@@ -38,26 +38,13 @@ import java.util.stream.Stream;
 /**
  * Finds what would stop an agent, a link, a check or a repair on this machine although the settings
  * are correct: the configuration may have been written for another machine.
+ *
+ * @param isUnprotected whether a folder lies where no file can be private
+ * @param sys {@code /sys}
  */
-public final class Preflight {
+public record Preflight(Predicate<Path> isUnprotected, ServicePreflight services, Path sys) {
   /** A board may have dozens of sensors. */
   private static final int NAMES_MAX = 12;
-
-  private final Predicate<Path> isUnprotected;
-  private final ServicePreflight services;
-  private final Path sys;
-
-  /**
-   * Checks nothing yet.
-   *
-   * @param isUnprotected whether a folder lies where no file can be private
-   * @param sys {@code /sys}
-   */
-  Preflight(Predicate<Path> isUnprotected, ServicePreflight services, Path sys) {
-    this.isUnprotected = isUnprotected;
-    this.services = services;
-    this.sys = sys;
-  }
 
   /** Those of this machine; to try what a disk can, a file may be made and removed again. */
   public static Preflight ofThisMachine() {

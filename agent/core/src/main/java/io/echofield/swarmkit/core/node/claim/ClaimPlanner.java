@@ -129,7 +129,7 @@ public final class ClaimPlanner {
     this.backlog = new BacklogGate(node, distances);
     this.settling = new ClaimSettling(node, distances, candidates, backlog);
     this.leases = leases;
-    this.earlier = new EarlierClaims(node.self, node.ledger);
+    this.earlier = new EarlierClaims(node.self, node.ledger, node.ledger.arrivals());
   }
 
   /**

@@ -8,16 +8,7 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
 
 /** Finds the tasks that this node claimed or started in an earlier session. */
-final class EarlierClaims {
-  private final Author self;
-  private final Ledger ledger;
-  private final long arrivalsAtStart;
-
-  EarlierClaims(Author self, Ledger ledger) {
-    this.self = self;
-    this.ledger = ledger;
-    this.arrivalsAtStart = ledger.arrivals();
-  }
+record EarlierClaims(Author self, Ledger ledger, long arrivalsAtStart) {
 
   /** Whether the store held a step of this node in the task's term when the process started. */
   boolean has(TaskView task) {

@@ -13,14 +13,7 @@ import java.util.function.Predicate;
  * Tells which members are reachable over which link, and how long silence is usual there. One
  * thread.
  */
-public final class Reachability {
-  private final SessionTable links;
-  private final SyncSettings settings;
-
-  Reachability(SessionTable links, SyncSettings settings) {
-    this.links = links;
-    this.settings = settings;
-  }
+public record Reachability(SessionTable links, SyncSettings settings) {
 
   public boolean isAnyLinkUp() {
     return links.up().findAny().isPresent();
