@@ -50,9 +50,14 @@ public interface FeatureContext {
   /** Returns the way to the core, for queries and commands. Not in a hook's constructor. */
   NodeDriver driver();
 
+  /** Returns a client that asks the node and waits for its answers. */
+  default NodeClient client() {
+    return new NodeClient(driver());
+  }
+
   /** Returns the replicated records, of the types in {@link Feature#records}. */
   default Records records() {
-    return new Records(new NodeClient(driver()));
+    return new Records(client());
   }
 
   /** Returns the core's calls, such as {@code overview}. Not in a hook's constructor. */

@@ -49,7 +49,7 @@ public final class CarryCalls implements AgentCalls {
 
   CarryCalls(FeatureContext context, CarryKeys keys) {
     this.context = context;
-    this.client = new NodeClient(context.driver());
+    this.client = context.client();
     this.codec = new EntryWire(new SwarmHash(context.swarmId()));
     this.keys = keys;
   }

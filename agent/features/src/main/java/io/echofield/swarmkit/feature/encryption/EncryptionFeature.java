@@ -44,7 +44,7 @@ final class EncryptionFeature implements Feature {
   EncryptionFeature(FeatureContext node, EncryptionSwitch encryption) {
     this.node = node;
     this.encryption = encryption;
-    this.client = new NodeClient(node.driver());
+    this.client = node.client();
   }
 
   @Override

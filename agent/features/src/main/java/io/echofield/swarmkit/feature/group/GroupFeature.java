@@ -36,7 +36,7 @@ final class GroupFeature implements Feature, TaskGroups {
 
   GroupFeature(FeatureContext node, IncidentSettings incidents, RollTexts texts) {
     this.node = node;
-    this.client = new NodeClient(node.driver());
+    this.client = node.client();
     this.texts = texts;
     this.runner = new GroupRunner(node, client, texts, incidents.silentAfterMillis());
     this.creation = new GroupCreation(node, client, runner);

@@ -60,7 +60,7 @@ record RebootReport(FeatureContext context) implements ExecutionHook {
   }
 
   private void remember(ActionName action) throws RemedyException {
-    NodeClient client = new NodeClient(context.driver());
+    NodeClient client = context.client();
     client.untilTrue(node -> node.ledger().index().recentNext());
     TaskView task =
         client
@@ -92,15 +92,15 @@ record RebootReport(FeatureContext context) implements ExecutionHook {
       return;
     }
     if (words.length == 3 && words[0].matches("[0-9a-f]{16}")) {
-      NodeClient client = new NodeClient(context.driver());
       TaskKey key = new TaskKey(Bytes.ofHex(words[0]));
       // If its reboot was refused, something else has restarted the machine.
-      if (client
+      if (context
+          .client()
           .ask(node -> node.ledger().task(key))
           .filter(
               task -> task.status() != TaskStatus.FAILED || task.reason().startsWith("interrupted"))
           .isPresent()) {
-        client.write(new Command.AddNote(key, BACK + words[1]));
+        context.client().write(new Command.AddNote(key, BACK + words[1]));
       }
     }
     Files.delete(file());

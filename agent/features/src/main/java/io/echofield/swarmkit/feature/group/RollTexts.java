@@ -32,7 +32,7 @@ record RollTexts(FeatureContext context, ScriptTexts scripts) implements Executi
         .filter(its -> !its.getValue().isEmpty())
         .filter(its -> its.getValue().stream().noneMatch(group.notes()::accepts))
         .findFirst()
-        .map(its -> new NodeClient(context.driver()).ask(node -> node.nameOf(its.getKey())))
+        .map(its -> context.client().ask(node -> node.nameOf(its.getKey())))
         .map(RollStop.Cause.UNTRIED::of);
   }
 
@@ -78,7 +78,7 @@ record RollTexts(FeatureContext context, ScriptTexts scripts) implements Executi
 
   /** An operator who retries or reopens a task asks for the newest text. */
   private boolean mayRun(TaskKey key, String text) {
-    NodeClient client = new NodeClient(context.driver());
+    NodeClient client = context.client();
     return client
         .ask(
             node ->

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 record StoredGroups(FeatureContext node) implements Groups {
   @Override
   public List<List<TaskKey>> all() {
-    return readers(new NodeClient(node.driver())).map(GroupReader::tasks).toList();
+    return readers(node.client()).map(GroupReader::tasks).toList();
   }
 
   /** Returns what the groups need that still add tasks. */

@@ -42,7 +42,7 @@ final class PauseReceiver implements AutoCloseable {
   }
 
   private void follow() throws IOException {
-    NodeClient client = new NodeClient(node.driver());
+    NodeClient client = node.client();
     client.untilTrue(core -> core.ledger().index().recentNext());
     List<StoredRecord<PauseRequest>> due = new ArrayList<>();
     client.eachRecord(

@@ -31,7 +31,7 @@ final class PauseSender {
 
   PauseSender(FeatureContext node) {
     this.node = node;
-    this.client = new NodeClient(node.driver());
+    this.client = node.client();
   }
 
   /** Returns a row for each machine, whose {@code state} is applied, refused, away or sent. */

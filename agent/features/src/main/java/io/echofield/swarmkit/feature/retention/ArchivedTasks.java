@@ -55,7 +55,7 @@ final class ArchivedTasks implements Feature, TaskArchive {
   private final ArchiveFolder archive;
 
   ArchivedTasks(FeatureContext node) {
-    this.client = new NodeClient(node.driver());
+    this.client = node.client();
     this.archive = new ArchiveFolder(node.dataDir(), node.swarmId(), node.signer());
   }
 

@@ -42,7 +42,7 @@ final class RetentionFeature implements Feature {
   RetentionFeature(FeatureContext node, RetentionPort port, Groups groups) {
     this.node = node;
     this.port = port;
-    this.client = new NodeClient(node.driver());
+    this.client = node.client();
     this.archive = new ArchiveFolder(node.dataDir(), node.swarmId(), node.signer());
     this.floors = new FloorService(node, client, port, groups, archive);
   }

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.feature.schedules;
 
-import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -41,12 +40,10 @@ record NodeScheduleRuns(FeatureContext node, ScheduleSource source) implements S
       return new ExecutionGate.Refuse(forbidden.get());
     }
     ExecutionGate.Verdict verdict =
-        NodeAnswers.await(
-            node.driver()
-                .query(
-                    core ->
-                        core.judgeOwn(
-                            schedule.action(), schedule.parameters(), schedule.parallel())));
+        node.client()
+            .ask(
+                core ->
+                    core.judgeOwn(schedule.action(), schedule.parameters(), schedule.parallel()));
     return verdict.equals(new ExecutionGate.Refuse(ActionCatalog.UNSUPPORTED))
         ? new ExecutionGate.Refuse("this machine has no script or action " + schedule.action())
         : verdict;
@@ -71,7 +68,7 @@ record NodeScheduleRuns(FeatureContext node, ScheduleSource source) implements S
 
   @Override
   public boolean isRunning(TaskId run) {
-    return NodeAnswers.await(node.driver().query(core -> core.runs(run)));
+    return node.client().ask(core -> core.runs(run));
   }
 
   @Override
@@ -101,8 +98,7 @@ record NodeScheduleRuns(FeatureContext node, ScheduleSource source) implements S
   }
 
   private boolean is(TaskId task, Predicate<TaskView> test) {
-    return NodeAnswers.await(
-        node.driver().query(core -> core.ledger().task(task.key()).filter(test).isPresent()));
+    return node.client().ask(core -> core.ledger().task(task.key()).filter(test).isPresent());
   }
 
   @Override

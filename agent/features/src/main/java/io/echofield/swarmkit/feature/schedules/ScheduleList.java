@@ -4,7 +4,6 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
-import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.health.HealthReport;
@@ -33,12 +32,12 @@ record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
 
   /** {@code only}: the name or key of one machine. */
   Map<String, Object> of(Optional<String> only) {
-    return NodeAnswers.await(node.driver().query(core -> document(core, only)));
+    return node.client().ask(core -> document(core, only));
   }
 
   /** Whether any machine has a schedule. */
   boolean hasAny() {
-    return !own.isEmpty() || NodeAnswers.await(node.driver().query(ScheduleList::anyReported));
+    return !own.isEmpty() || node.client().ask(ScheduleList::anyReported);
   }
 
   private static boolean anyReported(SwarmNode core) {

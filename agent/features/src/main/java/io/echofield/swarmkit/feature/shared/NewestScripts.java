@@ -19,7 +19,7 @@ import java.util.TreeSet;
 record NewestScripts(FeatureContext context) implements ScriptTexts {
   @Override
   public Map<Author, Set<String>> of(ActionName script, List<Author> machines) {
-    NodeClient client = new NodeClient(context.driver());
+    NodeClient client = context.client();
     Map<Author, Set<String>> texts = new TreeMap<>();
     machines.forEach(machine -> texts.put(machine, new TreeSet<>()));
     List<Rollout> layers = SharedVersions.read(client).newest().sorted(Rollout.LAYERS).toList();

@@ -40,7 +40,7 @@ final class ShareCalls {
 
   ShareCalls(FeatureContext context, NodeConfiguration configuration) {
     this.context = context;
-    this.client = new NodeClient(context.driver());
+    this.client = context.client();
     this.configuration = configuration;
   }
 

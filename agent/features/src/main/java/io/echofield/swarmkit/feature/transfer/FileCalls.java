@@ -5,7 +5,6 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Lookup;
-import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -94,7 +93,7 @@ record FileCalls(FeatureContext node, TransferParts parts) {
   private Optional<Path> forgotten(Arguments arguments, String folder, String pattern) {
     String prefix = arguments.text("id").toLowerCase(Locale.ROOT);
     if (!prefix.matches("[0-9a-f]{4,32}")
-        || new NodeClient(node.driver()).ask(core -> !new Lookup(core).tasks(prefix).isEmpty())) {
+        || node.client().ask(core -> !new Lookup(core).tasks(prefix).isEmpty())) {
       return Optional.empty();
     }
     List<File> files =
@@ -116,7 +115,7 @@ record FileCalls(FeatureContext node, TransferParts parts) {
   }
 
   private TaskView task(Arguments arguments) {
-    return new NodeClient(node.driver()).ask(core -> new Lookup(core).task(arguments.text("id")));
+    return node.client().ask(core -> new Lookup(core).task(arguments.text("id")));
   }
 
   /** Answers {@code task.output} with all that this node has. */
@@ -156,7 +155,7 @@ record FileCalls(FeatureContext node, TransferParts parts) {
             && transfer.isEmpty()
             && stored.filter(text -> parts.texts().isFinal(task, text)).isEmpty();
     boolean hasFile = transfer.flatMap(this::fetched).isPresent();
-    return new NodeClient(node.driver())
+    return node.client()
         .ask(
             core ->
                 Documents.of("task.output")

@@ -57,7 +57,7 @@ final class MovedPuts implements Feature {
   }
 
   private void run() {
-    NodeClient client = new NodeClient(node.driver());
+    NodeClient client = node.client();
     List<TaskView> puts =
         tasks(client, TaskFilter.of(TransferKind.PUT.action()).with(TaskStatus.OPEN));
     Set<String> names = new TreeSet<>();

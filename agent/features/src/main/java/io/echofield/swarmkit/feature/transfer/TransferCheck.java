@@ -5,7 +5,6 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
-import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
@@ -29,7 +28,7 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
           "this swarm is open, so anyone could read your logs and change your files",
           "close it first: echofield swarm create TITLE");
     }
-    return new NodeClient(node.driver()).ask(core -> answer(arguments, core));
+    return node.client().ask(core -> answer(arguments, core));
   }
 
   private Row answer(Arguments arguments, SwarmNode core) {

@@ -25,7 +25,7 @@ record TransferList(FeatureContext node, TransferParts parts) {
 
   /** Answers {@code file.list}. */
   Row all() {
-    NodeClient client = new NodeClient(node.driver());
+    NodeClient client = node.client();
     List<Row> rows = new ArrayList<>();
     for (TransferKind kind : TransferKind.values()) {
       TaskFilter filter = TaskFilter.of(kind.action());

@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.api.DataUseSource;
-import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoded;
@@ -139,7 +138,7 @@ final class TransferRouter {
     long now = LinkThread.monoMillis();
     Found known = nextHops.get(member);
     if (known == null || now - known.monoMillis() > HOP_MILLIS) {
-      known = new Found(new NodeClient(node.driver()).ask(core -> nextHop(member, core)), now);
+      known = new Found(node.client().ask(core -> nextHop(member, core)), now);
       put(nextHops, member, known);
     }
     return known.nextHop();

@@ -226,9 +226,9 @@ final class TransferRunner implements AutoCloseable {
       if (later != null
           && later.task().body().after().isEmpty()
           && !later.file().equals(put.file())
-          && client().ask(core -> new PeerAbilities(core, put.target()).isFirstRelease())) {
+          && node.client().ask(core -> new PeerAbilities(core, put.target()).isFirstRelease())) {
         String reason = Download.REPLACED + later.key().brief();
-        ApiAnswer unused = client().command(new Command.CancelTask(put.key(), reason), "task");
+        ApiAnswer unused = node.client().command(new Command.CancelTask(put.key(), reason), "task");
       }
     }
   }
@@ -239,7 +239,7 @@ final class TransferRunner implements AutoCloseable {
       gateMillis = LinkThread.monoMillis() + JUDGE_MILLIS;
       verdicts.clear();
     }
-    client()
+    node.client()
         .inSlices(
             all.stream()
                 .filter(one -> one.runs() && one.target().equals(self))
@@ -288,7 +288,7 @@ final class TransferRunner implements AutoCloseable {
     Predicate<Offer> isSigned =
         offer -> {
           Bytes statement = transfer.statement(node.swarmId(), offer.file());
-          return client()
+          return node.client()
               .ask(core -> core.roster().member(transfer.source()))
               .filter(
                   source ->
@@ -300,7 +300,7 @@ final class TransferRunner implements AutoCloseable {
     TaskView task = transfer.task();
     TaskView first =
         GroupTasks.headOf(task)
-            .flatMap(any -> client().ask(core -> GroupTasks.head(task, core.ledger()::task)))
+            .flatMap(any -> node.client().ask(core -> GroupTasks.head(task, core.ledger()::task)))
             .orElse(task);
     StoredPuts.Stamp stamp = StoredPuts.Stamp.of(first.create(), first.id().key().brief());
     return new Download(transfer, stamp, router, destinations, stored, isSigned);
@@ -395,7 +395,7 @@ final class TransferRunner implements AutoCloseable {
     long wallMillis = System.currentTimeMillis();
     for (TaskId id : spool.tasks()) {
       Optional<Transfer> task =
-          client().ask(core -> core.ledger().task(id.key())).flatMap(Transfer::of);
+          node.client().ask(core -> core.ledger().task(id.key())).flatMap(Transfer::of);
       if (task.filter(one -> one.task().counts() && !one.task().settled())
           .filter(one -> !one.isExpired(wallMillis))
           .isEmpty()) {
@@ -418,10 +418,6 @@ final class TransferRunner implements AutoCloseable {
     } catch (IOException e) {
       LOG.debug("task={} files=kept reason=\"{}\"", id, reason(e)); // the next tidy tries again
     }
-  }
-
-  private NodeClient client() {
-    return new NodeClient(node.driver());
   }
 
   /** Returns why a file could not be read or written, for people. */
