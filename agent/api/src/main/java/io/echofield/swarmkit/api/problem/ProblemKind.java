@@ -8,7 +8,9 @@ import io.echofield.swarmkit.core.text.Reason;
  */
 public interface ProblemKind extends Reason.Code {
   /** Returns who must act on it. */
-  Responsible who();
+  default Responsible who() {
+    return Responsible.YOU;
+  }
 
   /** Returns the state that selects the symbol in front of it, and its place in the list. */
   default String state() {

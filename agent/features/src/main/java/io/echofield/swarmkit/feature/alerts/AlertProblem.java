@@ -1,17 +1,11 @@
 package io.echofield.swarmkit.feature.alerts;
 
 import io.echofield.swarmkit.api.problem.ProblemKind;
-import io.echofield.swarmkit.api.problem.Responsible;
 
 /** Why alerts or heartbeats do not leave this node. */
 enum AlertProblem implements ProblemKind {
   NOTICES_WAIT,
   NOTICES_REFUSED,
   ALIVE_MISSED,
-  ALIVE_REFUSED;
-
-  @Override
-  public Responsible who() {
-    return Responsible.YOU;
-  }
+  ALIVE_REFUSED
 }

@@ -1,14 +1,8 @@
 package io.echofield.swarmkit.feature.pause;
 
 import io.echofield.swarmkit.api.problem.ProblemKind;
-import io.echofield.swarmkit.api.problem.Responsible;
 
 /** A failure of this node's pauses. A pause itself has a code of the API: peers report it too. */
 enum PauseProblem implements ProblemKind {
-  PAUSES_UNREADABLE;
-
-  @Override
-  public Responsible who() {
-    return Responsible.YOU;
-  }
+  PAUSES_UNREADABLE
 }
