@@ -8,6 +8,7 @@ import io.echofield.swarmkit.app.agents.TimedFileReads;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.security.PrivateText;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -97,12 +98,7 @@ public final class RunningAgents {
     }
   }
 
-  /** A step that a full disk or a missing permission may prevent. */
-  private interface Step {
-    void run() throws IOException;
-  }
-
-  private static int attempt(List<IOException> faults, Step step) {
+  private static int attempt(List<IOException> faults, FileStep step) {
     try {
       step.run();
       return 1;

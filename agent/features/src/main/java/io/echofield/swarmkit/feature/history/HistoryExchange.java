@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.wire.FrameWire;
 import io.echofield.swarmkit.wire.HistoryWire;
 import java.io.IOException;
@@ -66,10 +67,6 @@ public final class HistoryExchange implements AutoCloseable {
   private HistoryMessenger post;
   private HistoryFetcher fetcher;
   private Optional<Future<?>> timer = Optional.empty();
-
-  private interface Work {
-    void run() throws IOException;
-  }
 
   /** Does not touch the folder yet. */
   public HistoryExchange(
@@ -161,13 +158,13 @@ public final class HistoryExchange implements AutoCloseable {
     return outcome.thenCompose(wish -> wish);
   }
 
-  private void submit(Work work) {
+  private void submit(FileStep work) {
     if (driver.isPresent()) {
       thread.execute(() -> run(work));
     }
   }
 
-  private void run(Work work) {
+  private void run(FileStep work) {
     if (post == null) {
       post = new HistoryMessenger(self, wire.get(), driver.orElseThrow(), history);
       fetcher = new HistoryFetcher(self, post, this::copy, this::settled);

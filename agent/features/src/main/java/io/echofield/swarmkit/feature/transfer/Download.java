@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.StoredPuts.Stamp;
 import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
+import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
 import io.echofield.swarmkit.wire.TransferMessage.Offer;
@@ -383,11 +384,7 @@ final class Download {
     router.send(router.to(transfer.source()), transfer.toSource(receipt));
   }
 
-  private interface Work {
-    void run() throws IOException;
-  }
-
-  private void guarded(Work work) {
+  private void guarded(FileStep work) {
     try {
       if (end.isEmpty()) {
         work.run();

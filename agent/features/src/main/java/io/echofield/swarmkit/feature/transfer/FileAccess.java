@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.machine.process.Program;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -43,10 +44,6 @@ public final class FileAccess {
   /** Writes the bytes of a file. */
   public interface Writer {
     void to(OutputStream out) throws IOException;
-  }
-
-  private interface Change {
-    void make() throws IOException;
   }
 
   /** Returns the widest mode that a copy of this file may have. */
@@ -184,9 +181,9 @@ public final class FileAccess {
     attempt(() -> file.setPermissions(permissions(mode)));
   }
 
-  private static void attempt(Change change) throws IOException {
+  private static void attempt(FileStep change) throws IOException {
     try {
-      change.make();
+      change.run();
     } catch (FileSystemException e) {
       // Only root gives files away, and FAT has no modes. The draft then stays as private as it is.
     }
