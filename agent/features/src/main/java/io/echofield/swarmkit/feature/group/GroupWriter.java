@@ -75,17 +75,13 @@ record GroupWriter(NodeClient client) {
       List<GroupMember> machines,
       Predicate<TaskView> isLegal,
       Function<TaskKey, Command> command) {
-    List<Command> commands = new ArrayList<>();
+    List<TaskView> tasks = new ArrayList<>();
     client.inSlices(
         machines,
-        (node, slice) ->
-            slice.stream()
-                .flatMap(one -> group.task(node, one.index()).stream())
-                .filter(isLegal)
-                .forEach(task -> commands.add(command.apply(task.id().key()))));
-    moved(group, machines).stream()
-        .filter(isLegal)
-        .forEach(task -> commands.add(command.apply(task.id().key())));
+        (node, slice) -> slice.forEach(one -> group.task(node, one.index()).ifPresent(tasks::add)));
+    tasks.addAll(moved(group, machines));
+    List<Command> commands =
+        tasks.stream().filter(isLegal).map(task -> command.apply(task.id().key())).toList();
     int changed = 0;
     for (ApiAnswer answer : client.commands(commands, "task")) {
       // A task that has ended meanwhile refuses the step with this code.

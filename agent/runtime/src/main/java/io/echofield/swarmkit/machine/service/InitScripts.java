@@ -155,29 +155,22 @@ final class InitScripts implements ServiceManager {
     ScriptStatus status = ScriptStatus.ask(script, now + (deadlineNanos - now) / 2);
     String name = seen.name();
     boolean isUnseen = seen.life() == Service.Life.UNSEEN;
-    switch (status.answer()) {
-      case NONE, SILENT -> {
-        if (isUnseen && status.answer() == ScriptStatus.Answer.NONE) {
-          throw new IOException(script + " status gave no answer" + quoted(status.words()));
-        }
-        return isUnseen
-            ? service(name, Service.Life.RUNS, "its script reports that it runs")
-            : seen;
-      }
-      case RUNS -> {
-        return new Service(name, seen.kind(), Service.Life.RUNS, seen.pids(), 0, status.saysOr(""));
-      }
+    if (isUnseen && status.answer() == ScriptStatus.Answer.NONE) {
+      throw new IOException(script + " status gave no answer" + quoted(status.words()));
+    }
+    return switch (status.answer()) {
+      case NONE, SILENT ->
+          isUnseen ? service(name, Service.Life.RUNS, "its script reports that it runs") : seen;
+      case RUNS ->
+          new Service(name, seen.kind(), Service.Life.RUNS, seen.pids(), 0, status.saysOr(""));
       case RUNS_NOT -> {
         if (seen.life() != Service.Life.DOWN) {
-          return stopped(name, status.saysOr("its script reports that it is stopped"));
+          yield stopped(name, status.saysOr("its script reports that it is stopped"));
         }
-        return status.words().isEmpty() ? seen : down(name, "no process; " + status.saysOr(""));
+        yield status.words().isEmpty() ? seen : down(name, "no process; " + status.saysOr(""));
       }
-      case CRASHED -> {
-        return down(name, status.saysOr(""));
-      }
-    }
-    throw new IllegalStateException(status.toString());
+      case CRASHED -> down(name, status.saysOr(""));
+    };
   }
 
   private static String quoted(String words) {

@@ -181,26 +181,22 @@ final class SystemdUnits implements ServiceManager {
   private Service inactive(Service service, UnitReport unit, long deadlineNanos)
       throws IOException, InterruptedException {
     String name = service.name();
-    switch (unit.value("LoadState")) {
-      case "masked" -> {
-        return with(
-            service, Service.Life.STOPPED, "it is masked; to allow its start, " + unmask(name));
-      }
-      case "bad-setting", "error" -> {
-        String hint = "its unit file has a mistake; type: systemctl status " + name;
-        return with(service, Service.Life.STOPPED, hint);
-      }
-      default -> {
-        List<String> triggers = activeTriggers(unit, deadlineNanos);
-        Optional<String> request = triggers.stream().filter(SystemdUnits::isByRequest).findFirst();
-        if (request.isPresent()) {
-          return with(service, Service.Life.IDLE, request.get() + " starts it when needed");
-        }
-        return triggers.isEmpty()
-            ? with(service, Service.Life.STOPPED, unit.state())
-            : with(service, Service.Life.RUNS, "waits for " + triggers.get(0));
-      }
+    String load = unit.value("LoadState");
+    if (load.equals("masked")) {
+      return with(
+          service, Service.Life.STOPPED, "it is masked; to allow its start, " + unmask(name));
+    } else if (load.equals("bad-setting") || load.equals("error")) {
+      String hint = "its unit file has a mistake; type: systemctl status " + name;
+      return with(service, Service.Life.STOPPED, hint);
     }
+    List<String> triggers = activeTriggers(unit, deadlineNanos);
+    Optional<String> request = triggers.stream().filter(SystemdUnits::isByRequest).findFirst();
+    if (request.isPresent()) {
+      return with(service, Service.Life.IDLE, request.get() + " starts it when needed");
+    }
+    return triggers.isEmpty()
+        ? with(service, Service.Life.STOPPED, unit.state())
+        : with(service, Service.Life.RUNS, "waits for " + triggers.get(0));
   }
 
   private static boolean isByRequest(String trigger) {

@@ -76,11 +76,13 @@ final class InlineAction {
         .map(action -> named(action, known));
   }
 
+  /** Returns the first parameter that a rule cannot give. */
+  static Optional<Parameter> withoutDefault(Action action) {
+    return action.variable().stream().filter(one -> one.defaultValue().isEmpty()).findFirst();
+  }
+
   private static boolean isComplete(Action action, Section section) {
-    Optional<Parameter> open =
-        action.variable().stream()
-            .filter(parameter -> parameter.defaultValue().isEmpty())
-            .findFirst();
+    Optional<Parameter> open = withoutDefault(action);
     open.ifPresent(
         parameter ->
             section.fault(

@@ -170,11 +170,7 @@ final class RuleReader {
     } else if (action == null) {
       return new Decoded.Rejected<>("no action " + Wording.shown(text) + "; " + nearest(text));
     }
-    Optional<Parameter> open =
-        action.stream()
-            .flatMap(one -> one.variable().stream())
-            .filter(parameter -> parameter.defaultValue().isEmpty())
-            .findFirst();
+    Optional<Parameter> open = action.flatMap(InlineAction::withoutDefault);
     return open.isEmpty()
         ? new Decoded.Accepted<>(new ActionName(text))
         : new Decoded.Rejected<>(

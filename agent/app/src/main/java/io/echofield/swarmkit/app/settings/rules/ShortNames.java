@@ -26,28 +26,20 @@ import java.util.regex.Pattern;
 final class ShortNames {
   private static final String DISK = "disk";
 
-  /** Readings in per cent by their short names; {@link #DISK} depends on the comparison. */
-  private static final Map<String, String> IN_PER_CENT =
-      Map.of(
-          "battery",
-          "battery_pct",
-          "cpu",
-          "cpu_pct",
-          "disk_free",
-          "disk_free_pct",
-          "disk_used",
-          "disk_pct",
-          "mem",
-          "mem_pct",
-          "memory",
-          "mem_pct",
-          "ram",
-          "mem_pct",
-          "swap",
-          "swap_pct");
-
-  private static final Map<String, String> OTHERS =
-      Map.of("load", "load1", "temp", "temp_c", "temperature", "temp_c");
+  /** Readings by their short names; {@link #DISK} depends on the comparison. */
+  private static final Map<String, String> NAMES =
+      Map.ofEntries(
+          Map.entry("battery", "battery_pct"),
+          Map.entry("cpu", "cpu_pct"),
+          Map.entry("disk_free", "disk_free_pct"),
+          Map.entry("disk_used", "disk_pct"),
+          Map.entry("load", "load1"),
+          Map.entry("mem", "mem_pct"),
+          Map.entry("memory", "mem_pct"),
+          Map.entry("ram", "mem_pct"),
+          Map.entry("swap", "swap_pct"),
+          Map.entry("temp", "temp_c"),
+          Map.entry("temperature", "temp_c"));
 
   private static final String COMPARED = "\\s*[<>]=?\\s*([0-9.]+)";
 
@@ -129,8 +121,7 @@ final class ShortNames {
           term.comparison() == Comparison.LESS || term.comparison() == Comparison.LESS_OR_EQUAL;
       return isLow ? "disk_free_pct" : "disk_pct";
     }
-    return IN_PER_CENT.getOrDefault(
-        term.reading(), OTHERS.getOrDefault(term.reading(), term.reading()));
+    return NAMES.getOrDefault(term.reading(), term.reading());
   }
 
   private static String load(String percent) {

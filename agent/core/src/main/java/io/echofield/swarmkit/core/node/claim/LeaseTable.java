@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.sync.Message;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -219,10 +220,6 @@ public final class LeaseTable {
 
   /** Returns the key that {@link #number} was computed from. */
   static TaskKey key(long number) {
-    byte[] bytes = new byte[TaskKey.BYTES];
-    for (int i = 0; i < TaskKey.BYTES; i++) {
-      bytes[i] = (byte) (number >>> (8 * (TaskKey.BYTES - 1 - i)));
-    }
-    return new TaskKey(Bytes.copyOf(bytes));
+    return new TaskKey(Bytes.copyOf(ByteBuffer.allocate(TaskKey.BYTES).putLong(number).array()));
   }
 }
