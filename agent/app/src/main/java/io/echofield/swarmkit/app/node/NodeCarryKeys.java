@@ -1,6 +1,6 @@
 package io.echofield.swarmkit.app.node;
 
-import io.echofield.swarmkit.api.NodeAnswers;
+import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.app.membership.keys.KeyChain;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.feature.carry.CarryKeys;
@@ -42,15 +42,14 @@ final class NodeCarryKeys implements CarryKeys {
   }
 
   private KeyChain chain() {
-    return NodeAnswers.await(
-        node.driver()
-            .query(
-                core -> {
-                  if (core.roster().items() != rosterItems) {
-                    rosterItems = core.roster().items();
-                    chain = Optional.of(node.identity().keyChain(core.roster()));
-                  }
-                  return chain.orElseThrow();
-                }));
+    return new NodeClient(node.driver())
+        .ask(
+            core -> {
+              if (core.roster().items() != rosterItems) {
+                rosterItems = core.roster().items();
+                chain = Optional.of(node.identity().keyChain(core.roster()));
+              }
+              return chain.orElseThrow();
+            });
   }
 }

@@ -63,17 +63,8 @@ public final class ActionHistory {
         .orElseThrow();
   }
 
-  /** Marks the newest action of a rule as successful. */
-  void cured(String rule) {
-    mark(rule, true);
-  }
-
-  /** Marks the newest action of a rule as unsuccessful, because the trouble returned. */
-  void relapsed(String rule) {
-    mark(rule, false);
-  }
-
-  private void mark(String rule, boolean cured) {
+  /** Marks the newest action of a rule as successful, or as not if the trouble returned. */
+  void mark(String rule, boolean cured) {
     for (int i = actionRuns.size() - 1; i >= 0; i--) {
       ActionRun past = actionRuns.get(i);
       if (past.rule().equals(rule)) {

@@ -183,7 +183,7 @@ public final class Healer {
 
   private Optional<Decision> verify(Episode episode, long run) {
     if (episode.trouble().equals(Optional.of(false))) {
-      history.cured(episode.rule().name());
+      history.mark(episode.rule().name(), true);
       Optional<TaskKey> task = episode.task();
       episode.become(episode.state().cured(run));
       return task.map(key -> new Decision.Cured(episode, key));
@@ -217,7 +217,7 @@ public final class Healer {
     boolean again = episode.relapsed;
     episode.relapsed = false;
     if (again) {
-      history.relapsed(episode.rule().name());
+      history.mark(episode.rule().name(), false);
       episode.become(episode.state().relapsed(task));
       repeat(episode, run);
     } else {

@@ -73,9 +73,6 @@ public final class Program {
    */
   public record Ended(
       int exit, String output, boolean late, boolean livesOn, int strays, String errors) {
-    public Ended(int exit, String output, boolean late, boolean livesOn, int strays) {
-      this(exit, output, late, livesOn, strays, "");
-    }
 
     /** Returns the last line of the output that is not empty. */
     public String lastLine() {
@@ -295,7 +292,7 @@ public final class Program {
         int strays = 0;
         if (late && terms.judge().isService(process.pid())) {
           over = true;
-          return new Ended(0, "", false, true, 0);
+          return new Ended(0, "", false, true, 0, "");
         } else if (late) {
           tree.end(GRACE_MILLIS);
         } else if (terms.script() && terms.verbose()) {

@@ -115,29 +115,22 @@ final class SystemdUnits implements ServiceManager {
   private Service judged(
       Service service, UnitReport unit, Optional<String> loop, long deadlineNanos)
       throws IOException, InterruptedException {
+    Optional<Service> failing = loop.map(reason -> with(service, Service.Life.FAILING, reason));
     return switch (unit.value("ActiveState")) {
       case "active", "reloading", "refreshing" ->
-          loop.isPresent() ? failing(service, loop) : active(service, unit, deadlineNanos);
+          failing.isPresent() ? failing.get() : active(service, unit, deadlineNanos);
       case "activating" ->
-          loop.isPresent()
-              ? failing(service, loop)
-              : with(service, Service.Life.STARTING, starting(service, unit));
+          failing.orElseGet(() -> with(service, Service.Life.STARTING, starting(service, unit)));
       case "deactivating" -> {
         if (unit.isWell()) {
           yield with(service, Service.Life.STOPPED, unit.state());
         }
         // After a failure systemd decides next whether to restart it.
-        yield loop.isPresent()
-            ? failing(service, loop)
-            : with(service, Service.Life.STARTING, unit.state());
+        yield failing.orElseGet(() -> with(service, Service.Life.STARTING, unit.state()));
       }
       case "failed" -> failed(service, unit, deadlineNanos);
       default -> inactive(service, unit, deadlineNanos);
     };
-  }
-
-  private static Service failing(Service service, Optional<String> reason) {
-    return with(service, Service.Life.FAILING, reason.orElseThrow());
   }
 
   private Service active(Service service, UnitReport unit, long deadlineNanos)

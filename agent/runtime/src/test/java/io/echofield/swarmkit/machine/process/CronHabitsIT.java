@@ -26,7 +26,7 @@ class CronHabitsIT {
         "trap 'echo one' QUIT; trap 'echo two' EXIT; kill -QUIT $$"
       })
   void aScriptWorksAsUnderCron(String line) throws Exception {
-    Program.Ended expected = new Program.Ended(0, "one\ntwo\n", false, false, 0);
+    Program.Ended expected = new Program.Ended(0, "one\ntwo\n", false, false, 0, "");
     String text = "#!/bin/bash\n" + line + "\n";
     assertThat(ScriptText.run("job", text, false, Waits.ampleDeadlineNanos())).isEqualTo(expected);
     for (String local : List.of(text, text.replace("\n", "\r\n"))) {

@@ -34,7 +34,7 @@ class ProgramIT {
   @Test
   void exitCodeAndOutputAreReturned() throws Exception {
     Program.Ended ended = run("echo one; echo two >&2; exit 3");
-    assertThat(ended).isEqualTo(new Program.Ended(3, "one\ntwo\n", false, false, 0));
+    assertThat(ended).isEqualTo(new Program.Ended(3, "one\ntwo\n", false, false, 0, ""));
     assertThat(ended.lastLine()).isEqualTo("two");
     assertThat(run("kill -9 $$").exit()).isEqualTo(137);
   }
@@ -82,7 +82,7 @@ class ProgramIT {
               Duration halfTheGrace = Duration.ofMillis(Program.GRACE_MILLIS / 2);
               return Waits.resultOf(call, halfTheGrace.plusNanos(deadline - System.nanoTime()));
             });
-    assertThat(ended).isEqualTo(new Program.Ended(4, "bye\n", true, false, 0));
+    assertThat(ended).isEqualTo(new Program.Ended(4, "bye\n", true, false, 0, ""));
   }
 
   @Test

@@ -39,7 +39,8 @@ record HandlerForm(
 
   private static final Form TRUTH = new Plain(new Parameter.Truth());
 
-  private static final Form USER = new User();
+  private static final Form USER =
+      new Listed(HandlerForm::userFault, "must be fixed; write as: " + ProgramHandler.ROOT);
   private static final Pattern ADDRESS = Pattern.compile("https?://[^\\s/@]+(/\\S*)?");
 
   /** The absolute path of a program, with arguments. */
@@ -211,20 +212,12 @@ record HandlerForm(
     }
   }
 
-  /** Who runs the action, which no task may choose. */
-  record User() implements Form {
-    @Override
-    public Optional<String> fault(String value) {
-      return value.equals(ProgramHandler.ROOT)
-          ? Optional.empty()
-          : Optional.of(
-              "must be " + ProgramHandler.ROOT + "; without it, the node's own user runs it");
-    }
-
-    @Override
-    public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
-      return new Decoded.Rejected<>("must be fixed; write as: " + ProgramHandler.ROOT);
-    }
+  /** Checks who runs the action, which no task may choose. */
+  private static Optional<String> userFault(String value) {
+    return value.equals(ProgramHandler.ROOT)
+        ? Optional.empty()
+        : Optional.of(
+            "must be " + ProgramHandler.ROOT + "; without it, the node's own user runs it");
   }
 
   /** An absolute folder, which no task may choose. */
@@ -254,7 +247,11 @@ record HandlerForm(
   }
 
   /** A value that no task may choose freely, only from a list. */
-  record Listed(Function<String, Optional<String>> check) implements Form {
+  record Listed(Function<String, Optional<String>> check, String refusal) implements Form {
+    Listed(Function<String, Optional<String>> check) {
+      this(check, "tasks may only choose from a list; write {one_of: [a, b]}");
+    }
+
     @Override
     public Optional<String> fault(String value) {
       return check.apply(value);
@@ -267,7 +264,7 @@ record HandlerForm(
 
     @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
-      return new Decoded.Rejected<>("tasks may only choose from a list; write {one_of: [a, b]}");
+      return new Decoded.Rejected<>(refusal);
     }
   }
 

@@ -122,7 +122,7 @@ public class SettingKey<T> {
   public static final Value<String> PROXY = value("proxy", UrlReader::proxy, text -> text);
   public static final Value<Path> PROXY_PASSWORD = path("proxy_password_file");
   public static final Value<LogLevel> LOG_LEVEL =
-      add("log_level", (text, paths) -> logLevel(text), Optional.of(LogLevel.INFO), LogLevel::word);
+      usual("log_level", LogLevel.INFO, SettingKey::logLevel, LogLevel::word);
 
   // shared settings may have it too
   public static final Items<ScheduledAction> SCHEDULES = items(SchedulesModule.SCHEDULES);
@@ -308,11 +308,7 @@ public class SettingKey<T> {
   private static <T> Value<T> of(Setting<T> declared) {
     Setting.Single<T> setting = (Setting.Single<T>) declared;
     Value<T> key =
-        add(
-            setting.name(),
-            (text, paths) -> setting.parser().apply(text),
-            Optional.of(setting.byDefault()),
-            setting.formatter());
+        usual(setting.name(), setting.byDefault(), setting.parser(), setting.formatter());
     DECLARED.add(new Declared<>(setting, key));
     return key;
   }
@@ -322,9 +318,14 @@ public class SettingKey<T> {
     return add(name, (written, paths) -> read.apply(written), Optional.empty(), text);
   }
 
+  private static <T> Value<T> usual(
+      String name, T byDefault, Function<String, Decoded<T>> read, Function<T, String> text) {
+    return add(name, (written, paths) -> read.apply(written), Optional.of(byDefault), text);
+  }
+
   private static Value<String> text(
       String name, String byDefault, Function<String, Decoded<String>> read) {
-    return add(name, (text, paths) -> read.apply(text), Optional.of(byDefault), text -> text);
+    return usual(name, byDefault, read, text -> text);
   }
 
   private static Value<Path> path(String name) {
@@ -332,17 +333,12 @@ public class SettingKey<T> {
   }
 
   private static Value<Boolean> truth(String name, boolean byDefault) {
-    return add(
-        name, (text, paths) -> ValueReader.flag(text), Optional.of(byDefault), String::valueOf);
+    return usual(name, byDefault, ValueReader::flag, String::valueOf);
   }
 
   /** The default is any free port. */
   private static Value<Integer> port(String name) {
-    return add(
-        name,
-        (text, paths) -> ValueReader.whole(text, 0, HostPort.PORT_MAX),
-        Optional.of(0),
-        String::valueOf);
+    return usual(name, 0, text -> ValueReader.whole(text, 0, HostPort.PORT_MAX), String::valueOf);
   }
 
   private static Value<Long> interval(String name, long usualMillis) {
@@ -350,19 +346,15 @@ public class SettingKey<T> {
   }
 
   private static Value<Long> span(String name, long usualMillis, long minMillis, long maxMillis) {
-    return add(
-        name,
-        (text, paths) -> ValueReader.duration(text, minMillis, maxMillis),
-        Optional.of(usualMillis),
-        Spans::text);
+    return usual(
+        name, usualMillis, text -> ValueReader.duration(text, minMillis, maxMillis), Spans::text);
   }
 
   /** One of an enum's values, by the word that stands for each. */
   private static <E extends Enum<E>> Value<E> word(
       String name, E byDefault, Function<E, String> wordOf) {
     Map<String, E> words = ValueReader.words(byDefault.getDeclaringClass(), wordOf);
-    return add(
-        name, (text, paths) -> ValueReader.word(text, words), Optional.of(byDefault), wordOf);
+    return usual(name, byDefault, text -> ValueReader.word(text, words), wordOf);
   }
 
   /** In any case; {@code warning}, as other programs have it, is {@code warn}. */
