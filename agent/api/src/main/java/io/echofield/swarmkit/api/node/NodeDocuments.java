@@ -233,7 +233,8 @@ final class NodeDocuments {
             node.ledger().index().listNext()
                 ? Optional.of(node.ledger().index().openTasks())
                 : Optional.empty(),
-            Optional.of(node.uptimeSeconds()));
+            Optional.of(node.uptimeSeconds()),
+            node.report().map(KeyReadings::of));
     return new NodeRow(
         info.node().text(),
         node.self().toString(),
@@ -279,7 +280,8 @@ final class NodeDocuments {
         report.map(HealthReport::score),
         report.map(known -> HexFormat.of().toHexDigits(known.ledgerPrefix()).substring(0, 8)),
         report.map(HealthReport::tasksOpen),
-        report.map(HealthReport::uptimeSeconds));
+        report.map(HealthReport::uptimeSeconds),
+        report.map(KeyReadings::of));
   }
 
   private static NodeRow.Profile profile(Optional<NodeProfile> profile) {

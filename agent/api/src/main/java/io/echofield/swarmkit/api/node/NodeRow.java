@@ -39,7 +39,8 @@ public record NodeRow(
       Optional<Integer> score,
       Optional<String> ledger,
       Optional<Long> tasksOpen,
-      Optional<Long> uptimeS)
+      Optional<Long> uptimeS,
+      Optional<KeyReadings> measured)
       implements Inlined {}
 
   /**

@@ -36,7 +36,7 @@ final class SseBroadcaster implements AutoCloseable {
 
   /** Fields that differ in each answer although nothing happened. */
   private static final Set<String> ALWAYS_NEW =
-      Set.of("time", "age_s", "since_s", "uptime_s", "sent_frames", "sent_bytes", "traffic");
+      Set.of("time", "age_s", "uptime_s", "sent_frames", "sent_bytes", "traffic", "readings");
 
   private final AgentCalls calls;
   private final long stayNanosMin;

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.api.node.OutboxList;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Formats nodes and links as tables. */
 public final class Lists {
@@ -50,6 +51,21 @@ public final class Lists {
     return versions(nodes).size() > 1
         ? table.dropToFit("SCORE", "SINCE", "OPEN", "LEDGER").lines()
         : table.keepIf(false, "VERSION").lines();
+  }
+
+  /** Lists the nodes with those readings that at least one of them has. */
+  public static List<String> readings(AnswerFields answer, Colours colours, Instant now) {
+    List<NodeRow> nodes = answer.as(NodeList.class).nodes();
+    String headings = "~NODE STATE >HEARD >LOAD >CPU >RAM >DISK >TEMP >BATTERY >DOWN";
+    Table table = new Table(colours, headings.split(" "));
+    for (NodeRow node : nodes) {
+      Stream<String> values = Stream.of(ReadingColumn.values()).map(column -> column.text(node));
+      table.row(Stream.concat(Stream.of(node.node(), node.state(), heard(node)), values).toArray());
+    }
+    for (ReadingColumn column : ReadingColumn.values()) {
+      table.keepIf(nodes.stream().anyMatch(node -> column.of(node).isPresent()), column.name());
+    }
+    return table.lines();
   }
 
   private static List<String> versions(List<NodeRow> nodes) {

@@ -1,9 +1,15 @@
 package io.echofield.swarmkit.tools.cli.swarm;
 
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.tools.cli.AnswerFormatter;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.Lists;
+import io.echofield.swarmkit.tools.show.ReadingColumn;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Commands that list and forget nodes. */
@@ -11,7 +17,7 @@ public final class NodeCommands {
   private NodeCommands() {}
 
   @Command(
-      customSynopsis = "echofield node list [-o json|jsonl]",
+      customSynopsis = "echofield node list [--readings] [--sort COLUMN] [-o json|jsonl]",
       description = {
         "Lists every node that this one knows, with its state and the reason.",
         "No node is ever forgotten because of time: one that stays away shows as silent or",
@@ -19,12 +25,33 @@ public final class NodeCommands {
       },
       footer = {
         "  echofield node list",
+        "  echofield node list --sort disk",
         "  echofield node list -o jsonl | grep '\"state\":\"offline\"'"
       })
   public static final class Listing extends Subcommand {
+    @Option(
+        names = "--readings",
+        description = "show load, CPU, RAM, disk, temperature, battery and services down")
+    private boolean readings;
+
+    @Option(
+        names = "--sort",
+        paramLabel = "COLUMN",
+        description = "show readings, the worst first: load, cpu, ram, disk, temp, battery or down")
+    private ReadingColumn sort;
+
     @Override
     public Integer call() {
-      return request("node.list").print("nodes", Lists::nodes);
+      AnswerFormatter table = readings || sort != null ? Lists::readings : Lists::nodes;
+      return request("node.list").judgedBy(this::sorted).print("nodes", table);
+    }
+
+    private ApiAnswer sorted(ApiAnswer answer) {
+      if (sort != null && !answer.isError()) {
+        Comparator<Map<String, Object>> order = Comparator.comparingDouble(sort::rank);
+        answer.document().put("nodes", answer.rows("nodes").stream().sorted(order).toList());
+      }
+      return answer;
     }
   }
 

@@ -1,0 +1,42 @@
+package io.echofield.swarmkit.api.node;
+
+import io.echofield.swarmkit.api.JsonRecords.Inlined;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.Reading;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The readings by which lists compare machines.
+ *
+ * @param readings {@code disk_pct} is that of the fullest disk; two others count the services
+ * @param unwell the states of all readings of the report that are not ok, by name
+ */
+public record KeyReadings(Map<String, Double> readings, Map<String, String> unwell)
+    implements Inlined {
+  private static final Set<String> COPIED =
+      Set.of("load1", "cpu_pct", "mem_pct", "temp_c", "battery_pct");
+  private static final Set<String> NO_SERVICES = Set.of("links_up", "charger_up");
+
+  static KeyReadings of(HealthReport report) {
+    KeyReadings key = new KeyReadings(new TreeMap<>(), new TreeMap<>());
+    for (Reading reading : report.readings()) {
+      String name = reading.name();
+      if (COPIED.contains(name)) {
+        key.readings.put(name, reading.milli() / 1_000.0);
+      } else if (name.endsWith("_free_pct") && !name.endsWith("_inodes_free_pct")) {
+        key.readings.merge("disk_pct", (100_000 - reading.milli()) / 1_000.0, Math::max);
+      } else if (name.endsWith("_up") && !NO_SERVICES.contains(name) && !isDisk(name, report)) {
+        key.readings.merge("services", 1.0, Double::sum);
+        key.readings.merge("services_down", reading.milli() > 0 ? 0.0 : 1.0, Double::sum);
+      }
+    }
+    report.troubles().forEach((name, state) -> key.unwell.put(name, state.word()));
+    return key;
+  }
+
+  private static boolean isDisk(String up, HealthReport report) {
+    return report.reading(up.substring(0, up.lastIndexOf('_')) + "_free_pct").isPresent();
+  }
+}

@@ -1,0 +1,41 @@
+package io.echofield.swarmkit.tools.show;
+
+import io.echofield.swarmkit.api.JsonRecords;
+import io.echofield.swarmkit.api.node.NodeRow;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** The columns of {@code node list --readings}. */
+public enum ReadingColumn {
+  LOAD("load1"),
+  CPU("cpu_pct"),
+  RAM("mem_pct"),
+  DISK("disk_pct"),
+  TEMP("temp_c"),
+  BATTERY("battery_pct"),
+  DOWN("services_down");
+
+  private final String reading;
+
+  ReadingColumn(String reading) {
+    this.reading = reading;
+  }
+
+  Optional<Double> of(NodeRow node) {
+    return node.reported().measured().map(key -> key.readings().get(reading));
+  }
+
+  /** Returns a number that is lowest for the worst value, or NaN, which sorts last. */
+  public double rank(Map<String, Object> row) {
+    int sign = this == BATTERY ? 1 : -1;
+    return of(JsonRecords.read(NodeRow.class, row)).map(value -> sign * value).orElse(Double.NaN);
+  }
+
+  /** The last values of a machine that is gone stand in brackets. */
+  String text(NodeRow node) {
+    String form = this == LOAD ? "%.2f" : reading.endsWith("_pct") ? "%.0f%%" : "%.0f";
+    String shown = node.isGone() ? "(" + form + ")" : form;
+    return of(node).map(value -> String.format(Locale.ROOT, shown, value)).orElse("-");
+  }
+}

@@ -1,0 +1,57 @@
+package io.echofield.swarmkit.tools.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.api.Exit;
+import java.io.IOException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The readings of {@code node list}, with a scripted agent. */
+class NodeListTest {
+  private final ScriptedAgent agent = new ScriptedAgent();
+
+  @BeforeEach
+  void knowsFourMachines() throws IOException {
+    agent.answers(
+        "node.list",
+        """
+        {"nodes":[
+         {"node":"base","state":"ok","self":true,"readings":{"load1":0.4,"disk_pct":7.2}},
+         {"node":"buoy","state":"silent"},
+         {"node":"ship","state":"silent","age_s":7200,"readings":{"disk_pct":50,"battery_pct":12}},
+         {"node":"van","state":"critical","age_s":5,
+          "readings":{"load1":2,"disk_pct":97.6,"battery_pct":80,"services_down":1}}]}
+        """);
+  }
+
+  @Test
+  void theFullestDiskComesFirstAndOldValuesHaveBrackets() {
+    assertThat(agent.run("node", "list", "--sort", "disk")).isZero();
+    assertThat(agent.out().lines())
+        .containsExactly(
+            "NODE  STATE     HEARD  LOAD   DISK  BATTERY  DOWN",
+            "van   critical    5 s  2.00    98%      80%     1",
+            "ship  silent      2 h     -  (50%)    (12%)     -",
+            "base  ok            -  0.40     7%        -     -",
+            "buoy  silent        -     -      -        -     -");
+  }
+
+  @Test
+  void theEmptiestBatteryComesFirstAlsoInJson() {
+    assertThat(agent.run("node", "list", "--sort", "battery", "-o", "jsonl")).isZero();
+    assertThat(agent.out()).containsSubsequence("\"ship\"", "\"van\"", "\"base\"", "\"buoy\"");
+  }
+
+  @Test
+  void withoutSortingTheOrderStays() {
+    assertThat(agent.run("node", "list", "--readings")).isZero();
+    assertThat(agent.out()).containsSubsequence("DISK", "base", "buoy", "ship", "van");
+  }
+
+  @Test
+  void anUnknownColumnIsAUsageError() {
+    assertThat(agent.run("node", "list", "--sort", "colour")).isEqualTo(Exit.USAGE);
+    assertThat(agent.err()).containsIgnoringCase("battery");
+  }
+}
