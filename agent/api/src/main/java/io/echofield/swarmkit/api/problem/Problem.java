@@ -187,6 +187,7 @@ public final class Problem {
         Stream.concat(
                 Stream.of(MessageCatalog.of(reason, "why")),
                 details.stream().map(MessageCatalog::of))
+            .filter(text -> !text.isEmpty())
             .collect(Collectors.joining(" "));
     boolean heals =
         who == Responsible.NOBODY && ((ProblemKind) reason.code()).who() != Responsible.NOBODY;

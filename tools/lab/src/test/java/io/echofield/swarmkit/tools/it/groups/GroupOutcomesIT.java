@@ -110,7 +110,7 @@ class GroupOutcomesIT {
     leave("van-2");
     share("faulty", 1);
     String id = fleet.add("task add job --any --unchecked");
-    assertThat(awaitOnlyProblem("job has failed").text("command")).contains(id.substring(0, 8));
+    assertThat(awaitOnlyProblem("job failed").text("command")).contains(id.substring(0, 8));
     share("corrected", 0);
     type("task retry " + id + " --wait");
   }
@@ -139,7 +139,7 @@ class GroupOutcomesIT {
     Files.createFile(fleet.file("van-1", "full"));
     Path full = Files.createFile(fleet.file("van-2", "full"));
     String cancelled = fleet.add("task add update-maps --all");
-    AnswerFields problem = awaitOnlyProblem("update-maps has failed for good on van-1 and van-2");
+    AnswerFields problem = awaitOnlyProblem("update-maps failed on van-1 and van-2");
     assertThat(problem.text("command"))
         .isEqualTo("echofield task show " + cancelled.substring(0, 8));
     type(problem.text("ack").replace("echofield ", ""));
