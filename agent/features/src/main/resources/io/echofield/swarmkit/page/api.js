@@ -5,6 +5,12 @@ const STORED = 'echofield.key';
 const SESSION = 'echofield.login';
 const ANSWER_MILLIS_MAX = 20000;
 
+/** Not "Authorization", which a proxy with a password needs for itself. */
+const HEADER = 'X-EchoField-Key';
+
+/** The node's status in place of 401, after which a browser would forget a proxy's password. */
+const UNKNOWN_SECRET = 498;
+
 /** What kept the node from answering a question. */
 export class Refusal extends Error {
   /**
@@ -45,17 +51,22 @@ export function setSession(next) {
   }
 }
 
+/** @param {string} next */
+function setKey(next) {
+  key = next;
+  try {
+    localStorage.setItem(STORED, key);
+  } catch {
+    // Without storage the key lasts as long as the page.
+  }
+}
+
 /** Reads the key from the address, where it is seen for a moment only, or from an earlier visit. */
 export function takeKey() {
   const given = location.hash.slice(1);
   if (/^[A-Za-z0-9_=-]{16,}$/.test(given) && !given.startsWith('login=')) {
-    key = given;
+    setKey(given);
     history.replaceState(null, '', location.pathname + location.search);
-    try {
-      localStorage.setItem(STORED, key);
-    } catch {
-      // Without storage the key lasts as long as the page.
-    }
     return true;
   }
   try {
@@ -64,6 +75,41 @@ export function takeKey() {
     // as above
   }
   return false;
+}
+
+/**
+ * Lets the node keep the key and the login in cookies, and takes them back from there if the browser
+ * has deleted its storage, as Safari does after some weeks. Such cookies need https.
+ *
+ * @returns {Promise<void>} waits for the node unless this browser has a login
+ */
+export async function remember() {
+  if (location.protocol !== 'https:') {
+    return;
+  }
+  const secrets = [key, login?.token].filter(Boolean);
+  const patience = new AbortController();
+  setTimeout(() => patience.abort(), ANSWER_MILLIS_MAX);
+  const keep = (secret) =>
+    fetch('act/remember', {
+      method: 'POST',
+      referrerPolicy: 'same-origin',
+      headers: { [HEADER]: secret },
+      signal: patience.signal,
+    })
+      .then((response) => response.json())
+      .catch(() => ({}));
+  if (!login) {
+    const kept = await keep(key);
+    if (kept.token) {
+      setSession({ name: kept.name, token: kept.token });
+    }
+    if (kept.key) {
+      setKey(kept.key);
+    }
+  } else {
+    secrets.forEach(keep);
+  }
 }
 
 /** Calls back when another tab of this page has got a key, or logged in or out. */
@@ -96,24 +142,27 @@ export async function request(path, options = {}) {
     response = await fetch(path, {
       ...options,
       cache: 'no-store',
-      headers: { ...options.headers, Authorization: 'Bearer ' + (used ? used.token : key) },
+      headers: { ...options.headers, [HEADER]: used ? used.token : key },
     });
   } catch (e) {
     throw new Refusal(0, e.message);
   }
-  if (response.status === 401 && used) {
+  if (response.status === 401) {
+    throw new Refusal(0, 'a proxy wants its password'); // the login is still good
+  } else if (response.status === UNKNOWN_SECRET && used) {
     if (login === used) {
       setSession(null); // it was ended
     }
     if (!options.method) {
       return request(path, options);
     }
-  } else if (response.status === 401 && !options.method) {
+  } else if (response.status === UNKNOWN_SECRET && !options.method) {
     key = ''; // it will fail the next time too
   }
   if (!response.ok) {
     const said = await response.json().catch(() => ({}));
-    throw new Refusal(response.status, String(said.error || 'refused'), said.next);
+    const status = response.status === UNKNOWN_SECRET ? 401 : response.status;
+    throw new Refusal(status, String(said.error || 'refused'), said.next);
   }
   return response;
 }

@@ -1,5 +1,5 @@
 // Starts the page, follows the node, and shows the view that the address names.
-import { Refusal, ask, onOtherKey, takeKey } from './api.js';
+import { Refusal, ask, onOtherKey, remember as rememberKeys, takeKey } from './api.js';
 import { onButtons } from './buttons.js';
 import * as fleet from './fleet.js';
 import { frame, lostBanner, noKey, refused } from './frame.js';
@@ -63,6 +63,9 @@ let failed = false;
 
 /** What the node said in place of its overview, as it does while it stops; else empty. */
 let excuse = '';
+
+/** Whether the page has looked for its key and its login. */
+let isStarted = false;
 
 /** Asks for what the open view shows, and shows it. */
 async function look() {
@@ -130,11 +133,9 @@ function draw(view, before) {
     performance.mark('shown');
   }
   const { route: to } = page;
-  if (before && before.route.view !== to.view) {
+  if (before && (before.route.view !== to.view || before.route.item !== to.item)) {
     scrollTo(0, 0);
     content.querySelector('h1').focus({ preventScroll: true });
-  } else if (before && before.route.item !== to.item) {
-    (content.querySelector('.detail h2') || content.querySelector('h1')).focus();
   }
   if (view.shown) {
     view.shown(content, page, before);
@@ -199,23 +200,40 @@ function everySecond() {
 
 /** The page was opened, found again, or got another key. */
 function wake() {
-  stream.start();
-  pace.now();
+  if (isStarted) {
+    stream.start();
+    pace.now();
+  }
 }
 
 takeKey();
-takeCode().then((hadCode) => {
-  pace.now();
-  stream.run();
-  return hadCode && wake();
-});
+rememberKeys()
+  .then(takeCode)
+  .then((hadCode) => {
+    isStarted = true;
+    pace.now();
+    stream.run();
+    return hadCode && wake();
+  });
 onButtons(() => pace.now());
 setInterval(everySecond, 1000);
 onOtherKey(wake);
-addEventListener('resize', () => drawn && draw(drawn, page));
+for (const type of ['resize', 'redraw']) {
+  addEventListener(type, () => drawn && draw(drawn, page));
+}
+addEventListener('outdated', () => pace.soon());
 content.addEventListener('toggle', () => shortenNames(content), true);
 addEventListener('online', wake);
-addEventListener('hashchange', async () => (takeKey() || (await takeCode()) ? wake() : pace.now()));
+addEventListener('hashchange', async () => {
+  if (takeKey()) {
+    await rememberKeys();
+    wake();
+  } else if (await takeCode()) {
+    wake();
+  } else {
+    pace.now();
+  }
+});
 addEventListener('pageshow', wake);
 addEventListener('pagehide', () => stream.stop());
 document.addEventListener('visibilitychange', () => (document.hidden ? stream.stop() : wake()));

@@ -30,7 +30,7 @@ export const button = (label, wish) =>
 
 const link = (label, address) => html`<a class="act" href="${address}">${label}</a>`;
 
-const TASK_LABELS = { approve: 'Approve', retry: 'Retry…', cancel: 'Cancel the task…' };
+const TASK_LABELS = { approve: 'Approve', retry: 'Retry…', cancel: 'Cancel…' };
 
 /** @type {[RegExp, (found: string[], nodes: string[]) => unknown][]} */
 const COMMANDS = [
@@ -42,7 +42,7 @@ const COMMANDS = [
   ],
   [
     /^ack (\S+) (\S+)$/,
-    ([, node, about]) => button('Known until…', { verb: 'known', nodes: [node], about }),
+    ([, node, about]) => button('Acknowledge…', { verb: 'known', nodes: [node], about }),
   ],
   [
     /^node away (\S+) --until TIME$/,
@@ -53,7 +53,7 @@ const COMMANDS = [
     ([, service], nodes) => button('Resume', { verb: 'resume', nodes, service }),
   ],
   [/^swarm resume$/, () => button('Resume the swarm…', { verb: 'resumeSwarm' })],
-  [/^(?:why task|task show) (\w+)$/, ([, id]) => link('Show the task', '#tasks/' + id)],
+  [/^(?:why task|task show) (\w+)$/, ([, id]) => link('Open', '#tasks/' + id)],
 ];
 
 /**

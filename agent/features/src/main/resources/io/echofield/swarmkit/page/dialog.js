@@ -81,13 +81,14 @@ export const choice = (label, name, choices) =>
  *
  * @param {string} label
  * @param {string} name
- * @param {{needed?: boolean, hint?: string, offers?: string[]}} form
+ * @param {{needed?: boolean, hint?: string, value?: string, offers?: string[]}} form
  */
-export const line = (label, name, { needed, hint, offers = [] } = {}) =>
+export const line = (label, name, { needed, hint, value, offers = [] } = {}) =>
   html`<label data-key="${name}"
     >${label} ${hint && html`<small>${hint}</small>`}
     <input
       name="${name}"
+      value="${value}"
       list="offers-${name}"
       autocapitalize="none"
       autocomplete="off"

@@ -35,7 +35,7 @@ export function firstSteps(page) {
       </p>
       ${destinations(overview)}
     </div>
-    ${troubles(page)}
+    ${troubles(overview.problems, page, true)}
     <div>
       <h2>Next steps</h2>
       <ol class="log">

@@ -118,13 +118,13 @@ function patchNode(have, want) {
     return;
   }
   for (const { name } of [...have.attributes]) {
-    // What the reader has opened stays open.
+    // What the reader has opened stays open, and what was closed stays closed.
     if (!want.hasAttribute(name) && name !== 'open') {
       have.removeAttribute(name);
     }
   }
   for (const { name, value } of [...want.attributes]) {
-    if (have.getAttribute(name) !== value) {
+    if (have.getAttribute(name) !== value && name !== 'open') {
       have.setAttribute(name, value);
     }
   }

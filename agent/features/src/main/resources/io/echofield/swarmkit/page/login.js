@@ -1,5 +1,5 @@
 // Whether this browser may act. "echofield open --operator" prints the link that logs it in.
-import { Refusal, post, session, setSession } from './api.js';
+import { Refusal, post, remember, session, setSession } from './api.js';
 import { html, render } from './html.js';
 import { tell } from './outcome.js';
 import { sentence } from './text.js';
@@ -23,6 +23,7 @@ export async function takeCode() {
     }
     const { name, token } = await post('login', { code });
     setSession({ name, token });
+    await remember();
     tell('done', `Logged in as ${name}.`);
   } catch (e) {
     const why = e.status === 0 ? 'the node did not answer' : e.message;

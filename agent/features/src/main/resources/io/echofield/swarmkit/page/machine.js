@@ -1,14 +1,15 @@
-// One machine: its problems and its last repair, then its readings, links and tasks.
+// One machine: its readings, then its problems, its last repair, its links and its tasks.
 import { Refusal, ask } from './api.js';
 import { button } from './buttons.js';
 import { daysOf, pastDays } from './days.js';
-import { drawChart, pastOf, spanOf, sparkline } from './past.js';
+import { askedMarkup } from './asked.js';
+import { readingCards, shownPoints, shownReadings } from './charts.js';
+import { servicesDown } from './columns.js';
+import { drawChart, pastOf } from './past.js';
 import { html, webAddress } from './html.js';
 import { isOperator } from './login.js';
 import { unbroken, whole } from './names.js';
 import {
-  STATES,
-  addressOf,
   gist,
   happened,
   kindOf,
@@ -19,12 +20,12 @@ import {
   standing,
   typed,
 } from './parts.js';
-import { label, scaled, valued } from './readings.js';
 import { lastRepair, repair } from './repair.js';
 import { isRunTime, scheduleTable } from './schedules.js';
+import { stopButton } from './task-buttons.js';
 import { moment, timed, words, age } from './time.js';
 import { number, sentence } from './text.js';
-import { trouble } from './troubles.js';
+import { troubles } from './troubles.js';
 
 const TASKS_MAX = 10;
 
@@ -53,9 +54,9 @@ export async function load({ item, query }, overview) {
     daysOf(node),
     node.key ? ask('schedule.list', { node: node.key }).catch(() => ({})) : {},
   ]);
-  const readings = [...(health.readings || []), ...(health.details || [])]
-    .filter((reading) => !isRunTime(reading))
-    .sort((a, b) => rank(a) - rank(b));
+  const readings = shownReadings(
+    [...(health.readings || []), ...(health.details || [])].filter((reading) => !isRunTime(reading)),
+  );
   const [past, repaired] = await Promise.all([
     pastOf(readings, node, days, query.reading),
     lastRepair(list.tasks, node),
@@ -64,40 +65,35 @@ export async function load({ item, query }, overview) {
   return { node, health, readings, tasks, past, days, repaired, schedules, chosen: query.reading };
 }
 
-/** The worst first; unknown states count as well. */
-const rank = ({ state }) => STATES.indexOf(STATES.includes(state) ? state : 'ok');
-
 /** @param {import('./app.js').Page} page */
 export function show(page) {
   const { overview, data, answered, events } = page;
   const { node, health, readings, tasks, past, days, repaired, schedules, chosen } = data;
   const stories = events.filter((event) => (event.nodes || []).includes(node.node));
   const problems = overview.problems.filter((problem) => (problem.nodes || []).includes(node.node));
-  const parts = [repaired, problems.length, node.self, days, schedules.length];
-  const rows = 2 + parts.filter(Boolean).length;
-  const about = html`<p class="facts">${facts(node, overview, answered)}</p>`;
-  return html`<section class="${stories.length > 0 ? 'two' : ''}" style="--rows:${rows}">
+  const hasSide = problems.length > 0 || stories.length > 0;
+  const rows = 2 + [repaired, node.self, days, schedules.length, node.accepts].filter(Boolean).length;
+  return html`<section class="machine ${hasSide && 'two'}" style="--rows:${rows}">
     <div class="head">
-      ${faults(node, problems, page)}${problems.length === 0 && about}
+      <p class="small"><a href="#fleet">All machines</a></p>
+      <h1 tabindex="-1">${whole(node.node)}</h1>
+      <p class="facts">${facts(node, overview, answered)}</p>
       ${isOperator() && node.key && buttons(node, problems, readings)}
     </div>
-    ${repaired && html`<div data-key="repair">${repair(repaired, overview)}</div>`}
+    <div data-key="readings">
+      <h2>Readings ${isGone(node) && readings.length > 0 && html`<small>of its last report</small>`}</h2>
+      ${readings.length > 0 ? readingCards(readings, { past, node, isOld: isGone(node), chosen }) : html`<p>Unknown.</p>`}
+      ${(health.faults || []).map((fault) => html`<p>${unbroken(sentence(fault))}</p>`)}
+    </div>
     ${
-      problems.length > 0 &&
-      html`<div data-key="facts">
-        <h2>State</h2>
-        ${about}
+      hasSide &&
+      html`<div class="side" data-key="side">
+        ${problems.length > 0 && html`<h2 aria-hidden="true">Problems</h2>`}
+        ${troubles(problems, page, true)}
+        ${stories.length > 0 && html`<h2>What happened</h2>${happened(stories.slice(0, EVENTS_MAX), overview)}`}
       </div>`
     }
-    <div data-key="readings">
-      <h2>
-        Readings
-        ${readings.some((reading) => reading.degraded !== undefined) && html`<small>Notches are the limits: degraded, critical.</small>`}
-      </h2>
-      ${readings.length > 0 ? table(readings, past, node, chosen) : html`<p>Unknown.</p>`}
-      ${(health.faults || []).map((fault) => html`<p>${unbroken(sentence(fault))}</p>`)}
-      ${node.score !== undefined && html`<p class="small">Health score: ${isGone(node) && 'was '}${number(node.score)} of 100.</p>`}
-    </div>
+    ${repaired && html`<div data-key="repair">${repair(repaired, overview)}</div>`}
     ${days && pastDays(days, overview.time)}
     ${
       schedules.length > 0 &&
@@ -117,13 +113,13 @@ export function show(page) {
                 ${tasks.map(
                   (task) =>
                     html`<tr data-key="${task.id}">
-                      <td>
-                        <a href="#tasks/${task.id}">${task.action}</a>
+                      <td class="what">
+                        <a href="#tasks/${task.id}">${askedMarkup(task)}</a>
                         <small>${task.id.slice(0, 8)}</small>
                         ${gist(task)}
                       </td>
                       <td>${standing(task)}</td>
-                      <td class="wide why">${unbroken(timed(task.why, overview.time))}</td>
+                      <td class="wide why">${unbroken(timed(task.why, overview.time))}${stopButton(task)}</td>
                       <td class="n when">${moment(task.updated, overview.time)}</td>
                     </tr>`,
                 )}
@@ -131,34 +127,23 @@ export function show(page) {
             </table>`
       }
     </div>
-    ${
-      stories.length > 0 &&
-      html`<div class="side">
-        <h2>What happened</h2>
-        ${happened(stories.slice(0, EVENTS_MAX), overview)}
-      </div>`
-    }
+    ${node.accepts && accepts(node)}
   </section>`;
 }
 
-/** The first problem is the heading, unless other machines have it too. */
-function faults(node, problems, page) {
-  const [first] = problems;
-  const isOwn = first && first.nodes.length === 1;
-  const state =
-    node.state !== 'ok' ? `is ${node.state}` : first ? 'shares a problem with others' : 'is well';
-  const item = (problem) =>
-    trouble(problem, page, { untitled: isOwn && problem === first, more: acknowledging(problem) });
-  return html`<p class="small"><a href="#fleet">All machines</a> / ${whole(node.node)}</p>
-    <h1 tabindex="-1">${isOwn ? unbroken(first.what) : html`${whole(node.node)} ${state}.`}</h1>
+const quoted = (word) => (/^[\w./:@%+=,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+
+/** What the machine's owner has permitted, and what shared settings need besides. */
+const accepts = ({ node, accepts: words, needs = [] }) =>
+  html`<div class="accepts" data-key="accepts">
+    <h2>Accepts</h2>
+    <p>${words.length > 0 ? html`<code>${words.join(' ')}</code>` : 'Nothing.'}</p>
     ${
-      first &&
-      html`<h2 class="unseen">Problems</h2>
-        <ol class="log faults">
-          ${problems.map(item)}
-        </ol>`
-    }`;
-}
+      needs.length > 0 &&
+      html`<p>Shared settings need more. Type on ${whole(node)}:</p>
+        <div class="do"><div>${typed('sudo echofield config accept ' + needs.map(quoted).join(' '))}</div></div>`
+    }
+  </div>`;
 
 function buttons(node, problems, readings) {
   const nodes = [node.node];
@@ -166,21 +151,13 @@ function buttons(node, problems, readings) {
   const service = services.filter((name) => name && name !== 'links').join(',');
   const isPaused = problems.some(({ code, fields }) => /^paused(-until)?$/.test(code) && !fields?.check);
   return html`<p class="acts" data-key="acts">
-    ${button('Restart a service…', { verb: 'run', action: 'restart', nodes })}
+    ${button('Restart a service…', { verb: 'run', action: 'restart', nodes, service: servicesDown(node)[0] })}
     ${button('Run a script…', { verb: 'run', nodes })}
     ${!node.self && button('Fetch a log…', { verb: 'log', nodes, service })}
     ${isPaused ? button('Resume', { verb: 'resume', nodes }) : button('Pause…', { verb: 'pause', nodes })}
     ${node.away_until ? button('It is back', { verb: 'back', nodes }) : button('Away until…', { verb: 'away', nodes })}
   </p>`;
 }
-
-const acknowledging = ({ ack }) =>
-  ack &&
-  html`<details>
-    <summary>Mark it as known for a while</summary>
-    ${typed(ack)}
-    <p class="small">To choose how long, add <code class="name">--until friday</code>.</p>
-  </details>`;
 
 /** Then its last values tell how it was. */
 const isGone = ({ state }) => state === 'silent' || state === 'offline';
@@ -194,6 +171,7 @@ function facts(node, overview, answered) {
   const over = way && ` ${way}`;
   const page = !node.self && webAddress(node.page);
   return html`${signed(node.state)}${node.since && ` since ${moment(node.since, overview.time)}`}.
+  ${node.away_until && `Away until ${moment(node.away_until, overview.time)}.`}
   ${
     node.self
       ? 'This node serves the dashboard. '
@@ -201,60 +179,8 @@ function facts(node, overview, answered) {
         ? 'It was never reachable. '
         : html`Last message ${age(node.age_s, answered, 'words')} ago${unbroken(over)}. `
   }${node.uptime_s !== undefined && !isGone(node) && `Up for ${words(node.uptime_s)}. `}${labels.length > 0 && [labels, '. ']}${
-    node.version && `Version ${node.version}. `
-  }${page && html`<a href="${page}" rel="noreferrer">Open its own dashboard</a>`}`;
-}
-
-function table(readings, past, node, chosen) {
-  const old = isGone(node);
-  const span = spanOf(past);
-  return html`<table class="rows readings">
-    <thead>
-      <tr>
-        <th>Reading</th>
-        <th class="n">${old ? 'Was' : 'Now'}</th>
-        <th>Between its limits</th>
-        ${span > 0 && html`<th>Last ${words(span).replace(/^1 /, '')}</th>`}
-      </tr>
-    </thead>
-    <tbody>
-      ${readings.map((reading) => row(reading, past.get(reading.name), { old, span, node, chosen }))}
-    </tbody>
-  </table>`;
-}
-
-function row(reading, points, { old, span, node, chosen }) {
-  const scale = !old && !reading.reason && scaled(reading);
-  const open = chosen === reading.name;
-  const address = `${addressOf(node)}${open ? '' : '?reading=' + reading.name}`;
-  const name = signed(old ? 'silent' : reading.state, label(reading.name));
-  return html`<tr class="${reading.state}" data-key="${reading.name}">
-      <td>
-        ${points ? html`<a href="${address}" aria-expanded="${open}">${name}</a>` : name}
-        <small>${reading.name}</small>
-      </td>
-      <td class="n">${old && 'was '}${valued(reading.name, reading.value)}</td>
-      <td class="wide">
-        ${
-          reading.reason
-            ? unbroken(sentence(reading.reason))
-            : scale &&
-              html`<span class="gauge" style="--v:${scale.value.toFixed(1)}"
-                >${scale.limits.map((limit) => html`<u style="--x:${limit.toFixed(1)}"></u>`)}</span
-              >`
-        }
-      </td>
-      ${span > 0 && html`<td class="wide">${points && sparkline(points, span, reading.name)}</td>`}
-    </tr>
-    ${
-      open &&
-      points &&
-      html`<tr data-key="chart">
-        <td class="wide" colspan="4">
-          <div class="chart" data-own data-reading="${reading.name}"></div>
-        </td>
-      </tr>`
-    }`;
+    node.version && `Build ${node.version}. `
+  }${node.score !== undefined && !isGone(node) && `Health score ${number(node.score)}. `}${page && html`<a href="${page}" rel="noreferrer">Open its own dashboard</a>`}`;
 }
 
 const links = (overview) =>
@@ -294,6 +220,6 @@ const links = (overview) =>
 export function shown(element, { data }) {
   const place = element.querySelector('.chart');
   if (place) {
-    drawChart(place, data.chosen, data.past.whole || data.past.get(data.chosen));
+    drawChart(place, data.chosen, shownPoints(data.chosen, data.past.whole || data.past.get(data.chosen)));
   }
 }

@@ -1,88 +1,119 @@
-// The list of all machines, with its search and its filter by label.
-import { button } from './buttons.js';
+// The table of all machines, with its search, its filter by label and its order.
+import { lag, newestBuild } from './builds.js';
+import { COLUMNS, sorted } from './columns.js';
 import { follow } from './find.js';
-import { groups } from './groups.js';
+import { glance } from './glance.js';
 import { html } from './html.js';
-import { unbroken } from './names.js';
-import {
-  STATES,
-  addressOf,
-  idOf,
-  isNamedLink,
-  labelsOf,
-  listAddress,
-  news,
-  overLinks,
-  sign,
-  signed,
-} from './parts.js';
-import { isSame } from './route.js';
-import { counted, naturally, number } from './text.js';
-import { short } from './time.js';
+import { isOperator } from './login.js';
+import { STATES, idOf, labelsOf, listAddress, signed } from './parts.js';
+import { followTicks, selectionBar, tickAll, tickBox } from './selection.js';
+import { lastDay } from './strip.js';
+import { naturally, number } from './text.js';
 
-/** More machines are shown by their names alone. */
-const ROWS_MAX = 60;
+/** Sorting and searching cover all machines, but only so many rows are drawn at first. */
+const ROWS = 50;
+const ROWS_MORE = 200;
 
-/** With more machines than this, the head of the page leads to the search. */
-const AT_A_GLANCE_MAX = 12;
+const USUAL_ORDER = 'state';
 
-/** Columns are as wide as most names of their group; a longer name takes two narrow ones. */
-const NARROW_LETTERS = 12;
+/** Values of an older report look old, also while its machine counts as reachable. */
+const FRESH_SECONDS = 900;
 
-/** A longer name needs a wider row. */
-const ROW_LETTERS = 16;
+/** The names that can be ticked in the table that was drawn last. */
+let selectable = [];
+
+const awayNames = (overview) => new Set(overview.away?.nodes);
+const stateOf = (node, away) => (away.has(node.node) ? 'away' : node.state);
 
 /** How many machines are in each state; each number leads to them. */
-export const tally = ({ counts, nodes }) =>
-  html`<p class="tally">
-    ${STATES.filter((state) => counts[state]).map(
-      (state) =>
+function tally(overview) {
+  const away = awayNames(overview);
+  const counts = [...STATES, 'away'].map((state) => [
+    state,
+    overview.nodes.filter((node) => stateOf(node, away) === state).length,
+  ]);
+  return html`<p class="tally">
+    ${counts.map(
+      ([state, count]) =>
+        count > 0 &&
         html`<a href="${listAddress({ search: state })}"
-          >${signed(state, `${number(counts[state])} ${state}`)}</a
+          >${signed(state === 'away' ? 'open' : state, `${number(count)} ${state}`)}</a
         >`,
     )}
-    ${nodes.length > AT_A_GLANCE_MAX && html`<a class="find" href="#fleet">Find a machine</a>`}
   </p>`;
+}
+
+/** @returns {import('./columns.js').Row[]} */
+function rowsOf({ overview, data }) {
+  const spellsOf = lastDay(overview, data.events, data.stops);
+  const newest = newestBuild(overview.nodes);
+  const away = awayNames(overview);
+  return overview.nodes.map((node) => ({
+    node,
+    isAway: away.has(node.node),
+    spells: spellsOf(node),
+    waiting: data.waiting.byNode.get(node.node) || [],
+    lag: lag(node, newest),
+  }));
+}
 
 /** @param {import('./app.js').Page} page */
-export function machines({ overview, answered, route }) {
-  const all = overview.nodes;
-  const { search = '', label = '' } = route.query;
-  const found = all.filter((node) => matches(node, search, label));
-  const hint =
-    found.length <= ROWS_MAX
-      ? 'Name, age of the last news, and the link it came over. No word means ok.'
-      : 'Each keeps its place, whatever happens to it.';
-  const nodes = found.filter((node) => node.key).map((node) => node.node);
-  const run = nodes.length > 0 && button('Run a script on these…', { verb: 'run', nodes });
-  return html`<h2>All machines <small>${hint}</small></h2>
+export function machines(page) {
+  const { query } = page.route;
+  const { search = '', label = '', sort = '' } = query;
+  const all = rowsOf(page);
+  const columns = COLUMNS.filter(({ value }) => all.some((row) => value(row) !== undefined));
+  const by =
+    columns.find(({ id }) => id === sort.replace(/^-/, '')) ||
+    columns.find(({ id }) => id === USUAL_ORDER);
+  const isReversed = sort === '-' + by.id;
+  const found = sorted(all.filter((row) => matches(row, search, label)), by, isReversed);
+  const drawn = found.slice(0, Math.max(ROWS, Number(query.rows) || 0));
+  selectable = found.filter(({ node }) => node.key).map(({ node }) => node.node);
+  return html`<h2 class="unseen">Machines</h2>
+    ${glance(all, page.overview)}
     <form role="search" id="find">
       <input
         type="search"
         name="search"
-        aria-label="Find machines by name, state, label or link"
+        aria-label="Find machines by name, state, label, link or build"
         placeholder="Name, state, label or link"
       />
-      ${labelChoice(all, label)}
+      ${labelChoice(page.overview.nodes, label)} ${orderChoice(columns, isReversed && by)}
       <p role="status">
         ${(search || label) && html`${found.length === 0 ? 'No machine matches.' : `${number(found.length)} of ${number(all.length)} machines.`} <a href="#fleet">Show all</a>`}
       </p>
+      ${tally(page.overview)}
     </form>
+    <div class="board" data-key="table">
+      <table class="nodes">
+        <thead>
+          <tr>
+            ${isOperator() && html`<th class="tick" scope="col"><label>${tickAll}<span class="unseen">Select all</span></label></th>`}
+            ${columns.map((column) => heading(column, column === by, isReversed, query))}
+          </tr>
+        </thead>
+        <tbody>
+          ${drawn.map((row) => line(row, columns, page))}
+        </tbody>
+      </table>
+    </div>
     ${
-      found.length <= ROWS_MAX
-        ? html`<ul class="nodes ${all.some((node) => node.node.length > ROW_LETTERS) && 'roomy'}">
-            ${found.map((node) => row(node, answered))}
-          </ul>`
-        : groups(found).map(group)
+      drawn.length < found.length &&
+      html`<p class="more" data-key="more">
+        <a href="${listAddress({ ...query, rows: String(drawn.length + ROWS_MORE) })}">Show more</a>
+        <small>${number(drawn.length)} of ${number(found.length)} machines</small>
+      </p>`
     }
-    ${run && html`<p class="acts">${run}</p>`}`;
+    ${isOperator() && selectionBar(selectable)}`;
 }
 
-/** Each word must be the machine's state, or a part of its name, of a label or of its link. */
-function matches(node, search, label) {
+/** Each word must be the machine's state, or a part of its name, link or build, or of a label. */
+function matches({ node, isAway }, search, label) {
   const labels = labelsOf(node);
-  const text = [node.node, node.link, ...labels].join(' ').toLowerCase();
-  const has = (word) => (STATES.includes(word) ? node.state === word : text.includes(word));
+  const text = [node.node, node.link, node.version, ...labels].join(' ').toLowerCase();
+  const has = (word) =>
+    STATES.includes(word) || word === 'away' ? (isAway ? 'away' : node.state) === word : text.includes(word);
   return (!label || labels.includes(label)) && search.toLowerCase().split(/\s+/).every(has);
 }
 
@@ -100,73 +131,42 @@ function labelChoice(nodes, chosen) {
   );
 }
 
-const row = (node, answered) =>
-  html`<li class="${sign(node.state)}" data-key="${idOf(node)}">
-    ${named(node)}<i>${news(node, answered)}</i>${(isNamedLink(node.link) || node.via) && html`<i>${isNamedLink(node.link) ? node.link : 'via ' + node.via}</i>`}
-  </li>`;
+/** On a phone the table has no headings to tap. */
+const orderChoice = (columns, reversed) =>
+  html`<select name="sort" class="order" aria-label="Sort machines by">
+    <option value="">Sort by…</option>
+    ${columns.map(({ id, title }) => html`<option data-key="${id}" value="${id}">${title}</option>`)}
+    ${reversed && html`<option data-key="-" value="-${reversed.id}">${reversed.title}, reversed</option>`}
+  </select>`;
 
-function group({ name, nodes }) {
-  const lengths = nodes.map((node) => node.node.length).sort((a, b) => a - b);
-  const usual = Math.max(NARROW_LETTERS, lengths[Math.floor(0.75 * lengths.length)]);
-  const letters = Math.max(...lengths.filter((length) => length <= usual));
-  const twice = (node) => node.node.length > letters && letters <= NARROW_LETTERS && ' twice';
-  return html`<h3>${name} <small>${unbroken(about(nodes))}</small></h3>
-    <ul class="nodes many" style="--letters:${letters}">
-      ${nodes.map(
-        (node) =>
-          html`<li class="${sign(node.state)}${twice(node)}" data-key="${idOf(node)}">
-            ${named(node)}
-          </li>`,
-      )}
-    </ul>`;
+function heading({ id, title, descends }, isChosen, isReversed, query) {
+  const direction = Boolean(descends) === isReversed ? 'ascending' : 'descending';
+  const sort = isChosen && !isReversed ? '-' + id : id;
+  return html`<th class="c-${id}" scope="col" ${isChosen && html`aria-sort="${direction}"`}>
+    <a href="${listAddress({ ...query, sort })}">${title}</a>
+  </th>`;
 }
 
-/** The word is there for those who do not see the sign. */
-const named = (node) =>
-  html`<a href="${addressOf(node)}"
-    ><span class="name long">${node.node}</span
-    >${node.state !== 'ok' && html` <em>${node.state}</em>`}</a
-  >`;
-
-function about(nodes) {
-  const ages = nodes.filter((node) => node.age_s !== undefined && node.state !== 'silent');
-  const links = [...new Set(nodes.map((node) => node.link).filter(Boolean))].sort();
-  return [
-    counted(nodes.length, 'machine'),
-    ages.length > 0 && `oldest report ${short(Math.max(...ages.map((node) => node.age_s)))}`,
-    links.length < 5 && overLinks(links),
-  ]
-    .filter(Boolean)
-    .join(', ');
+function line(row, columns, page) {
+  const { node } = row;
+  const isOld = node.state === 'silent' || node.state === 'offline' || node.age_s > FRESH_SECONDS;
+  const cells = columns.map(
+    ({ id, title, value, cell, isUsual }) =>
+      html`<td class="c-${id} ${isUsual?.(row) && 'usual'}" data-lead="${title}">${value(row) !== undefined && cell(row, page)}</td>`,
+  );
+  return html`<tr class="${isOld && 'old'}" data-key="${idOf(node)}">${isOperator() && html`<td class="tick"><label>${tickBox(node)}</label></td>`}${cells}</tr>`;
 }
 
 /**
- * Filters while the reader types, and brings the list into sight when a link chose a filter.
+ * Filters while the reader types, and follows the ticks.
  *
  * @param {Element} element
  * @param {import('./app.js').Page} page
- * @param {import('./app.js').Page | null} before
  */
-export function shown(element, { route }, before) {
+export function shown(element, { route }) {
   const form = element.querySelector('#find');
-  if (!form) {
-    return; // a node that is alone
+  if (form) {
+    follow(form, route.query, listAddress);
+    followTicks(element.querySelector('.nodes'), selectable);
   }
-  follow(form, route.query, listAddress);
-  const isNew = !before || !isSame(before.route, route);
-  if (
-    isNew &&
-    (route.query.search || route.query.label) &&
-    !form.contains(document.activeElement)
-  ) {
-    form.parentElement.scrollIntoView();
-  }
-  element.querySelector('.tally').onclick = (event) => {
-    const link = event.target.closest('a');
-    if (link && (link.matches('.find') || link.hash === location.hash)) {
-      event.preventDefault();
-      form.parentElement.scrollIntoView();
-      form.elements.search.focus({ preventScroll: true });
-    }
-  };
 }

@@ -2,26 +2,54 @@
 import { Refusal, post } from './api.js';
 import { choice, confirmed, line } from './dialog.js';
 import { html } from './html.js';
+import { close, tell } from './outcome.js';
 import { send } from './sending.js';
-import { counted, joined } from './text.js';
+import { counted, few } from './text.js';
 
-/** Of many machines, so many are asked what they can run. */
-const ASKED_MAX = 20;
+/** So many questions are under way at once; a browser has six connections to a node. */
+const ASKING_MAX = 4;
+
+/** With more machines than this, the operator is told why the question takes a moment. */
+const QUICK_MAX = 50;
 
 const RESTART = 'restart';
 const REBOOT = 'reboot';
 
+/** A login cannot request it. */
+const COMMAND = 'run-command';
+
 const lacks = ({ actions }, { action }) => !actions.some((each) => each.action === action);
+
+/** Asks the node what each machine has reported; the results are as of Promise.allSettled. */
+async function askEach(nodes) {
+  const answers = [];
+  let next = 0;
+  const askNext = async () => {
+    for (let i = next++; i < nodes.length; i = next++) {
+      [answers[i]] = await Promise.allSettled([post('task.actions', { node: nodes[i] })]);
+      if (answers[i].reason?.status === 0) {
+        next = nodes.length;
+        throw answers[i].reason;
+      }
+    }
+  };
+  if (nodes.length > QUICK_MAX) {
+    tell('running', `Looking up the scripts of ${counted(nodes.length, 'machine')}…`);
+  }
+  await Promise.all(Array.from({ length: ASKING_MAX }, askNext));
+  if (nodes.length > QUICK_MAX) {
+    close();
+  }
+  return answers;
+}
 
 /** What some of these machines can run; scripts first, and a reboot last. */
 async function actionsOf(nodes, wanted) {
-  const answers = await Promise.allSettled(
-    nodes.slice(0, ASKED_MAX).map((node) => post('task.actions', { node })),
-  );
+  const answers = await askEach(nodes);
   const known = answers.filter(({ value }) => value).flatMap(({ value }) => value.actions);
   const rank = ({ action, order }) => (action === REBOOT ? 2 : Number(!order || action === RESTART));
   const actions = [...new Map(known.map((each) => [each.action, each])).values()]
-    .filter(({ action }) => !wanted || action === wanted)
+    .filter(({ action }) => (wanted ? action === wanted : action !== COMMAND))
     .map((each) => ({
       ...each,
       lacking: nodes.filter((node, i) => answers[i] && answers[i].value && lacks(answers[i].value, each)),
@@ -34,18 +62,29 @@ async function actionsOf(nodes, wanted) {
     (known.length === 0 && answers[0].reason) ||
     new Refusal(
       400,
-      `${joined(nodes)} takes no order to ${wanted}`,
-      'On that machine, type: sudo echofield config accept orders repairs=SERVICE',
+      `${few(nodes)} ${nodes.length > 1 ? 'take' : 'takes'} no order to ${wanted || 'run a script'}`,
+      'On that machine, type: sudo echofield config accept manage (or less: orders repairs=SERVICE)',
     )
   );
 }
 
 /** A parameter with a list of values, such as "gpsd or nginx", is a choice. */
-function field({ name, allowed, needed }, isOne) {
+function field({ name, allowed, needed }, nodes, service) {
   const words = allowed.split(/, | or /);
-  return isOne && needed && words.every((word) => !word.includes(' '))
-    ? choice(name, 'param-' + name, words)
-    : line(name, 'param-' + name, { needed, hint: allowed });
+  const wanted = name === 'service' && service;
+  if (nodes.length > 1 || !needed || words.some((word) => word.includes(' '))) {
+    return line(name, 'param-' + name, { needed, hint: allowed, value: wanted });
+  }
+  // In the names of readings, "-" has become "_".
+  const isWanted = (word) => Boolean(wanted) && word.replaceAll('-', '_') === wanted.replaceAll('-', '_');
+  const isRefused = wanted && !words.some(isWanted);
+  return html`${
+    isRefused &&
+    html`<p data-key="refused">
+      ${wanted} is down, but ${nodes[0]} takes no order to restart it. On that machine, type:
+      <code>sudo echofield config accept repairs=${wanted}</code>
+    </p>`
+  }${choice(name, 'param-' + name, [...words].sort((a, b) => isWanted(b) - isWanted(a)))}`;
 }
 
 /** A machine without the action would stop the whole order, so it is not ticked. */
@@ -65,7 +104,7 @@ const machines = (nodes, { lacking }) =>
  * @param {import('./buttons.js').Wish} wish without an action, the operator chooses one
  * @returns {Promise<{task: string} | null>}
  */
-export async function order({ nodes, action: wanted }) {
+export async function order({ nodes, action: wanted, service }) {
   const actions = await actionsOf(nodes, wanted);
   const isOne = nodes.length === 1;
   const chosen = (answers) =>
@@ -76,9 +115,9 @@ export async function order({ nodes, action: wanted }) {
     yes: wanted === RESTART ? 'Restart' : 'Run',
     body: (given) =>
       html`${!wanted && choice('Script or action', 'action', actions.map(({ action }) => action))}
-        <p data-key="help">${chosen(given).help}</p>
+        ${wanted !== RESTART && html`<p data-key="help">${chosen(given).help}</p>`}
         <div class="fields" data-key="of ${chosen(given).action}">
-          ${chosen(given).parameters.map((parameter) => field(parameter, isOne))}
+          ${chosen(given).parameters.map((parameter) => field(parameter, nodes, service))}
         </div>
         ${
           !isOne && [

@@ -33,7 +33,8 @@ export function tell(state, text) {
   return () => own === turn;
 }
 
-function close() {
+/** Removes the message. */
+export function close() {
   turn++;
   render(place, html``);
 }

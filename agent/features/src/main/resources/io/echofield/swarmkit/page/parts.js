@@ -1,8 +1,9 @@
 // Pieces that several views show.
+import { isHash, ownTitle } from './asked.js';
 import { buttonFor } from './buttons.js';
 import { html } from './html.js';
 import { nameClass, tied, unbroken, whole } from './names.js';
-import { age, clock, date } from './time.js';
+import { clock, date } from './time.js';
 import { joined, naturally, number, sentence } from './text.js';
 
 /** From the worst to the best. */
@@ -51,8 +52,9 @@ export function standing({ status, expired, blocked, cancelling }) {
  *
  * @param {{parameters?: Record<string, string>, summary?: string}} task
  */
-export function gist({ parameters = {}, summary }) {
-  const [first = []] = summary ? [] : Object.entries(parameters);
+export function gist({ action, parameters = {}, summary }) {
+  const isTold = summary || ownTitle({ action, parameters });
+  const [first = []] = isTold ? [] : Object.entries(parameters).filter(([, value]) => !isHash(value));
   const letters = [...((!summary && parameters.text) || first.join('='))];
   const text = letters.length > GIST_MAX ? [...letters.slice(0, GIST_MAX), '…'] : letters;
   return text.length > 0 && html`<span class="gist">${text.join('')}</span>`;
@@ -230,19 +232,6 @@ export const happened = (events, overview) =>
         </li>`,
     )}
   </ol>`;
-
-/**
- * How old the newest news of a machine are.
- *
- * @param {any} node
- * @param {number} answered
- */
-export const news = (node, answered) =>
-  node.self
-    ? 'this node'
-    : node.age_s === undefined
-      ? 'never reachable'
-      : age(node.age_s, answered);
 
 /**
  * A command to copy, or its button for an operator. Lines break between its words alone, never

@@ -1,8 +1,7 @@
-// The readings of the last day as small charts in a table, and one large chart of all that is known.
+// Asks for the readings of the last day, and draws one large chart of all that is known.
 import { ask } from './api.js';
-import { html } from './html.js';
 import { now } from './time.js';
-import { isUpOrDown, valued } from './readings.js';
+import { valued } from './readings.js';
 
 const DAY_SECONDS = 86400;
 const DAY_STEPS = [1, 2, 4, 7].map((days) => days * DAY_SECONDS);
@@ -11,13 +10,13 @@ const FRESH_SECONDS = 60;
 const READINGS_MAX = 16;
 
 /** A shorter past tells nothing yet. */
-const SPAN_MILLIS_MIN = 5 * 60 * 1000;
+const SPAN_MILLIS_MIN = 2 * 60 * 1000;
 
 /** The node keeps what its checks found, and counts its links itself. */
 const NOT_KEPT = new Set(['links', 'links_up']);
 
 /** Longer without a reading, and the line has a gap. */
-const GAP_MILLIS = 30 * 60 * 1000;
+export const GAP_MILLIS = 30 * 60 * 1000;
 
 const kept = new Map();
 
@@ -85,63 +84,6 @@ function withGaps(points) {
     last = Date.parse(point.to || point.from);
   }
   return rows;
-}
-
-/**
- * How far back the longest past goes, in seconds.
- *
- * @param {Map<string, any[]>} past
- */
-export function spanOf(past) {
-  const spans = [...past.values()].map(
-    (points) => Date.parse(points[points.length - 1].to) - Date.parse(points[0].from),
-  );
-  return Math.max(0, ...spans) / 1000;
-}
-
-/** The values that a small chart has room for. A tiny change must not fill its height. */
-function scaleOf(reading, low, high) {
-  if (isUpOrDown(reading)) {
-    return { middle: 0.5, height: 1 };
-  }
-  const least = reading.endsWith('_pct') ? 10 : Math.max(Math.abs(low), Math.abs(high)) / 10;
-  return { middle: (low + high) / 2, height: Math.max(high - low, least) || 1 };
-}
-
-const rangeText = (reading, low, high) =>
-  isUpOrDown(reading) && low < 1 && high > 0
-    ? 'down at times'
-    : [...new Set([low, high].map((value) => valued(reading, value)))].join(' to ');
-
-/**
- * A small chart, with its lowest and highest value.
- *
- * @param {any[]} points
- * @param {number} span seconds that the line has room for
- * @param {string} reading
- */
-export function sparkline(points, span, reading) {
-  const rows = withGaps(points);
-  const values = rows.map((row) => row.value).filter((value) => value !== null);
-  const [low, high] = [Math.min(...values), Math.max(...values)];
-  const end = rows[rows.length - 1].time;
-  const x = (time) => 96 * (1 - (end - time) / (span * 1000));
-  const { middle, height } = scaleOf(reading, low, high);
-  const y = (value) => 12 - (20 * (value - middle)) / height;
-  let pen = 'M';
-  const path = rows.map(({ time, value }) => {
-    if (value === null) {
-      pen = 'M';
-      return '';
-    }
-    const step = `${pen}${x(time).toFixed(1)} ${y(value).toFixed(1)}`;
-    pen = 'L';
-    return step;
-  });
-  return html`<svg class="day" viewBox="0 0 96 24" preserveAspectRatio="none" aria-hidden="true">
-    <path d="${path.join('')}" />
-  </svg>
-  <small>${rangeText(reading, low, high)}</small>`;
 }
 
 /**

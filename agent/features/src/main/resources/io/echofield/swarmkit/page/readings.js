@@ -10,7 +10,7 @@ const NAMES = {
   mem_pct: 'RAM in use',
   cpu_pct: 'CPU in use',
   swap_pct: 'swap in use',
-  load1: 'load per core',
+  load1: 'load',
   temp_c: 'temperature',
   battery_pct: 'battery',
   links_up: 'links up',

@@ -1,12 +1,13 @@
 // What each button asks and sends. The calls are those of the command line, and the node judges them.
 import { Refusal, ask } from './api.js';
+import { asked } from './asked.js';
 import { choice, confirmed, line } from './dialog.js';
 import { html } from './html.js';
 import { logOut } from './login.js';
 import { order } from './order.js';
 import { tell } from './outcome.js';
 import { follow, send } from './sending.js';
-import { joined, sentence } from './text.js';
+import { few, joined, sentence } from './text.js';
 
 const SPANS = [
   ['1h', 'in an hour'],
@@ -36,11 +37,11 @@ async function ofTask(verb, label, id) {
   const isPlain = verb === 'approve' && !machines && task.action !== 'reboot';
   const which = verb === 'retry' && machines ? machines.filter(hasFailed).map(({ node }) => node) : names;
   const body = () => html`<p>On ${joined(which)}.</p>`;
-  if (!isPlain && !(await confirmed({ title: `${label} ${task.action}?`, yes: label, body }))) {
+  if (!isPlain && !(await confirmed({ title: `${label} ${asked(task)}?`, yes: label, body }))) {
     return null;
   }
   const { cancelling } = await send('task.' + verb, { id: task.id });
-  return verb === 'cancel' && !cancelling ? { text: `Cancelled ${task.action}.` } : { task: task.id };
+  return verb === 'cancel' && !cancelling ? { text: `Cancelled ${asked(task)}.` } : { task: task.id };
 }
 
 const hasFailed = ({ status }) => status === 'failed';
@@ -57,7 +58,7 @@ async function fetched(action, node, params) {
 const on = (nodes) => (nodes.length > 0 ? { on: nodes.join(',') } : {});
 
 const pausing = ({ machines }, nodes, done) => ({
-  text: machines ? `Sent to ${joined(nodes)}; it applies when it arrives.` : done,
+  text: machines ? `Sent to ${few(nodes)}; it applies when it arrives.` : done,
 });
 
 /**
@@ -69,6 +70,7 @@ const VERBS = {
   approve: ({ id }) => ofTask('approve', 'Approve', id),
   retry: ({ id }) => ofTask('retry', 'Retry', id),
   cancel: ({ id }) => ofTask('cancel', 'Cancel', id),
+  stop: ({ id }) => ofTask('cancel', 'Stop', id),
   run: order,
   async output({ id }) {
     const output = await ask('task.output', { id });
@@ -84,23 +86,23 @@ const VERBS = {
     return answers && fetched('fetch-logs', node, { log: answers.get('log').trim() });
   },
   async known({ nodes, about }) {
-    const title = `Mark this problem of ${joined(nodes)} as known`;
-    const given = await until(title, 'Mark as known', 'It raises no alert until then.', true);
-    return given && (await send('ack', { ...on(nodes), about, ...given })) && { text: 'It is known.' };
+    const title = `Acknowledge this problem of ${few(nodes)}`;
+    const given = await until(title, 'Acknowledge', 'It raises no alert until then.', true);
+    return given && (await send('ack', { ...on(nodes), about, ...given })) && { text: 'Acknowledged.' };
   },
   async away({ nodes }) {
-    const effect = 'Its silence raises no alert until then.';
-    const given = await until(`${joined(nodes)} is away`, 'Mark as away', effect, false);
-    const text = `${joined(nodes)} is away.`;
+    const effect = 'Silence raises no alert until then.';
+    const given = await until(`Mark ${few(nodes)} as away`, 'Mark as away', effect, false);
+    const text = `${few(nodes)} ${nodes.length > 1 ? 'are' : 'is'} away.`;
     return given && (await send('node.away', { ...on(nodes), ...given })) && { text };
   },
   async back({ nodes }) {
     await send('node.back', on(nodes));
-    return { text: `${joined(nodes)} is expected to report again.` };
+    return { text: `${few(nodes)} is expected to report again.` };
   },
   async pause({ nodes }) {
-    const effect = 'It runs no repair, order or schedule until then.';
-    const given = await until(`Pause ${joined(nodes)}?`, 'Pause', effect, true);
+    const effect = 'No repair, order or schedule runs there until then.';
+    const given = await until(`Pause ${few(nodes)}?`, 'Pause', effect, true);
     return given && pausing(await send('agent.pause', { ...on(nodes), ...given }), nodes, 'Paused.');
   },
   resume: async ({ nodes, service }) =>

@@ -1,5 +1,6 @@
 // Sends an operator's request so that it is done once, and follows its task.
 import { ask, post } from './api.js';
+import { asked } from './asked.js';
 import { html } from './html.js';
 import { tell } from './outcome.js';
 
@@ -57,7 +58,7 @@ export async function follow(id, changed) {
   let last = '';
   for (let looks = 1; isShown(); looks++) {
     const { task } = await ask('task.show', { id }).catch(() => ({}));
-    const text = task && `${task.action}, ${task.cancelling ? 'cancelling' : task.status}: ${task.why}`;
+    const text = task && `${asked(task)}, ${task.cancelling ? 'cancelling' : task.status}: ${task.why}`;
     if (text && text !== last && isShown()) {
       last = text;
       isShown = tell(endOf(task) || 'running', html`${text.replace(/\.?$/, '.')} ${details}`);

@@ -1,9 +1,11 @@
 // One task: its status with the reason, its parameters and its history.
 import { ask } from './api.js';
-import { cancelling, groupDetail } from './task-group.js';
+import { askedMarkup, isHash } from './asked.js';
+import { nextSteps } from './task-buttons.js';
+import { groupDetail } from './task-group.js';
 import { html } from './html.js';
 import { unbroken } from './names.js';
-import { advice, margin, standing, typed } from './parts.js';
+import { margin, nameList, standing, typed } from './parts.js';
 import { moment, timed } from './time.js';
 import { sentence } from './text.js';
 
@@ -23,22 +25,22 @@ export async function loadDetail(id) {
 /**
  * @param {any} one what loadDetail returned
  * @param {any} overview
- * @param {string} back the address of the list alone
  */
-export function detail({ task, machines, entries, why, output }, overview, back) {
+export function detail({ task, machines, entries, why, output }, overview) {
   if (machines) {
-    return groupDetail(task, machines, back);
+    return groupDetail(task, machines);
   }
-  const parameters = task.summary ? [] : Object.entries(task.parameters || {});
+  const parameters = task.summary ? [] : Object.entries(task.parameters || {}).filter(([, value]) => !isHash(value));
   const names = overview.nodes.map((node) => node.node);
   const told = (text) => unbroken(sentence(timed(text, overview.time), names));
-  return html`<h2 tabindex="-1">${task.action} <small>${task.id.slice(0, 8)}</small></h2>
+  return html`<h1 tabindex="-1">${askedMarkup(task)} <small>${task.id.slice(0, 8)}</small></h1>
+    ${nameList([task.holder || task.target], overview.nodes, 'For ')}
     <p>
       ${standing(task)} since
       ${moment((task.expired && task.expires) || task.updated, overview.time)}.
       ${told(task.summary || why.why)} ${why.now && told(why.now)}
     </p>
-    ${advice(why.next)} ${cancelling(task, why.next)}
+    ${nextSteps(task, why.next)}
     ${
       parameters.length > 0 &&
       html`<dl class="parameters">
@@ -57,6 +59,7 @@ export function detail({ task, machines, entries, why, output }, overview, back)
       !output.stored &&
       html`<p>${output.node} has more: ${typed('echofield task output ' + task.id.slice(0, 8))}</p>`
     }
+    <h2>History</h2>
     <ol class="log tight">
       ${entries.map(
         (entry) =>
@@ -66,8 +69,7 @@ export function detail({ task, machines, entries, why, output }, overview, back)
           </li>`,
       )}
     </ol>
-    ${task.group && html`<p><a href="#tasks/${task.group}">All machines of this order</a></p>`}
-    <p><a href="${back}">Close</a></p>`;
+    ${task.group && html`<p><a href="#tasks/${task.group}">All machines of this order</a></p>`}`;
 }
 
 /** The sign of each kind of entry that is not the word of a status. */

@@ -1,10 +1,12 @@
 // All tasks: open ones first, then the newest.
 import { ask } from './api.js';
+import { askedMarkup, progress } from './asked.js';
 import { follow } from './find.js';
 import { html } from './html.js';
 import { unbroken, whole } from './names.js';
 import { gist, standing } from './parts.js';
 import { detail, loadDetail } from './task.js';
+import { stopButton } from './task-buttons.js';
 import { counted, number } from './text.js';
 import { short, timed } from './time.js';
 
@@ -14,12 +16,11 @@ const STATUSES = ['open', 'claimed', 'running', 'failed', 'done', 'cancelled'];
 
 /** @param {import('./route.js').Route} route */
 export async function load({ item, query }) {
-  const { status, search, after, all } = query;
-  const [list, one] = await Promise.all([
-    ask('task.list', { status, search, after, limit: rows(query), hide_internal: all ? '' : 'true' }),
-    item ? loadDetail(item) : null,
-  ]);
-  return { list, one };
+  const { status, search, node, after, all } = query;
+  const filter = { status, search, node, hide_internal: all ? '' : 'true' };
+  return item
+    ? { one: await loadDetail(item) }
+    : { list: await ask('task.list', { ...filter, after, limit: rows(query) }) };
 }
 
 const rows = (query) => Math.min(ROWS_MAX, Math.max(PAGE, Number(query.rows) || PAGE));
@@ -35,12 +36,19 @@ function address(route, changes) {
 /** @param {import('./app.js').Page} page */
 export function show({ overview, data, route }) {
   const { list, one } = data;
+  if (one) {
+    return html`<section>
+      <div class="detail" data-key="detail">
+        <p class="small"><a href="${address(route, { item: '' })}">All tasks</a></p>
+        ${detail(one, overview)}
+      </div>
+    </section>`;
+  }
   const { counts } = list;
-  return html`<section class="${one ? 'two' : ''}">
+  return html`<section>
     <div class="head">
       <h1 tabindex="-1">${headline(counts)}</h1>
     </div>
-    ${one && html`<div class="side detail">${detail(one, overview, address(route, { item: '' }))}</div>`}
     <div data-key="tasks">
       ${filters(counts, route)}
       ${list.tasks.length === 0 ? html`<p>${nothing(route.query, list)}</p>` : table(list.tasks, overview, route)}
@@ -64,7 +72,7 @@ function headline(counts) {
     failed > 0
       ? html`;
           <em class="failed"
-            >${number(failed)} ${failed === 1 ? 'has' : 'have'} failed for good.</em
+            >${number(failed)} failed.</em
           >`
       : blocked > 0 || open > 0 // one of these may wait for approval
         ? '.'
@@ -92,11 +100,12 @@ function filters(counts, route) {
         chip(name, `${name} ${number(counts[name])}`),
       )}
     </div>
+    ${route.query.node && html`<p>Only for ${whole(route.query.node)}. <a href="${address(route, { node: '' })}">For all machines</a></p>`}
   </form>`;
 }
 
-const nothing = ({ search, status }, list) =>
-  search || status
+const nothing = ({ search, status, node }, list) =>
+  search || status || node
     ? `No task matches${list.next ? ' so far' : ''}.`
     : html`Add the first one: <code>echofield task add notify --param text="check the pump"</code>`;
 
@@ -118,15 +127,14 @@ const table = (tasks, overview, route) =>
 
 function row(task, overview, route) {
   const age = (Date.parse(overview.time) - Date.parse(task.updated)) / 1000;
-  const now = route.item === task.id;
-  return html`<tr data-key="${task.id}" ${now && html` aria-current="true"`}>
-    <td>
-      <a href="${address(route, { item: task.id })}">${task.action}</a>
+  return html`<tr data-key="${task.id}">
+    <td class="what">
+      <a href="${address(route, { item: task.id })}">${askedMarkup(task)}</a>
       <small>${task.id.slice(0, 8)}</small>
       ${gist(task)}
     </td>
     <td>${standing(task)}</td>
-    <td class="wide why">${unbroken(timed(task.summary || task.why, overview.time))}</td>
+    <td class="wide why">${unbroken(timed(task.summary || task.why, overview.time))}${stopButton(task)}${progress(task)}</td>
     <td class="for">
       ${[task.target, ...task.labels].map((name, i) => [i > 0 && ', ', whole(name)])}
     </td>
@@ -159,7 +167,8 @@ function more(list, route) {
  * @param {import('./app.js').Page} page
  */
 export function shown(element, { route }) {
-  follow(element.querySelector('#find'), route.query, ({ search }) =>
-    address(route, { search, rows: '', after: '' }),
-  );
+  const form = element.querySelector('#find');
+  if (form) {
+    follow(form, route.query, ({ search }) => address(route, { search, rows: '', after: '' }));
+  }
 }

@@ -30,6 +30,14 @@ export function joined(names) {
 }
 
 /**
+ * "a, b and c", or "a, b, c and 28 more".
+ *
+ * @param {string[]} names
+ */
+export const few = (names) =>
+  joined(names.length > 4 ? [...names.slice(0, 3), `${number(names.length - 3)} more`] : names);
+
+/**
  * With a full stop, and a capital letter unless it begins with a name of a machine.
  *
  * @param {string} text

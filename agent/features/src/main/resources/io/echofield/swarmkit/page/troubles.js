@@ -1,13 +1,19 @@
-// Problems, in the node's order and words: those that need a person, known ones, and those that end without one.
-import { buttonFor } from './buttons.js';
+// Problems, in the node's order and words. Each is one line that opens.
+import { button, buttonFor } from './buttons.js';
 import { html } from './html.js';
+import { isOperator } from './login.js';
 import { unbroken } from './names.js';
-import { advice, linked, margin, mention, nameList, sign } from './parts.js';
-import { sentence } from './text.js';
-import { age } from './time.js';
+import { nameList, sign, typed } from './parts.js';
+import { counted, few, naturally, sentence } from './text.js';
+import { age, moment } from './time.js';
 
-/** Who must act, if not the reader. */
-const WHO = { 'on-site': 'Needs somebody on site.', operator: 'Needs an operator of the swarm.' };
+/** Further lines are folded, so that the machines stay in sight. */
+const LINES_MAX = 10;
+const PHONE_LINES_MAX = 4;
+const PHONE = matchMedia('(max-width: 48em)');
+
+/** Problems that no command can end. */
+const ON_SITE = new Set(['battery-low', 'undervoltage', 'too-hot', 'disk-missing']);
 
 /** The first words have the colour of the worst trouble that needs a person. */
 export function headline(overview) {
@@ -16,103 +22,105 @@ export function headline(overview) {
   return html`${needs && html`<em class="${sign(worst ? worst.state : 'ok')}">${needs}</em> `}${unbroken(text)}`;
 }
 
-/** Where messages to people go. */
+/** Where alerts go. */
 export const destinations = ({ notices }) =>
   html`<p class="small">
-    ${unbroken(sentence(notices.text))}${notices.next && html` To change that: <code>${notices.next}</code>`}
+    ${unbroken(sentence(notices.text.replace(/^notices/, 'alerts')))}${notices.next && html` To change that: <code>${notices.next}</code>`}
   </p>`;
 
-/** @param {import('./app.js').Page} page */
-export function troubles(page) {
-  const section = (title, belongs, item) => {
-    const problems = page.overview.problems.filter(belongs);
-    return (
-      problems.length > 0 &&
-      html`<div data-key="${title}">
-        <h2>${title}</h2>
-        <ol class="log ${item === brief && 'tight'}">
-          ${problems.map((problem) => item(problem, page))}
-        </ol>
-      </div>`
-    );
-  };
-  return [
-    section('Needs you', (problem) => !problem.by_itself, trouble),
-    section('Known', (problem) => problem.by_itself && problem.known_until, brief),
-    section(
-      'Recovers automatically',
-      (problem) => problem.by_itself && !problem.known_until,
-      brief,
-    ),
-  ];
+/** Joins problems that differ only in their machine, such as one script that failed on two. */
+function byCause(problems) {
+  const lines = new Map();
+  for (const problem of problems) {
+    const { what, why, nodes, by_itself: isQuiet, known } = problem;
+    const end = ` on ${nodes[0]}.`;
+    const start = nodes.length === 1 && what.endsWith(end) && what.slice(0, -end.length);
+    const cause = start ? JSON.stringify([start, why, isQuiet, known]) : problem;
+    lines.set(cause, { start, parts: [...(lines.get(cause)?.parts || []), problem] });
+  }
+  return [...lines.values()].map(({ start, parts }) => ({
+    parts: asOne(parts),
+    what: parts.length > 1 ? `${start} on ${few([...new Set(parts.map(({ nodes }) => nodes[0]))].sort(naturally))}.` : parts[0].what,
+  }));
 }
 
-/** The start of a problem's element. A known one keeps its sign and loses its colour. */
-function opening(problem) {
-  const { id, code, who, nodes = [], known_until: known } = problem;
-  const look = known
-    ? `${sign(problem.state)} known`
-    : problem.by_itself
-      ? 'running'
-      : sign(problem.state);
-  return html`class="${look}" data-key="${id || problem.what}" data-code="${code}" data-who="${who}"
-  data-nodes="${nodes.join(' ')}"`;
-}
-
-/** Links to the machines of a problem that its sentences do not name. */
-function others({ what, nodes = [] }, more, overview) {
-  const unnamed = nodes.filter((name) => mention(`${what} ${more || ''}`, name) < 0);
-  const isOwn = nodes.length === 1 && nodes[0] === overview.node; // the top line names it
-  return (
-    !isOwn &&
-    unnamed.length > 0 &&
-    nameList(unnamed, overview.nodes, unnamed.length < nodes.length ? 'Also: ' : '')
-  );
-}
-
-/** A further sentence, with links to the machines that the first one does not name. */
-const explained = ({ what, nodes = [] }, text, overview) =>
-  linked(
-    text,
-    nodes.filter((name) => mention(what, name) < 0),
-    overview.nodes,
-  );
+/** A service that is down on several machines needs its buttons once; each task has its own. */
+const asOne = (parts) =>
+  parts.every(({ code, stuck, who }) => code === 'service-down' && !stuck && who === parts[0].who)
+    ? [{ ...parts[0], nodes: parts.flatMap(({ nodes }) => nodes) }]
+    : parts;
 
 /**
- * What is wrong, since when, why, who must act, and what to do.
- *
- * @param {any} problem
+ * @param {any[]} problems
  * @param {import('./app.js').Page} page
- * @param {{untitled?: boolean, more?: unknown}} form untitled if a heading above says what is wrong
+ * @param {boolean} isOpen whether the first line is open at first
  */
-export function trouble(problem, { overview, answered }, { untitled, more } = {}) {
-  const { what, why, next, command, known, nodes = [] } = problem;
-  const unexplained = !why && !next && !command && !problem.by_itself;
-  return html`<li ${opening(problem)}>
-    ${margin(problem.since, overview.time, age(problem.age_s, answered, 'long'))}
-    <div>
-      ${!untitled && [html`<h3>${linked(what, nodes, overview.nodes)}</h3>`, others(problem, why, overview)]}
-      ${why && html`<p>${explained(problem, why, overview)}</p>`}
-      ${unexplained && html`<p>The reason is unknown.</p>`}
-      ${known && html`<p>${unbroken(known)}</p>`}
-      ${WHO[problem.who] && html`<p class="whose">${WHO[problem.who]}</p>`}
-      ${advice(next && sentence(next, nodes), command, { nodes, typeOn: problem.type_on })}
-      ${/ task approve /.test(command) && buttonFor(command.replace('approve', 'cancel'), { typeOn: problem.type_on })}
-      ${(problem.ack && buttonFor(problem.ack)) || more}
-    </div>
-  </li>`;
+export function troubles(problems, page, isOpen = false) {
+  const lines = byCause(problems).map((each, i) => line(each, page, isOpen && i === 0));
+  const max = PHONE.matches ? PHONE_LINES_MAX : LINES_MAX;
+  const rest = lines.splice(lines.length > max ? max - 1 : lines.length);
+  return (
+    lines.length > 0 &&
+    html`<div class="problems" data-key="problems">
+      <h2 class="unseen">Problems</h2>
+      ${lines}
+      ${rest.length > 0 && html`<details class="rest" data-key="rest"><summary>${counted(rest.length, 'more problem')}</summary>${rest}</details>`}
+    </div>`
+  );
 }
 
-function brief(problem, { overview }) {
-  const more = problem.known || problem.why;
-  return html`<li ${opening(problem)}>
-    ${margin(problem.since, overview.time)}
-    <div>
-      <p>
-        ${linked(problem.what, problem.nodes || [], overview.nodes)}
-        ${more && explained(problem, more, overview)}
-      </p>
-      ${others(problem, more, overview)}
-    </div>
-  </li>`;
+/** An acknowledged problem keeps its sign and loses its colour. */
+function line({ what, parts }, page, isOpen) {
+  const [first] = parts;
+  const { id, state, why, known_until: known, by_itself: isQuiet } = first;
+  const look = known ? `${sign(state)} known` : isQuiet ? 'running known' : sign(state);
+  const tag = known ? 'acknowledged' : isQuiet && 'needs nobody';
+  return html`<details class="problem ${look}" data-key="${id || what}" ${isOpen && html`open`}>
+    <summary>
+      <b>${what}</b><span>${why || first.next}</span>${tag && html`<em>${tag}</em>`}
+      <small>${age(first.age_s, page.answered, 'long')}</small>
+    </summary>
+    ${why && html`<p>${unbroken(why)}</p>`} ${parts.map((problem) => details(problem, page))}
+  </details>`;
+}
+
+/** On which machines and since when, who must act, and what to do. */
+function details(problem, { overview }) {
+  const { code, who, since, known, command, nodes } = problem;
+  const buttons = isOperator() ? buttonsOf(problem) : [];
+  // The buttons say what the advice for a failed task says.
+  const next = !(buttons.length > 0 && isRetried(problem)) && problem.next;
+  const notes = [
+    since && `Since ${moment(since, overview.time)}.`,
+    known,
+    who === 'on-site' && ON_SITE.has(code) && 'Needs somebody on site.',
+    who === 'operator' && 'Needs an operator of the swarm.',
+    next && sentence(next, nodes),
+  ];
+  // The link to a machine leads to all that "why node" prints.
+  const isTyped = command && !buttonOf(problem) && !/^echofield why (node|health)/.test(command);
+  return html`<div class="part" data-code="${code}" data-who="${who}" data-nodes="${nodes.join(' ')}">
+    ${nameList(nodes, overview.nodes)}
+    <p>${unbroken(notes.filter(Boolean).join(' '))}</p>
+    ${isTyped && typed(command, { nodes, typeOn: problem.type_on })}
+    ${buttons.length > 0 && html`<p class="acts">${buttons}</p>`}
+    ${!isOperator() && problem.ack && html`<p class="small">To acknowledge it: <code>${problem.ack}</code></p>`}
+  </div>`;
+}
+
+const isRetried = ({ code, fields }) => code === 'task-failed' && !fields.cancel_on;
+
+const buttonOf = ({ command, nodes, type_on: typeOn }) => command && buttonFor(command, { nodes, typeOn });
+
+function buttonsOf(problem) {
+  const { code, command = '', fields, nodes, ack, about, type_on: typeOn } = problem;
+  const ofTask = (verb) => buttonFor(`task ${verb} ${fields.task}`);
+  return [
+    isRetried(problem) && [ofTask('retry'), ofTask('cancel')],
+    /^service-(down|stopped)$/.test(code) &&
+      button('Restart…', { verb: 'run', action: 'restart', nodes, service: fields.check }),
+    buttonOf(problem),
+    / task approve /.test(command) && buttonFor(command.replace('approve', 'cancel'), { typeOn }),
+    ack && (nodes.length > 1 ? button('Acknowledge…', { verb: 'known', nodes, about }) : buttonFor(ack)),
+  ].filter(Boolean);
 }

@@ -40,7 +40,7 @@ final class Dashboard {
     this.audit = new AuditLog(http.dataDir());
     this.key = SavedDashboardLink.read(http.dataDir()).key();
     OperatorHandler operators =
-        new OperatorHandler(logins, new OperatorRequests(http.calls(), audit));
+        new OperatorHandler(logins, () -> key, new OperatorRequests(http.calls(), audit));
     this.room = new DashboardHandler(http.calls(), () -> key, operators);
   }
 

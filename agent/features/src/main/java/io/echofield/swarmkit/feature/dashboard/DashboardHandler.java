@@ -83,9 +83,7 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
 
   /** Returns whether a request has the reader's key, or a login. */
   boolean mayRead(HttpExchange exchange) {
-    return Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
-            .filter(key.get()::matches)
-            .isPresent()
+    return BrowserSecrets.sent(exchange).filter(key.get()::matches).isPresent()
         || CallThreads.work(() -> operators.loginOf(exchange)).isPresent();
   }
 
@@ -129,7 +127,10 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
 
   static void refuse(HttpExchange exchange, int status, String error, String next)
       throws IOException {
-    answer(exchange, status, ApiAnswer.error(Exit.DENIED, error, next));
+    // After a 401 a browser forgets the password of a proxy, so the dashboard gets "invalid token".
+    boolean isOwn =
+        status == 401 && exchange.getRequestHeaders().containsKey(BrowserSecrets.HEADER);
+    answer(exchange, isOwn ? 498 : status, ApiAnswer.error(Exit.DENIED, error, next));
   }
 
   private static void answer(HttpExchange exchange, int status, ApiAnswer answer)

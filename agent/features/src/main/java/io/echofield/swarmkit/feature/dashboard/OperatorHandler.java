@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,21 +21,20 @@ final class OperatorHandler {
   static final String PATH = "/act/";
 
   private static final int BODY_BYTES_MAX = 65_536;
-  private static final String BEARER = "Bearer ";
   private static final String LOG_IN = "echofield open --operator";
 
   private final BrowserLogins logins;
+  private final Supplier<ReaderKey> key;
   private final OperatorRequests calls;
 
-  OperatorHandler(BrowserLogins logins, OperatorRequests calls) {
+  OperatorHandler(BrowserLogins logins, Supplier<ReaderKey> key, OperatorRequests calls) {
     this.logins = logins;
+    this.key = key;
     this.calls = calls;
   }
 
   Optional<BrowserLogins.Login> loginOf(HttpExchange exchange) {
-    return Optional.ofNullable(exchange.getRequestHeaders().getFirst("Authorization"))
-        .filter(header -> header.startsWith(BEARER))
-        .flatMap(header -> logins.of(header.substring(BEARER.length())));
+    return BrowserSecrets.sent(exchange).flatMap(logins::of);
   }
 
   void handle(HttpExchange exchange) throws IOException {
@@ -44,6 +44,8 @@ final class OperatorHandler {
     Optional<BrowserLogins.Login> login = CallThreads.work(() -> loginOf(exchange));
     if (fault.isPresent()) {
       DashboardHandler.refuse(exchange, 403, fault.get(), "");
+    } else if (call.equals("remember")) {
+      DashboardHandler.respond(exchange, call, () -> remember(exchange));
     } else if (login.isEmpty() && !call.equals("login")) {
       DashboardHandler.refuse(exchange, 401, "this browser is not logged in", LOG_IN);
     } else {
@@ -55,6 +57,17 @@ final class OperatorHandler {
       String request = String.valueOf(exchange.getRequestHeaders().getFirst("Idempotency-Key"));
       DashboardHandler.respond(exchange, call, () -> answer(call, login, body, request));
     }
+  }
+
+  /** Keeps a browser's key and login in cookies, and returns them. */
+  private ApiAnswer remember(HttpExchange exchange) {
+    Optional<String> token =
+        BrowserSecrets.keep(exchange, "login", text -> logins.of(text).isPresent());
+    return Documents.of("page.remember")
+        .with("key", BrowserSecrets.keep(exchange, "key", key.get()::matches))
+        .with("name", token.flatMap(logins::of).map(BrowserLogins.Login::name))
+        .with("token", token)
+        .ok();
   }
 
   private ApiAnswer answer(

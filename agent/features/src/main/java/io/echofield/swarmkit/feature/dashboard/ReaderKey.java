@@ -33,11 +33,10 @@ public final class ReaderKey {
     return text;
   }
 
-  /** Returns whether a request has the right key, in constant time. */
-  boolean matches(String authorization) {
+  /** Returns whether a text is this key, in constant time. */
+  boolean matches(String given) {
     return MessageDigest.isEqual(
-        ("Bearer " + text).getBytes(StandardCharsets.US_ASCII),
-        authorization.getBytes(StandardCharsets.UTF_8));
+        text.getBytes(StandardCharsets.US_ASCII), given.getBytes(StandardCharsets.UTF_8));
   }
 
   @Override

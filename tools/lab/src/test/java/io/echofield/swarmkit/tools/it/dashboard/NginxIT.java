@@ -14,14 +14,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,52 +33,13 @@ class NginxIT extends InLab {
 
   /** Passes {@code /} to one port and {@code /echofield/} to the other one. */
   private void startNginx(int port, int page, int links) throws IOException {
-    String config =
-        Texts.format(
-            """
-            daemon off;
-            master_process off;
-            pid nginx.pid;
-            error_log error.log;
-            events {}
-            http {
-              access_log off;
-              client_body_temp_path body;
-              proxy_temp_path proxy;
-              fastcgi_temp_path other;
-              uwsgi_temp_path other;
-              scgi_temp_path other;
-              client_max_body_size 1m;
-              gzip on;
-              gzip_proxied any;
-              gzip_types *;
-              proxy_buffering on;
-              proxy_request_buffering on;
-              proxy_read_timeout 60s;
-              server {
-                listen 127.0.0.1:%d;
-                location / { proxy_pass http://127.0.0.1:%d; }
-                location /echofield/ { proxy_pass http://127.0.0.1:%d/; }
-              }
-            }
-            """,
-            port, page, links);
-    Path folder = Files.createDirectories(lab.folder().resolve("nginx"));
-    Path file = Files.writeString(folder.resolve("nginx.conf"), config);
-    Path log = folder.resolve("nginx.log");
-    Process process =
-        lab.start(
-            List.of("/usr/sbin/nginx", "-p", folder + "/", "-c", "" + file, "-e", "" + log),
-            log,
-            log);
-    await("nginx listens", Lab.START_MAX)
-        .ignoreExceptionsInstanceOf(IOException.class)
-        .until(
-            () -> {
-              assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
-              new Socket(InetAddress.getLoopbackAddress(), port).close();
-              return true;
-            });
+    String server =
+        """
+        listen 127.0.0.1:%d;
+        location / { proxy_pass http://127.0.0.1:%d; }
+        location /echofield/ { proxy_pass http://127.0.0.1:%d/; }
+        """;
+    LabNginx.start(lab, port, Texts.format(server, port, page, links));
   }
 
   @Test

@@ -105,7 +105,8 @@ class PageActsIT {
   void aScriptRunsOnTheChosenMachinesAndIsRetried() throws Exception {
     Path full = Files.createFile(fleet.file("van-2", "full"));
     assertThat(logIn()).contains("#login=");
-    browser.tap("Run a script on these…");
+    browser.click("#all");
+    browser.tap("Run a script…");
     browser.awaitText("dialog", "On 2 machines");
     browser.awaitText("dialog", "base (does not have it)");
     browser.click("dialog input[value=van-1]");
@@ -123,6 +124,18 @@ class PageActsIT {
     browser.tap("Retry");
     browser.awaitText("#outcome", "update-maps, done");
     assertThat(fleet.runs()).containsExactly(0, 2);
+  }
+
+  @Test
+  void aRunningJobIsStoppedFromTheList() throws Exception {
+    Files.createFile(fleet.file("van-2", "hold"));
+    String id = fleet.ask("task.add", Map.of("action", "update-maps", "on", "van-2")).text("id");
+    assertThat(logIn()).contains("#login=");
+    browser.show("tasks");
+    browser.tap("Stop…");
+    browser.awaitText("dialog[open]", "Stop update-maps?");
+    browser.tap("Stop");
+    browser.awaitText("[data-key='" + id + "']", "cancelled");
   }
 
   @Test
@@ -163,5 +176,6 @@ class PageActsIT {
     browser.tap("Fetch");
 
     browser.awaitText(".detail", "the pump has stalled");
+    assertThat(browser.text("h1")).startsWith("Log of " + log);
   }
 }

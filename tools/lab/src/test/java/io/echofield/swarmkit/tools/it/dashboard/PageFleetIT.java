@@ -117,7 +117,7 @@ class PageFleetIT {
   @Test
   void aLongNameLosesItsMiddleOnlyWhereItDoesNotFit() {
     browser.show(FAULTY);
-    assertThat(browser.text(".head > p .long")).isEqualTo(PageFleet.FAULTY);
+    assertThat(browser.text("h1 .long")).isEqualTo(PageFleet.FAULTY);
     browser.show("map");
     browser.resize(360);
     String label = ".map .long[title=" + PageFleet.FAULTY + "]";
@@ -138,7 +138,7 @@ class PageFleetIT {
     browser.click(".tally a[href$=silent]");
     awaitNames(PageFleet.NEVER_SEEN);
     assertThat(browser.run("return [...document.forms.find.elements].map(field => field.value)"))
-        .isEqualTo(List.of("silent", ""));
+        .isEqualTo(List.of("silent", "", ""));
     browser.show("fleet?search=nobody");
     assertThat(browser.text("#find p")).startsWith("No machine matches.");
   }
@@ -159,8 +159,8 @@ class PageFleetIT {
         () ->
             assertThat(browser.run(shown))
                 .isEqualTo(problems().stream().map(PageFleetIT::facts).toList()));
-    assertThat(browser.text("[data-key=Known]")).contains("ws-03");
-    assertThat(browser.texts("section > div > h2")).startsWith("Needs you", "Known");
+    assertThat(browser.texts(".problem.known > summary"))
+        .anySatisfy(line -> assertThat(line).contains("ws-03", "acknowledged"));
     base.ask("ack", Map.of("node", "ws-03", "undo", true));
   }
 
@@ -182,18 +182,19 @@ class PageFleetIT {
   }
 
   @Test
-  void aMachineBeginsWithItsFaultsItsLastRepairAndItsBadReadings() {
+  void aMachineHasItsBadReadingsFirstThenItsProblemsAndItsLastRepair() {
     browser.show(FAULTY);
     eventually(
         () -> {
           List<AnswerFields> own =
               problems().stream().filter(p -> p.texts("nodes").contains(PageFleet.FAULTY)).toList();
-          assertThat(browser.texts("h1")).containsExactly(own.get(0).text("what"));
-          assertThat(browser.count(".faults > li")).isEqualTo(own.size());
-          assertThat(browser.texts(".faults code")).contains(own.get(0).text("ack"));
-          assertThat(browser.texts(".readings tbody small")).startsWith("logger_up", "mem_pct");
+          assertThat(browser.texts("h1")).containsExactly(PageFleet.FAULTY);
+          assertThat(browser.count(".problem")).isEqualTo(own.size());
+          assertThat(browser.texts(".problem code")).contains(own.get(0).text("ack"));
+          assertThat(browser.texts(".head + div .card .s")).startsWith("logger", "RAM in use");
+          assertThat(browser.texts(".card .s")).containsOnlyOnce("disk in use").contains("load");
         });
-    assertThat(browser.text(".head + div"))
+    assertThat(browser.text("[data-key=repair]"))
         .contains("Last repair", "collect-diagnostics", "Its result: ");
     assertThat(browser.stumblingBlocks()).isEmpty();
   }

@@ -298,7 +298,7 @@ class PageIT {
   void theFirstViewSaysWhereNoticesGo() {
     browser.open(link);
     assertThat(browser.text(".head"))
-        .endsWith("Notices go to nobody. To change that: echofield notices");
+        .endsWith("Alerts go to nobody. To change that: echofield notices");
   }
 
   /** Fingers cannot point. */
@@ -320,6 +320,9 @@ class PageIT {
   @Test
   void longListsComeInParts() {
     browser.open(link);
+    assertThat(browser.count(".nodes tbody tr")).isEqualTo(50);
+    browser.tap("Show more");
+    await("more machines").until(() -> browser.count(".nodes tbody tr") >= MACHINES);
     browser.show("tasks");
     assertThat(browser.text("h1")).isEqualTo("10,000 tasks are under way.");
     assertThat(browser.count("tbody tr")).isEqualTo(100);
@@ -337,7 +340,8 @@ class PageIT {
     await("the banner goes", Lab.START_MAX).until(() -> browser.text("#lost").isBlank());
     tellAll();
     machines.tell(drop, PageMachines.Machine.well("van-1", Map.of("site", "plain")));
-    browser.awaitText("#view", "van-1");
+    browser.show("fleet?search=van");
+    browser.awaitText(".nodes", "van-1");
     assertThat(browser.run("return window.still")).isEqualTo("here");
   }
 }

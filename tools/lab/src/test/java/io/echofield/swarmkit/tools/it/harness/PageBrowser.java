@@ -68,6 +68,7 @@ public final class PageBrowser implements AutoCloseable {
             .withLogFile(folder.resolve("chromedriver.log").toFile())
             .withTimeout(Waits.ample())
             .build();
+    options.setAcceptInsecureCerts(true); // a test's proxy has made its own
     options.setScriptTimeout(Waits.ample());
     options.setPageLoadTimeout(Waits.ample());
     driver =
@@ -85,6 +86,11 @@ public final class PageBrowser implements AutoCloseable {
         .findFirst()
         .orElseThrow(
             () -> new AssertionError(name + " is not installed; tools/check --system does it"));
+  }
+
+  /** Loads any address. The browser remembers a password in it. */
+  public void visit(String address) {
+    driver.get(address);
   }
 
   /** Shows the page by the link of {@code echofield open}. */

@@ -18,6 +18,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,9 +51,12 @@ public final class PageMachines {
       return new Machine(name, List.of(), labels, "0.1.0");
     }
 
+    /** Returns a copy with one more reading, or with another value of it. */
     public Machine with(String reading, double value, HealthState state) {
-      long milli = Math.round(value * 1_000);
-      return new Machine(name, List.of(new Reading(reading, milli, state)), labels, version);
+      List<Reading> all = new ArrayList<>(readings);
+      all.removeIf(each -> each.name().equals(reading));
+      all.add(new Reading(reading, Math.round(value * 1_000), state));
+      return new Machine(name, Scoring.forReport(all), labels, version);
     }
   }
 
@@ -66,12 +72,20 @@ public final class PageMachines {
 
   /** Puts a machine's newest beacon into the folder, in place of an earlier one. */
   public void tell(Path folder, Machine machine) throws IOException {
+    tell(folder, machine, Duration.ZERO);
+  }
+
+  /** Like {@link #tell(Path, Machine)}, with a beacon that was written so long ago. */
+  public void tell(Path folder, Machine machine, Duration age) throws IOException {
+    long wallMillis = System.currentTimeMillis() - age.toMillis();
     Signer key = keys.key(machine.name());
     Bytes frame =
-        frames(key).encode(beacon(pattern(folder), key, machine, ++told), Optional.of(key));
+        frames(key)
+            .encode(beacon(pattern(folder), key, machine, ++told, wallMillis), Optional.of(key));
     Path file = beacon(folder, machine.name());
     Files.createDirectories(file.resolveSibling("out"));
     Path whole = Files.write(file.resolveSibling(".beacon.tmp"), frame.toArray());
+    Files.setLastModifiedTime(whole, FileTime.fromMillis(wallMillis));
     Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
@@ -95,13 +109,13 @@ public final class PageMachines {
   }
 
   private static Message.Beacon beacon(
-      Message.Beacon pattern, Signer key, Machine machine, long counter) {
+      Message.Beacon pattern, Signer key, Machine machine, long counter, long wallMillis) {
     Scoring scoring = Scoring.of(machine.readings());
     HealthReport report =
         new HealthReport(
             scoring.state(),
             scoring.score(),
-            HybridTime.ofWall(System.currentTimeMillis()),
+            HybridTime.ofWall(wallMillis),
             machine.readings(),
             86_400,
             0,

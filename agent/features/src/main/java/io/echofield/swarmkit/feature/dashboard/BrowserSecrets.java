@@ -1,0 +1,52 @@
+package io.echofield.swarmkit.feature.dashboard;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Reads the reader's key or a login's token from a request, and keeps a copy in a cookie. */
+final class BrowserSecrets {
+  static final String HEADER = "X-EchoField-Key";
+
+  private static final String BEARER = "Bearer ";
+
+  /** 400 days, the most that browsers allow. Without a path it goes only to {@code act/}. */
+  private static final String ATTRIBUTES = "; Max-Age=34560000; Secure; HttpOnly; SameSite=Strict";
+
+  private BrowserSecrets() {}
+
+  /** The dashboard has a header of its own, because a proxy's password takes the usual one. */
+  static Optional<String> sent(HttpExchange exchange) {
+    Headers headers = exchange.getRequestHeaders();
+    Optional<String> bearer =
+        Optional.ofNullable(headers.getFirst("Authorization"))
+            .filter(header -> header.startsWith(BEARER))
+            .map(header -> header.substring(BEARER.length()));
+    return Optional.ofNullable(headers.getFirst(HEADER)).or(() -> bearer);
+  }
+
+  /**
+   * Returns the valid secret of a request or else of its cookie, and renews that cookie. Safari
+   * deletes what a page stores after some weeks without a visit, but not what a server sets. A
+   * cookie permits nothing but this.
+   */
+  static Optional<String> keep(HttpExchange exchange, String kind, Predicate<String> isValid) {
+    Headers headers = exchange.getRequestHeaders();
+    // Nodes on different ports of one host would overwrite each other's cookie.
+    int origin = String.valueOf(headers.getFirst("Origin")).hashCode();
+    String start = "__Secure-echofield-" + kind + "-" + Integer.toHexString(origin) + "=";
+    Stream<String> kept =
+        headers.getOrDefault("Cookie", List.of()).stream()
+            .flatMap(line -> Stream.of(line.split("; *")))
+            .filter(cookie -> cookie.startsWith(start))
+            .map(cookie -> cookie.substring(start.length()));
+    Optional<String> valid =
+        Stream.concat(sent(exchange).stream(), kept).filter(isValid).findFirst();
+    valid.ifPresent(
+        secret -> exchange.getResponseHeaders().add("Set-Cookie", start + secret + ATTRIBUTES));
+    return valid;
+  }
+}

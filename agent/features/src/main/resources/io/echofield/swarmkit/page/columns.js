@@ -1,0 +1,162 @@
+// The columns of the table of machines: what each shows, and how it sorts.
+import { byRelease } from './builds.js';
+import { html } from './html.js';
+import { STATES, addressOf, isNamedLink, labelsOf, signed } from './parts.js';
+import { DAY_MILLIS, strip } from './strip.js';
+import { naturally, number } from './text.js';
+import { age, moment } from './time.js';
+
+/**
+ * A machine with what the table knows about it.
+ *
+ * @typedef {object} Row
+ * @property {any} node its row in the overview
+ * @property {boolean} isAway whether it is missing, and nobody needs to look for it
+ * @property {import('./strip.js').Spell[]} spells its last day
+ * @property {string[]} waiting the actions of the tasks that wait for it
+ * @property {string} lag whether its build is "older" or "other"
+ *
+ * @typedef {object} Column
+ * @property {string} id its name in the address
+ * @property {string} title
+ * @property {(row: Row) => unknown} value undefined if the machine has none
+ * @property {(a: any, b: any) => number} order of two values; the one that needs a look comes first
+ * @property {(row: Row) => boolean} [isUsual] whether a phone can leave the value out
+ * @property {boolean} [descends] whether that order is from high to low
+ * @property {(row: Row, page: import('./app.js').Page) => unknown} cell
+ */
+
+const rising = (a, b) => a - b;
+const HIGHEST_FIRST = { order: (a, b) => b - a, descends: true };
+
+/** The worst state of a machine's readings with such names. */
+function stateOf({ unwell = {} }, names) {
+  const states = Object.keys(unwell).filter((name) => names.test(name)).map((name) => unwell[name]);
+  return STATES.find((state) => states.includes(state)) || 'ok';
+}
+
+/** The services that a machine reports as down. */
+export const servicesDown = ({ unwell = {} }) =>
+  Object.keys(unwell)
+    .filter((name) => name.endsWith('_up') && name !== 'links_up')
+    .map((name) => name.slice(0, -3));
+
+const meter = (value, state) =>
+  html`<span class="meter ${state}" style="--v:${Math.round(Math.max(0, Math.min(100, value)))}">${Math.round(value)}%</span>`;
+
+const figure = (text) => (value, state) => html`<span class="figure ${state}">${text(value)}</span>`;
+
+const reading = (id, title, name, show, judgedBy = new RegExp(`^${name}$`)) => ({
+  id,
+  title,
+  ...HIGHEST_FIRST,
+  value: ({ node }) => node.readings?.[name],
+  cell: ({ node }) => show(node.readings[name], stateOf(node, judgedBy)),
+});
+
+function state({ node, isAway: away }, { overview }) {
+  const until = node.away_until && `Until ${moment(node.away_until, overview.time)}`;
+  return html`<span title="${away ? until || node.state : node.state !== 'ok' && node.reason}">${away ? signed('open', 'away') : signed(node.state)}</span>`;
+}
+
+function seen({ node }, { answered }) {
+  const way = isNamedLink(node.link) ? node.link : node.via && `via ${node.via}`;
+  if (node.self || node.age_s === undefined) {
+    return html`<small>${node.self ? 'this node' : 'never'}</small>`;
+  }
+  return html`${age(node.age_s, answered)} ${way && html`<small>${way}</small>`}`;
+}
+
+function services({ node }) {
+  const { services: all, services_down: down } = node.readings;
+  const names = down > 0 && `Down: ${servicesDown(node).join(', ')}`;
+  return html`<span class="figure ${down > 0 ? stateOf(node, /_up$/) : 'ok'}" title="${names}">${all - down}/${all}</span>`;
+}
+
+function waiting({ node, waiting: actions }, { data }) {
+  const address = `#tasks?${new URLSearchParams({ status: 'open', node: node.node })}`;
+  return html`<a href="${address}" title="${[...new Set(actions)].join(', ')}">${number(actions.length)}${data.waiting.isPartial && '+'}</a>`;
+}
+
+/** @type {Column[]} */
+export const COLUMNS = [
+  {
+    id: 'name',
+    title: 'Machine',
+    value: ({ node }) => node.node,
+    order: naturally,
+    cell: ({ node }) => html`<a class="name long" href="${addressOf(node)}">${node.node}</a>`,
+  },
+  {
+    id: 'state',
+    title: 'State',
+    value: (row) => Math.max(0, STATES.indexOf(row.isAway ? 'suspect' : row.node.state)),
+    order: rising,
+    cell: state,
+  },
+  {
+    id: 'labels',
+    title: 'Labels',
+    value: ({ node }) => labelsOf(node).join(' ') || undefined,
+    order: naturally,
+    cell: ({ node }) => html`<small title="${labelsOf(node).join(' ')}">${labelsOf(node).join(' ')}</small>`,
+  },
+  {
+    id: 'seen',
+    title: 'Last seen',
+    ...HIGHEST_FIRST,
+    value: ({ node }) => node.age_s ?? Number.MAX_SAFE_INTEGER,
+    cell: seen,
+  },
+  {
+    id: 'day',
+    title: 'Last 24 h',
+    ...HIGHEST_FIRST,
+    value: ({ spells }) =>
+      spells.reduce((sum, spell) => sum + (spell.state === 'ok' ? 0 : spell.to - spell.from), 0),
+    cell: ({ spells }, { overview }) =>
+      strip(spells, Date.parse(overview.time) - DAY_MILLIS, Date.parse(overview.time)),
+  },
+  reading('load', 'Load', 'load1', figure((value) => value.toFixed(2))),
+  reading('cpu', 'CPU', 'cpu_pct', meter),
+  reading('ram', 'RAM', 'mem_pct', meter),
+  reading('disk', 'Disk', 'disk_pct', meter, /(^|_)(?!inodes_)[^_]+_free_pct$/),
+  reading('temp', 'Temp', 'temp_c', figure((value) => `${Math.round(value)}\u00a0°C`)),
+  {
+    ...reading('battery', 'Battery', 'battery_pct', figure((value) => `${Math.round(value)}%`)),
+    order: rising,
+    descends: false,
+  },
+  { ...reading('services', 'Services', 'services_down'), cell: services, isUsual: ({ node }) => !node.readings?.services_down },
+  {
+    id: 'waiting',
+    title: 'Waiting',
+    ...HIGHEST_FIRST,
+    value: (row) => row.waiting.length || undefined,
+    cell: waiting,
+  },
+  {
+    id: 'build',
+    title: 'Build',
+    isUsual: ({ lag }) => !lag,
+    value: (row) => (row.node.version ? row : undefined),
+    order: (a, b) =>
+      byRelease(a.node.version, b.node.version) || b.lag.length - a.lag.length,
+    cell: ({ node, lag }) =>
+      html`<small class="${lag && 'lags'}" title="${node.version}">${lag && `${lag}: `}${node.version}</small>`,
+  },
+];
+
+/**
+ * Sorts rows by a column. Machines without a value come last, and equal ones keep their order.
+ *
+ * @param {Row[]} rows
+ * @param {Column} column
+ * @param {boolean} isReversed
+ */
+export function sorted(rows, { value, order }, isReversed) {
+  const pairs = rows.map((row) => [value(row), row]);
+  const known = pairs.filter(([each]) => each !== undefined);
+  known.sort(([a], [b]) => (isReversed ? order(b, a) : order(a, b)));
+  return [...known, ...pairs.filter(([each]) => each === undefined)].map(([, row]) => row);
+}
