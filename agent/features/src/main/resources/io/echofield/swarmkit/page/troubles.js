@@ -89,7 +89,7 @@ function details(problem, { overview }) {
   const { code, who, since, known, command, nodes } = problem;
   const buttons = isOperator() ? buttonsOf(problem) : [];
   // The buttons say what the advice for a failed task says.
-  const next = !(buttons.length > 0 && isRetried(problem)) && problem.next;
+  const next = !(isRetried(problem) && buttonOf(problem)) && problem.next;
   const notes = [
     since && `Since ${moment(since, overview.time)}.`,
     known,

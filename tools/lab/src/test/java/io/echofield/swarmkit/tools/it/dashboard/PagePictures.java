@@ -19,15 +19,15 @@ class PagePictures {
         PageBrowser browser = new PageBrowser(folder)) {
       PageScene scene = new PageScene(lab, 12, true);
       scene.settle(true);
-      browser.look(1_320, 780, "light");
+      browser.look(1_320, 724, "light");
       browser.open(scene.base().ask("page.link", Map.of()).text("link"));
       browser.picture(pictures.resolve("page-fleet.png"));
-      browser.look(900, 820, "dark");
+      browser.look(900, 752, "dark");
       browser.show("map");
       browser.picture(pictures.resolve("page-map.png"));
-      browser.look(360, 740, "light");
-      browser.show("tasks");
-      browser.picture(pictures.resolve("page-tasks-phone.png"));
+      browser.look(390, 844, "light");
+      browser.show("fleet");
+      browser.picture(pictures.resolve("page-fleet-phone.png"));
     }
   }
 }
