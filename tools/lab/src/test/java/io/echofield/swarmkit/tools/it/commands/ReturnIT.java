@@ -71,10 +71,11 @@ class ReturnIT extends InLab {
           .noneMatch(problem -> problem.text("what").contains("frames refused"));
 
       browser.open(again.ask("page.link", Map.of()).text("link"));
-      browser.show("node/van?reading=mem_pct");
+      browser.show("node/van");
       browser.awaitText(".days", HOSTILE);
       assertThat(browser.text(".days")).contains("Out of contact for");
       assertThat(browser.count(".readings .day")).as("lines of past readings").isPositive();
+      browser.show("node/van?reading=mem_pct");
       await("the chart").until(() -> browser.count(".chart canvas") == 1);
       for (int width : List.of(360, 1440)) {
         browser.resize(width);
