@@ -88,6 +88,6 @@ final class RandomCronLine {
     int weekday = time.getDayOfWeek().getValue();
     boolean ofWeek = values.get(4).get(weekday) || (weekday == 7 && values.get(4).get(0));
     boolean ofMonth = values.get(2).get(time.getDayOfMonth());
-    return isStar(2) || isStar(4) ? ofWeek && ofMonth : ofWeek || ofMonth;
+    return (isStar(2) || isStar(4)) ? ofWeek && ofMonth : ofWeek || ofMonth;
   }
 }

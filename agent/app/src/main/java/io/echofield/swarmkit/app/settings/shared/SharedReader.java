@@ -78,8 +78,8 @@ public final class SharedReader {
         String name = schedule.value().action().text();
         if (!Orders.isBuiltIn(name)
             && !actions.containsKey(name)
-            && !elsewhere.test(name)
-            && scripts.stream().noneMatch(script -> script.name().text().equals(name))) {
+            && scripts.stream().noneMatch(script -> script.name().text().equals(name))
+            && !elsewhere.test(name)) {
           faults.add(
               schedule.origin(),
               "schedules: no machine has reported an action "

@@ -94,7 +94,9 @@ class ConfigCheckIT extends InLab {
   void aSharedFileIsCheckedWithItsScripts() throws Exception {
     Path script = Files.writeString(folder.resolve("sync_data"), "PASSWORD=made-up");
     Path file = folder.resolve("fleet.yaml");
-    Files.writeString(file, "scripts: [sync-data]\nschedules: [{do: other, every: 1h}]");
+    Files.writeString(
+        file,
+        "scripts: [sync-data]\nschedules: [{do: other, every: 1h}, {do: sync-data, every: 1h}]");
     assertThat(said(lab.run("config", "check", file.toString())))
         .contains("like a secret", "other is not shared", "is valid, with 2 warnings");
 
