@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 
-/** Restarts a service or a network interface of this machine ({@code service}). */
+/** Restarts a service or a network interface of this machine (parameter "service"). */
 public record RestartHandler(Services services, Interfaces interfaces, Consumer<String> before)
     implements RemediationHandler {
   public static final String NAME = "restart";
