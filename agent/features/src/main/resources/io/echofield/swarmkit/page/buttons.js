@@ -64,7 +64,8 @@ const COMMANDS = [
  *   which it must be typed if this node lacks the right
  */
 export function buttonFor(command, { nodes = [], typeOn } = {}) {
-  const words = command.replace(/^echofield /, '');
+  // Beside other agents on its machine, the node names itself in commands.
+  const words = command.replace(/^echofield | -n \S+$/g, '');
   const [form, make] = COMMANDS.find(([each]) => each.test(words)) || [];
   if (!form || !isOperator() || (typeOn && !words.startsWith('agent '))) {
     return false;

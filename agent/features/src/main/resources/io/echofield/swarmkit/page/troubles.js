@@ -108,7 +108,7 @@ function details(problem, { overview }) {
   </div>`;
 }
 
-const isRetried = ({ code, fields }) => code === 'task-failed' && !fields.cancel_on;
+const isRetried = ({ code, fields }) => /^(task-failed|roll-stopped)$/.test(code) && !fields.cancel_on;
 
 const buttonOf = ({ command, nodes, type_on: typeOn }) => command && buttonFor(command, { nodes, typeOn });
 
@@ -116,7 +116,8 @@ function buttonsOf(problem) {
   const { code, command = '', fields, nodes, ack, about, type_on: typeOn } = problem;
   const ofTask = (verb) => buttonFor(`task ${verb} ${fields.task}`);
   return [
-    isRetried(problem) && [ofTask('retry'), ofTask('cancel')],
+    isRetried(problem) && (code === 'task-failed' || fields.retry) && ofTask('retry'),
+    isRetried(problem) && ofTask('cancel'),
     /^service-(down|stopped)$/.test(code) &&
       button('Restart…', { verb: 'run', action: 'restart', nodes, service: fields.check }),
     buttonOf(problem),

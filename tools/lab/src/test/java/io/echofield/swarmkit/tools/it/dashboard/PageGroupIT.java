@@ -48,6 +48,14 @@ class PageGroupIT {
       }
       browser.click(".group a");
       browser.awaitText(".detail", "All machines of this order");
+
+      browser.open(fleet.ask("page.login", Map.of("name", "desk")).text("link"));
+      browser.awaitText(".problems", "The roll of update-maps has stopped");
+      assertThat(browser.texts("[data-code=roll-stopped] .act"))
+          .containsExactly("Retry…", "Cancel…", "Open", "Acknowledge…");
+      String named =
+          "return import('./buttons.js').then(m => '' + m.buttonFor('echofield ack a b -n base'))";
+      assertThat(browser.run(named).toString()).contains("Acknowledge…");
     }
   }
 }
