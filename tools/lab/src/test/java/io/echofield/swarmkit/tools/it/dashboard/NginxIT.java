@@ -34,12 +34,14 @@ class NginxIT extends InLab {
   /** Passes {@code /} to one port and {@code /echofield/} to the other one. */
   private void startNginx(int port, int page, int links) throws IOException {
     String server =
-        """
+        Texts.format(
+            """
         listen 127.0.0.1:%d;
         location / { proxy_pass http://127.0.0.1:%d; }
         location /echofield/ { proxy_pass http://127.0.0.1:%d/; }
-        """;
-    LabNginx.start(lab, port, Texts.format(server, port, page, links));
+        """,
+            port, page, links);
+    LabNginx.start(lab, port, server);
   }
 
   @Test

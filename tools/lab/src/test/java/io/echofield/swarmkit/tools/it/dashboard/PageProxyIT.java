@@ -38,12 +38,12 @@ class PageProxyIT extends InLab {
             .replace(":8443", ":" + page)
             .replace("/etc/nginx/htpasswd", passwords.toString());
     int port = FreePort.find();
-    String tls = "listen 127.0.0.1:%d ssl; ssl_certificate %s; ssl_certificate_key %s;\n";
     Path folder = lab.folder();
-    LabNginx.start(
-        lab,
-        port,
-        Texts.format(tls, port, folder.resolve("cert.pem"), folder.resolve("key.pem")) + manual);
+    String tls =
+        Texts.format(
+            "listen 127.0.0.1:%d ssl; ssl_certificate %s; ssl_certificate_key %s;\n",
+            port, folder.resolve("cert.pem"), folder.resolve("key.pem"));
+    LabNginx.start(lab, port, tls + manual);
     address = "https://127.0.0.1:" + port;
     return base;
   }
