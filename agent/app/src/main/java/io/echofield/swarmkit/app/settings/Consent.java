@@ -247,6 +247,6 @@ public record Consent(SortedSet<String> grants) {
         Stream.of(Listed.values())
             .filter(kind -> !items(kind).isEmpty())
             .map(kind -> kind.word() + "=" + String.join(",", items(kind)));
-    return Stream.concat(FLAGS.stream().filter(grants::contains), lists).toList();
+    return Stream.concat(FLAGS.stream().filter(flag -> grants.contains(flag)), lists).toList();
   }
 }
