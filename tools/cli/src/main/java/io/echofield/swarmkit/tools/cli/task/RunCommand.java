@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DurationArgument;
@@ -85,7 +86,8 @@ public final class RunCommand extends AddingCommand {
     }
     Map<String, String> parameters = new TreeMap<>(Map.of(RemoteCommands.COMMAND, line()));
     if (maxTime != null) {
-      parameters.put(RemoteCommands.MAX_TIME, DurationArgument.seconds(maxTime) + "s");
+      parameters.put(
+          RemoteCommands.MAX_TIME, Spans.text(1_000 * DurationArgument.seconds(maxTime)));
     }
     String action = RemoteCommands.ACTION.text();
     if (globals.isDryRun()) {
@@ -104,6 +106,12 @@ public final class RunCommand extends AddingCommand {
   }
 
   private String line() {
+    if (words.get(0).matches("(?s)[^/].*\\s.*")) {
+      throw new Failure(
+          Exit.USAGE,
+          "no shell splits the command into words",
+          "leave out the quotes, or write: -- sh -c " + ShellWord.of(words.get(0)));
+    }
     String line = words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
     if (line.getBytes(StandardCharsets.UTF_8).length > Body.TEXT_BYTES_MAX
         || line.indexOf(UNDECODED) >= 0) {

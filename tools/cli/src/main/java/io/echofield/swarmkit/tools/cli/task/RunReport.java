@@ -8,12 +8,16 @@ import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskShow.Machine;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.machine.StopHook;
 import io.echofield.swarmkit.machine.process.CommandOutput;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.GroupFormatter;
 import io.echofield.swarmkit.tools.show.Lists;
@@ -30,7 +34,7 @@ import java.util.stream.Stream;
  * Waits for the tasks of {@code echofield run}, and prints the output of each as it ends. Standard
  * output gets nothing but what the commands wrote to theirs.
  */
-final class RunReport {
+public final class RunReport {
   private final Globals globals;
   private final String id;
   private final TaskWait wait;
@@ -42,9 +46,19 @@ final class RunReport {
     this.wait = new TaskWait(globals, agent, id);
   }
 
+  /** Reports on a task or group that was added earlier; empty unless it runs a command. */
+  public static Optional<Integer> ofEarlier(Globals globals, AgentCalls agent, String typed) {
+    return Optional.of(agent.call("task.show", Map.of("id", typed)))
+        .filter(answer -> !answer.isError())
+        .map(answer -> AnswerFields.of(answer).as(TaskShow.class).row())
+        .filter(task -> RemoteCommands.is(new ActionName(task.action()), task.parameters()))
+        .map(task -> new RunReport(globals, agent, task.id()).untilEnd());
+  }
+
   /** Returns the exit code. */
   int untilEnd() {
-    String stop = "The command continues. To stop it: echofield task cancel " + Lists.shortId(id);
+    String stop =
+        "This ends only the wait. To stop the command: echofield task cancel " + Lists.shortId(id);
     StopHook hook = StopHook.of(() -> HintPrinter.print(globals, List.of("", stop)));
     TaskShow last;
     try {
@@ -53,6 +67,10 @@ final class RunReport {
       hook.close();
     }
     int exit = last.machines().isPresent() ? endOfGroup(last) : endOfOne(last.row());
+    if (globals.terminal().out().checkError()) {
+      throw new Failure(
+          Exit.FAILED, "cannot write the output: the disk may be full, or the pipe is closed", "");
+    }
     List<Row> machines = results.values().stream().map(RunOutcome::json).toList();
     Row document = Documents.of("run").with("id", id).with("machines", machines);
     return AnswerPrinter.print(
@@ -74,7 +92,7 @@ final class RunReport {
         wait.printNext();
       }
     }
-    return result.isGood() && !globals.terminal().out().checkError()
+    return result.isGood()
         ? Exit.OK
         : result.exitCode().filter(code -> code != 0).orElse(Exit.FAILED);
   }

@@ -11,6 +11,8 @@ import io.echofield.swarmkit.api.task.TaskList;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -141,9 +143,13 @@ public final class TaskCommands {
           .toList();
     }
 
-    /** Agents of earlier versions hide nothing. */
+    /** Agents of earlier versions hide nothing. Most commands fetch their output, by a task. */
     private boolean isShown(TaskRow task) {
-      return isNew(task) && !(hidesInternal() && TaskFormatter.isInternal(task));
+      boolean isFetched =
+          task.action().equals(TransferKind.OUTPUT.action().text())
+              && task.status().equals("done")
+              && task.parameters().containsKey(Transfer.TASK);
+      return isNew(task) && !(hidesInternal() && (isFetched || TaskFormatter.isInternal(task)));
     }
 
     private boolean isNew(TaskRow task) {

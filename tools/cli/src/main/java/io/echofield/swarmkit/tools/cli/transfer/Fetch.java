@@ -45,7 +45,7 @@ final class Fetch implements AutoCloseable {
 
   private final Globals globals;
   private final TransferOptions options;
-  private final AgentCalls agent;
+  final AgentCalls agent;
 
   /** Takes an answer of {@code task.output} for a transfer that is done; returns the exit code. */
   interface Arrival {

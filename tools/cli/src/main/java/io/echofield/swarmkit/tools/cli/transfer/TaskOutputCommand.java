@@ -7,10 +7,12 @@ import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.cli.task.RunReport;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,7 +24,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Prints all that a script printed, up to 1 MB, or the report before a repair.",
       "The ledger has only the last 512 bytes, so the rest is fetched from its machine.",
-      "With the ID of a transfer, it prints what that has fetched."
+      "With the ID of a transfer, it prints what that has fetched. For a command of",
+      "\"echofield run\" it waits, prints and exits as that does."
     },
     footerHeading = "%nExit code 2 if the machine is away.%n%nExamples%n",
     footer = {"  echofield task output 3f2a", "  echofield task output 7c1e --to rover.csv"})
@@ -41,6 +44,13 @@ public final class TaskOutputCommand extends Subcommand {
   @Override
   public Integer call() {
     try (Fetch fetch = new Fetch(globals, options)) {
+      Optional<Integer> ofCommand =
+          to == null && globals.format() == Format.TABLE && !globals.isDryRun()
+              ? RunReport.ofEarlier(globals, fetch.agent, id)
+              : Optional.empty();
+      if (ofCommand.isPresent()) {
+        return ofCommand.get();
+      }
       AnswerFields output = fetch.call("task.output", Map.of("id", id));
       String action = output.doc("transfer").text("action");
       boolean isForgottenFile = output.flag("has_file") && !output.has("transfer");

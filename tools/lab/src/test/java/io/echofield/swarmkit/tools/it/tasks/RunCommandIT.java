@@ -119,6 +119,18 @@ class RunCommandIT {
   }
 
   @Test
+  void taskOutputTakesUpTheWaitAndItsTransferIsNotListed() {
+    String id =
+        run("--on van-1 --no-wait -- sh -c", "sleep 1; printf 'a\\tb'; echo c >&2; exit 5")
+            .out()
+            .strip()
+            .substring("added ".length());
+    assertThat(fleet.type("task output " + id)).isEqualTo(new Lab.Result(5, "a\tb", "c\n"));
+    assertThat(fleet.type("task list --status done").out()).doesNotContain("fetch-output");
+    assertThat(fleet.type("task list --status done --all").out()).contains("fetch-output");
+  }
+
+  @Test
   void outputBeyondOneMegabyteIsAFailureThatSaysSo() {
     Lab.Result cut = run("--on van-1 --", "head", "-c1000001", "/dev/zero");
     assertThat(cut.exit()).isEqualTo(Exit.FAILED);
@@ -157,6 +169,7 @@ class RunCommandIT {
     int before = count("run-command");
     assertThat(run("uptime --on van-1").err()).contains("name the machines before the command");
     assertThat(run("--on van-1 --", "echo", "x".repeat(508)).err()).contains("at most 512 bytes");
+    assertThat(run("--on van-1 --", "df | tail").err()).contains("sh -c 'df | tail'");
     assertThat(run("--on van-1 --max-time 13h -- true").exit()).isEqualTo(Exit.USAGE);
     assertThat(run("--on shy -- true").err())
         .contains("shy does not accept commands", "config accept scripts");
