@@ -9,7 +9,7 @@ import { shortenNames } from './names.js';
 import { Pace } from './pace.js';
 import { isSame, route } from './route.js';
 import { Stream } from './stream.js';
-import { naturally } from './text.js';
+import { knowNames, naturally } from './text.js';
 import { now, tick } from './time.js';
 
 /**
@@ -102,6 +102,7 @@ async function askOverview() {
     const overview = await ask('overview');
     excuse = '';
     overview.nodes.sort((a, b) => naturally(a.node, b.node));
+    knowNames(overview.nodes);
     return overview;
   } catch (e) {
     const keeps = page !== null && e.status !== 401;

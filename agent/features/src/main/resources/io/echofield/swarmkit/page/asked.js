@@ -1,6 +1,6 @@
 // A task in the words of the person who asked for it.
 import { html } from './html.js';
-import { counted, number } from './text.js';
+import { counted, number, shortened } from './text.js';
 
 const TITLE_MAX = 120;
 
@@ -24,10 +24,10 @@ const TITLES = new Map(
 export const ownTitle = ({ action, parameters = {} }) => TITLES.get(action)?.(parameters);
 
 /** @param {{action: string, parameters?: Record<string, string>}} task */
-export function asked(task) {
-  const letters = [...(ownTitle(task) || task.action)];
-  return letters.length > TITLE_MAX ? letters.slice(0, TITLE_MAX).join('') + '…' : letters.join('');
-}
+export const asked = (task) => shortened(ownTitle(task) || task.action, TITLE_MAX);
+
+/** Whether a task has only fetched the output of another, which now shows it. */
+export const isErrand = (task) => task.action === 'fetch-output' && task.status === 'done' && Boolean(ownTitle(task));
 
 /** The same, with a command in the letters of a terminal. */
 export const askedMarkup = (task) =>

@@ -56,12 +56,12 @@ export function shownReadings(all) {
 export const shownPoints = (name, points) =>
   diskOf(name) ? points.map((point) => ({ ...point, mean: 100 - point.mean })) : points;
 
-/** Each point lasts until the next, unless a long time passed without a reading. */
+/** Each point lasts until the next, unless the node stopped, or a long time passed without a reading. */
 function periods(points) {
   const timed = points.filter(({ from, to }) => from && to);
   return timed.map((point, i) => {
     const [to, next] = [Date.parse(point.to), Date.parse(timed[i + 1]?.from)];
-    const isJoined = next - to <= GAP_MILLIS;
+    const isJoined = !point.isLast && next - to <= GAP_MILLIS;
     return { ...point, from: Date.parse(point.from), to: isJoined ? next : to, isJoined };
   });
 }
@@ -150,28 +150,32 @@ function card(reading, { past, time, node, isOld, chosen }) {
   </li>`;
 }
 
-function service(reading, { past, time, isOld }) {
+function service(reading, { past, time, isOld, stops }) {
   const spells = periods(past.get(reading.name) || []).map(({ from, to, low }) => ({
     from,
     to,
     state: low > 0 ? 'ok' : 'critical',
   }));
-  const joined = spells.reduce((all, spell) => {
-    const last = all[all.length - 1];
+  const joined = spells.reduce((before, spell) => {
+    const last = before[before.length - 1];
     return last?.state === spell.state && last.to >= spell.from
-      ? [...all.slice(0, -1), { ...last, to: spell.to }]
-      : [...all, spell];
+      ? [...before.slice(0, -1), { ...last, to: spell.to }]
+      : [...before, spell];
   }, []);
+  const stopped = stops
+    .filter(({ from, to }) => to > time.from && from < time.to)
+    .map((stop) => ({ ...stop, state: 'offline' }));
+  const all = [...joined, ...stopped].sort((a, b) => a.from - b.from);
   return html`<div data-key="${reading.name}">
     ${signed(isOld ? 'silent' : reading.state, label(reading.name))} <b>${valueOf(reading, isOld)}</b>
-    ${joined.length > 0 && strip(joined, time.from, time.to, { ok: 'up', critical: 'down' })}
+    ${joined.length > 0 && strip(all, time.from, time.to, { ok: 'up', critical: 'down', offline: 'node stopped' })}
     ${reading.reason && html`<small>${unbroken(sentence(reading.reason))}</small>`}
   </div>`;
 }
 
 /**
  * @param {any[]} readings those of {@link shownReadings}
- * @param {{past: Map<string, any[]>, node: any, isOld: boolean, chosen?: string}} about
+ * @param {{past: Map<string, any[]>, node: any, isOld: boolean, stops: any[], chosen?: string}} about
  */
 export function readingCards(readings, about) {
   const times = [...about.past.values()].flatMap(periods);

@@ -12,8 +12,9 @@ import { age, moment } from './time.js';
  * @typedef {object} Row
  * @property {any} node its row in the overview
  * @property {boolean} isAway whether it is missing, and nobody needs to look for it
+ * @property {boolean} isPaused
  * @property {import('./strip.js').Spell[]} spells its last day
- * @property {string[]} waiting the actions of the tasks that wait for it
+ * @property {string[]} waiting the titles of the tasks that wait for it
  * @property {string} lag whether its build is "older" or "other"
  *
  * @typedef {object} Column
@@ -26,6 +27,9 @@ import { age, moment } from './time.js';
  * @property {(row: Row, page: import('./app.js').Page) => unknown} cell
  */
 
+/** A phone names the age of readings only from this age on. */
+const RECENT_SECONDS = 60;
+
 const rising = (a, b) => a - b;
 const HIGHEST_FIRST = { order: (a, b) => b - a, descends: true };
 
@@ -34,6 +38,16 @@ function stateOf({ unwell = {} }, names) {
   const states = Object.keys(unwell).filter((name) => names.test(name)).map((name) => unwell[name]);
   return STATES.find((state) => states.includes(state)) || 'ok';
 }
+
+/** Readings of an older report look old, also while their machine sends other messages. */
+const FRESH_SECONDS = 900;
+
+export const isGone = ({ state }) => state === 'silent' || state === 'offline';
+
+export const hasOldReadings = (node) => isGone(node) || node.report_age_s > FRESH_SECONDS;
+
+/** Whether a problem is the pause of a whole machine. */
+export const isPause = ({ code, fields }) => /^paused(-until)?$/.test(code) && !fields?.check;
 
 /** The services that a machine reports as down. */
 export const servicesDown = ({ unwell = {} }) =>
@@ -54,9 +68,9 @@ const reading = (id, title, name, show, judgedBy = new RegExp(`^${name}$`)) => (
   cell: ({ node }) => show(node.readings[name], stateOf(node, judgedBy)),
 });
 
-function state({ node, isAway: away }, { overview }) {
+function state({ node, isAway: away, isPaused }, { overview }) {
   const until = node.away_until && `Until ${moment(node.away_until, overview.time)}`;
-  return html`<span title="${away ? until || node.state : node.state !== 'ok' && node.reason}">${away ? signed('open', 'away') : signed(node.state)}</span>`;
+  return html`<span title="${away ? until || node.state : node.state !== 'ok' && node.reason}">${away ? signed('open', 'away') : signed(node.state)}</span>${isPaused && html` <small>paused</small>`}`;
 }
 
 function seen({ node }, { answered }) {
@@ -116,6 +130,14 @@ export const COLUMNS = [
       spells.reduce((sum, spell) => sum + (spell.state === 'ok' ? 0 : spell.to - spell.from), 0),
     cell: ({ spells }, { overview }) =>
       strip(spells, Date.parse(overview.time) - DAY_MILLIS, Date.parse(overview.time)),
+  },
+  {
+    id: 'measured',
+    title: 'Measured',
+    ...HIGHEST_FIRST,
+    value: ({ node }) => node.report_age_s,
+    isUsual: ({ node }) => !(node.report_age_s >= RECENT_SECONDS),
+    cell: ({ node }, { answered }) => html`<small>${age(node.report_age_s, answered)} ago</small>`,
   },
   reading('load', 'Load', 'load1', figure((value) => value.toFixed(2))),
   reading('cpu', 'CPU', 'cpu_pct', meter),

@@ -9,6 +9,7 @@ import { moment, now, words } from './time.js';
 
 const FRESH_SECONDS = 60;
 const ROWS_MAX = 8;
+const UNSAVED_MILLIS_MAX = 15 * 60 * 1000;
 
 /** The view waits this long for the other machine; a later answer shows with the next look. */
 const PATIENCE_MILLIS = 800;
@@ -46,13 +47,37 @@ export async function daysOf(node) {
 const isComing = (days) => Boolean(days) && days.missing.some(({ code }) => code === 'asking');
 
 /**
+ * A node that is killed loses its last readings, so its history dates the stop too early. If this
+ * node saw the connection break soon afterwards, that is the beginning.
+ *
+ * @param {{from: number, to: number}} stop
+ * @param {any[]} events about that machine
+ */
+export function dated({ from, to }, events) {
+  const breaks = events
+    .filter(({ state }) => state === 'offline')
+    .map(({ time }) => Date.parse(time))
+    .filter((time) => time >= from && time < Math.min(to, from + UNSAVED_MILLIS_MAX));
+  return { from: breaks.length > 0 ? Math.min(...breaks) : from, to };
+}
+
+/**
  * One list, newest first.
  *
  * @param {any} days an answer of health.history about another machine
  * @param {string} today
+ * @param {any[]} events about that machine
  */
-export function pastDays(days, today) {
-  const faults = days.periods.map((period) => ({ ...period, ...fault(period) }));
+export function pastDays(days, today, events) {
+  const faults = days.periods
+    .map((period) => {
+      if (period.reading || !period.from || !period.to) {
+        return period;
+      }
+      const { from, to } = dated({ from: Date.parse(period.from), to: Date.parse(period.to) }, events);
+      return { ...period, from: new Date(from).toISOString(), seconds: (to - from) / 1000 };
+    })
+    .map((period) => ({ ...period, ...fault(period) }));
   const away = days.away.map((period) => ({
     ...period,
     state: 'silent',
@@ -87,9 +112,9 @@ function fault({ reading, state, value, why, seconds, lasting }) {
   if (!reading) {
     return { state: 'offline', text: `Its node did not run for ${words(seconds)}.` };
   }
-  const time = lasting ? 'since then' : seconds > 0 ? `for ${words(seconds)}` : 'briefly';
+  const course = lasting ? `became ${state}, and has not recovered` : `was ${state} ${seconds > 0 ? `for ${words(seconds)}` : 'briefly'}`;
   return {
-    text: html`<b>${unbroken(sentence(label(reading)).slice(0, -1))}</b>: ${state} ${time}.
+    text: html`<b>${unbroken(label(reading))}</b> ${course}.
       ${unbroken(sentence(why || valued(reading, value)))}`,
   };
 }
@@ -98,7 +123,7 @@ function fault({ reading, state, value, why, seconds, lasting }) {
 function missing(row, next, today) {
   const says = !next || next.code !== row.code;
   return html`<p class="${row.code === 'not_kept' && 'small'}">
-      Missing: ${moment(row.from, today)} to ${moment(row.to, today)}. ${says && unbroken(row.why)}
+      No history for ${words(row.seconds)} before ${moment(row.to, today)}. ${says && unbroken(row.why)}
     </p>
     ${says && row.command && typed(row.command)}`;
 }

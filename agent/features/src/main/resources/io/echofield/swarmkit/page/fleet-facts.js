@@ -1,6 +1,7 @@
 // What the table of machines needs besides the overview. This node has it all, so nothing is sent
 // over its links. Long answers are asked for seldom, and the table does not wait for them.
 import { ask } from './api.js';
+import { asked } from './asked.js';
 import { EVENTS_MAX } from './strip.js';
 import { now } from './time.js';
 
@@ -41,10 +42,10 @@ const waiting = kept(
       const query = { status: 'open', hide_internal: 'true', limit: TASKS_PER_PAGE, after };
       const { tasks, next } = await ask('task.list', query);
       after = next;
-      for (const { target, labels, action } of tasks.filter((task) => !task.expired)) {
+      for (const task of tasks.filter(({ expired }) => !expired)) {
         // A task for a machine that was not known yet names it by a label.
-        const name = labels.find((label) => label.startsWith('node='))?.slice(5) || target;
-        byNode.set(name, [...(byNode.get(name) || []), action]);
+        const name = task.labels.find((label) => label.startsWith('node='))?.slice(5) || task.target;
+        byNode.set(name, [...(byNode.get(name) || []), asked(task)]);
       }
     }
     return { byNode, isPartial: Boolean(after) };
@@ -54,12 +55,15 @@ const waiting = kept(
 
 const events = kept(async () => (await ask('log.list', { limit: EVENTS_MAX })).events, []);
 
-const stops = kept(async () => {
-  const { periods } = await ask('health.history');
-  return periods
+/** When a node did not run, by an answer of health.history. */
+export const stopsIn = ({ periods }) =>
+  periods
     .filter(({ reading, from, to }) => !reading && from && to)
     .map(({ from, to }) => ({ from: Date.parse(from), to: Date.parse(to) }));
-}, []);
+
+const stops = kept(async () => stopsIn(await ask('health.history')), []);
+
+export const ownStops = () => stops('', false);
 
 /** @param {any} overview */
 export async function fleetFacts({ nodes, tasks, counts }) {
@@ -67,7 +71,7 @@ export async function fleetFacts({ nodes, tasks, counts }) {
   const all = await Promise.all([
     waiting(JSON.stringify([ledger, tasks]), !tasks || tasks.open > SHORT_MAX),
     events(JSON.stringify(counts), nodes.length > SHORT_MAX),
-    stops('', false),
+    ownStops(),
   ]);
   return { waiting: all[0], events: all[1], stops: all[2] };
 }

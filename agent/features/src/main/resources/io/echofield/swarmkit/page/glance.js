@@ -2,9 +2,13 @@
 import { html } from './html.js';
 import { listAddress, nodeLink } from './parts.js';
 import { during, isOutage } from './strip.js';
-import { number } from './text.js';
+import { number, shortened } from './text.js';
 
 const NAMES_MAX = 2;
+const TITLE_MAX = 24;
+
+/** A shorter outage that is over was a restart, such as that after joining. */
+const RESTART_MILLIS_MAX = 60000;
 
 function answer(title, sort, rows, detail) {
   const names = rows
@@ -19,8 +23,9 @@ function answer(title, sort, rows, detail) {
 
 function actions({ waiting }) {
   const kinds = [...new Set(waiting)];
-  const named = kinds.slice(0, NAMES_MAX).join(', ');
-  return waiting.length > Math.min(NAMES_MAX, kinds.length) ? `${number(waiting.length)}: ${named}…` : named;
+  const named = kinds.slice(0, NAMES_MAX).map((title) => shortened(title, TITLE_MAX));
+  const more = waiting.length - named.length;
+  return named.join(', ') + (more > 0 ? ` +${number(more)}` : '');
 }
 
 /**
@@ -33,15 +38,17 @@ export function glance(rows, overview) {
   const waiting = rows.filter((row) => row.waiting.length > 0);
   waiting.sort((a, b) => b.waiting.length - a.waiting.length);
   // A machine that is expected to be away is not down.
-  const down = rows.filter((row) => !row.isAway && row.spells.some(isOutage));
+  const end = Date.parse(overview.time);
+  const isDown = (spell) => isOutage(spell) && (spell.to > end || spell.to - spell.from > RESTART_MILLIS_MAX);
+  const down = rows.filter((row) => !row.isAway && row.spells.some(isDown));
   const longest = ({ spells }) =>
-    spells.filter(isOutage).sort((a, b) => b.to - b.from - (a.to - a.from))[0];
+    spells.filter(isDown).sort((a, b) => b.to - b.from - (a.to - a.from))[0];
   const length = (row) => longest(row).to - longest(row).from;
   down.sort((a, b) => length(b) - length(a));
   return html`<dl class="glance">
     ${answer('Fullest disk', 'disk', fullest.slice(0, 1), (row) => `${Math.round(disk(row))}%`)}
     ${answer('Not upgraded', 'build', rows.filter((row) => row.lag), (row) => row.node.version)}
     ${answer('Tasks wait for', 'waiting', waiting, actions)}
-    ${answer('Down in the last 24 h', 'day', down, (row) => during(longest(row), Date.parse(overview.time)))}
+    ${answer('Down in the last 24 h', 'day', down, (row) => during(longest(row), end))}
   </dl>`;
 }

@@ -1,10 +1,11 @@
 // One machine: its readings, then its problems, its last repair, its links and its tasks.
 import { Refusal, ask } from './api.js';
 import { button } from './buttons.js';
-import { daysOf, pastDays } from './days.js';
-import { askedMarkup } from './asked.js';
+import { dated, daysOf, pastDays } from './days.js';
+import { askedMarkup, isErrand } from './asked.js';
 import { readingCards, shownPoints, shownReadings } from './charts.js';
-import { servicesDown } from './columns.js';
+import { isGone, isPause, servicesDown } from './columns.js';
+import { ownStops, stopsIn } from './fleet-facts.js';
 import { drawChart, pastOf } from './past.js';
 import { html, webAddress } from './html.js';
 import { isOperator } from './login.js';
@@ -23,7 +24,7 @@ import {
 import { lastRepair, repair } from './repair.js';
 import { isRunTime, scheduleTable } from './schedules.js';
 import { stopButton } from './task-buttons.js';
-import { moment, timed, words, age } from './time.js';
+import { moment, timed, age } from './time.js';
 import { number, sentence } from './text.js';
 import { troubles } from './troubles.js';
 
@@ -57,12 +58,13 @@ export async function load({ item, query }, overview) {
   const readings = shownReadings(
     [...(health.readings || []), ...(health.details || [])].filter((reading) => !isRunTime(reading)),
   );
+  const stops = node.self ? await ownStops() : stopsIn(days || { periods: [] });
   const [past, repaired] = await Promise.all([
-    pastOf(readings, node, days, query.reading),
+    pastOf(readings, node, days, query.reading, stops),
     lastRepair(list.tasks, node),
   ]);
-  const tasks = list.tasks.slice(0, TASKS_MAX);
-  return { node, health, readings, tasks, past, days, repaired, schedules, chosen: query.reading };
+  const tasks = list.tasks.filter((task) => !isErrand(task)).slice(0, TASKS_MAX);
+  return { node, health, readings, tasks, past, days, stops, repaired, schedules, chosen: query.reading };
 }
 
 /** @param {import('./app.js').Page} page */
@@ -71,6 +73,7 @@ export function show(page) {
   const { node, health, readings, tasks, past, days, repaired, schedules, chosen } = data;
   const stories = events.filter((event) => (event.nodes || []).includes(node.node));
   const problems = overview.problems.filter((problem) => (problem.nodes || []).includes(node.node));
+  const stops = data.stops.map((stop) => dated(stop, stories));
   const hasSide = problems.length > 0 || stories.length > 0;
   const rows = 2 + [repaired, node.self, days, schedules.length, node.accepts].filter(Boolean).length;
   return html`<section class="machine ${hasSide && 'two'}" style="--rows:${rows}">
@@ -81,8 +84,8 @@ export function show(page) {
       ${isOperator() && node.key && buttons(node, problems, readings)}
     </div>
     <div data-key="readings">
-      <h2>Readings ${isGone(node) && readings.length > 0 && html`<small>of its last report</small>`}</h2>
-      ${readings.length > 0 ? readingCards(readings, { past, node, isOld: isGone(node), chosen }) : html`<p>Unknown.</p>`}
+      <h2>Readings ${node.report_age_s !== undefined && html`<small>measured ${age(node.report_age_s, answered, 'words')} ago</small>`}</h2>
+      ${readings.length > 0 ? readingCards(readings, { past, node, isOld: isGone(node), stops, chosen }) : html`<p>Unknown.</p>`}
       ${(health.faults || []).map((fault) => html`<p>${unbroken(sentence(fault))}</p>`)}
     </div>
     ${
@@ -94,7 +97,7 @@ export function show(page) {
       </div>`
     }
     ${repaired && html`<div data-key="repair">${repair(repaired, overview)}</div>`}
-    ${days && pastDays(days, overview.time)}
+    ${days && pastDays(days, overview.time, stories)}
     ${
       schedules.length > 0 &&
       html`<div data-key="schedules">
@@ -149,7 +152,7 @@ function buttons(node, problems, readings) {
   const nodes = [node.node];
   const services = readings.map(({ name }) => /^(.+)_up$/.exec(name)?.[1]);
   const service = services.filter((name) => name && name !== 'links').join(',');
-  const isPaused = problems.some(({ code, fields }) => /^paused(-until)?$/.test(code) && !fields?.check);
+  const isPaused = problems.some(isPause);
   return html`<p class="acts" data-key="acts">
     ${button('Restart a service…', { verb: 'run', action: 'restart', nodes, service: servicesDown(node)[0] })}
     ${button('Run a script…', { verb: 'run', nodes })}
@@ -159,9 +162,6 @@ function buttons(node, problems, readings) {
   </p>`;
 }
 
-/** Then its last values tell how it was. */
-const isGone = ({ state }) => state === 'silent' || state === 'offline';
-
 function facts(node, overview, answered) {
   const labels = labelsOf(node).map((text, i) => [
     i > 0 && ', ',
@@ -170,7 +170,8 @@ function facts(node, overview, answered) {
   const way = overLinks([node.link]) || (node.via ? `through ${node.via}` : '');
   const over = way && ` ${way}`;
   const page = !node.self && webAddress(node.page);
-  return html`${signed(node.state)}${node.since && ` since ${moment(node.since, overview.time)}`}.
+  const isAway = overview.away?.nodes.includes(node.node);
+  return html`${isAway ? signed('open', 'away') : signed(node.state)}${node.since && ` since ${moment(node.since, overview.time)}`}.
   ${node.away_until && `Away until ${moment(node.away_until, overview.time)}.`}
   ${
     node.self
@@ -178,7 +179,7 @@ function facts(node, overview, answered) {
       : node.age_s === undefined
         ? 'It was never reachable. '
         : html`Last message ${age(node.age_s, answered, 'words')} ago${unbroken(over)}. `
-  }${node.uptime_s !== undefined && !isGone(node) && `Up for ${words(node.uptime_s)}. `}${labels.length > 0 && [labels, '. ']}${
+  }${node.uptime_s !== undefined && !isGone(node) && html`Up for ${age(node.uptime_s + (node.report_age_s || 0), answered, 'words')}. `}${labels.length > 0 && [labels, '. ']}${
     node.version && `Build ${node.version}. `
   }${node.score !== undefined && !isGone(node) && `Health score ${number(node.score)}. `}${page && html`<a href="${page}" rel="noreferrer">Open its own dashboard</a>`}`;
 }

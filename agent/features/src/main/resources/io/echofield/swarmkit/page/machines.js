@@ -1,13 +1,13 @@
 // The table of all machines, with its search, its filter by label and its order.
 import { lag, newestBuild } from './builds.js';
-import { COLUMNS, sorted } from './columns.js';
+import { COLUMNS, hasOldReadings, isPause, servicesDown, sorted } from './columns.js';
 import { follow } from './find.js';
 import { glance } from './glance.js';
 import { html } from './html.js';
 import { isOperator } from './login.js';
 import { STATES, idOf, labelsOf, listAddress, signed } from './parts.js';
 import { followTicks, selectionBar, tickAll, tickBox } from './selection.js';
-import { lastDay } from './strip.js';
+import { lastDay, legend } from './strip.js';
 import { naturally, number } from './text.js';
 
 /** Sorting and searching cover all machines, but only so many rows are drawn at first. */
@@ -15,9 +15,6 @@ const ROWS = 50;
 const ROWS_MORE = 200;
 
 const USUAL_ORDER = 'state';
-
-/** Values of an older report look old, also while its machine counts as reachable. */
-const FRESH_SECONDS = 900;
 
 /** The names that can be ticked in the table that was drawn last. */
 let selectable = [];
@@ -48,9 +45,11 @@ function rowsOf({ overview, data }) {
   const spellsOf = lastDay(overview, data.events, data.stops);
   const newest = newestBuild(overview.nodes);
   const away = awayNames(overview);
+  const paused = new Set(overview.problems.filter(isPause).flatMap(({ nodes }) => nodes));
   return overview.nodes.map((node) => ({
     node,
     isAway: away.has(node.node),
+    isPaused: paused.has(node.node),
     spells: spellsOf(node),
     waiting: data.waiting.byNode.get(node.node) || [],
     lag: lag(node, newest),
@@ -70,6 +69,7 @@ export function machines(page) {
   const found = sorted(all.filter((row) => matches(row, search, label)), by, isReversed);
   const drawn = found.slice(0, Math.max(ROWS, Number(query.rows) || 0));
   selectable = found.filter(({ node }) => node.key).map(({ node }) => node.node);
+  const downOn = (names) => found.flatMap(({ node }) => (names.has(node.node) ? servicesDown(node) : []));
   return html`<h2 class="unseen">Machines</h2>
     ${glance(all, page.overview)}
     <form role="search" id="find">
@@ -98,6 +98,7 @@ export function machines(page) {
         </tbody>
       </table>
     </div>
+    ${legend}
     ${
       drawn.length < found.length &&
       html`<p class="more" data-key="more">
@@ -105,13 +106,13 @@ export function machines(page) {
         <small>${number(drawn.length)} of ${number(found.length)} machines</small>
       </p>`
     }
-    ${isOperator() && selectionBar(selectable)}`;
+    ${isOperator() && selectionBar(selectable, downOn)}`;
 }
 
-/** Each word must be the machine's state, or a part of its name, link or build, or of a label. */
-function matches({ node, isAway }, search, label) {
+/** Each word must be the machine's state, or a part of another text in its row. */
+function matches({ node, isAway, isPaused, lag: lags }, search, label) {
   const labels = labelsOf(node);
-  const text = [node.node, node.link, node.version, ...labels].join(' ').toLowerCase();
+  const text = [node.node, node.link, node.version, lags, isPaused ? 'paused' : '', ...labels].join(' ').toLowerCase();
   const has = (word) =>
     STATES.includes(word) || word === 'away' ? (isAway ? 'away' : node.state) === word : text.includes(word);
   return (!label || labels.includes(label)) && search.toLowerCase().split(/\s+/).every(has);
@@ -149,12 +150,11 @@ function heading({ id, title, descends }, isChosen, isReversed, query) {
 
 function line(row, columns, page) {
   const { node } = row;
-  const isOld = node.state === 'silent' || node.state === 'offline' || node.age_s > FRESH_SECONDS;
   const cells = columns.map(
     ({ id, title, value, cell, isUsual }) =>
       html`<td class="c-${id} ${isUsual?.(row) && 'usual'}" data-lead="${title}">${value(row) !== undefined && cell(row, page)}</td>`,
   );
-  return html`<tr class="${isOld && 'old'}" data-key="${idOf(node)}">${isOperator() && html`<td class="tick"><label>${tickBox(node)}</label></td>`}${cells}</tr>`;
+  return html`<tr class="${hasOldReadings(node) && 'old'}" data-key="${idOf(node)}">${isOperator() && html`<td class="tick"><label>${tickBox(node)}</label></td>`}${cells}</tr>`;
 }
 
 /**

@@ -84,7 +84,7 @@ function graphOf(overview) {
   const lines = shown.flatMap((point) =>
     point.on.map((link) => ({ source: point.id, target: link.id, old: isOld(point, link.link) })),
   );
-  for (const { id, node, on } of shown.filter((point) => point.node && point.on.length === 0)) {
+  for (const { id, node } of shown.filter((point) => point.node && point.on.length === 0)) {
     const teller = node.via && byNode.get(node.via);
     if (teller && !hidden.has(teller)) {
       lines.push({ source: id, target: teller.id, old: true });

@@ -72,11 +72,13 @@ async function actionsOf(nodes, wanted) {
 function field({ name, allowed, needed }, nodes, service) {
   const words = allowed.split(/, | or /);
   const wanted = name === 'service' && service;
-  if (nodes.length > 1 || !needed || words.some((word) => word.includes(' '))) {
-    return line(name, 'param-' + name, { needed, hint: allowed, value: wanted });
-  }
   // In the names of readings, "-" has become "_".
   const isWanted = (word) => Boolean(wanted) && word.replaceAll('-', '_') === wanted.replaceAll('-', '_');
+  const isList = !words.some((word) => word.includes(' '));
+  if (nodes.length > 1 || !needed || !isList) {
+    const value = words.find(isWanted) || wanted;
+    return line(name, 'param-' + name, { needed, hint: allowed, value, offers: isList ? words : [] });
+  }
   const isRefused = wanted && !words.some(isWanted);
   return html`${
     isRefused &&

@@ -2,6 +2,7 @@
 import { ask } from './api.js';
 import { now } from './time.js';
 import { valued } from './readings.js';
+import { without } from './strip.js';
 
 const DAY_SECONDS = 86400;
 const DAY_STEPS = [1, 2, 4, 7].map((days) => days * DAY_SECONDS);
@@ -30,10 +31,11 @@ let keptOf;
  * @param {any} node whose readings they are
  * @param {any} [days] what is known of the past of another machine
  * @param {string} [chosen] the reading with the large chart
+ * @param {{from: number, to: number}[]} stops when the node did not run
  * @returns {Promise<Map<string, any[]> & {whole?: any[]}>} points by reading, none where the past
  *   is not known; and all points of the chosen reading
  */
-export async function pastOf(readings, node, days, chosen) {
+export async function pastOf(readings, node, days, chosen, stops) {
   const found = new Map();
   if (!node.self && !(days && days.known)) {
     return found;
@@ -51,7 +53,7 @@ export async function pastOf(readings, node, days, chosen) {
       const answer = await ask('health.history', query).catch(() => ({ points: [] }));
       kept.set(id, { at: now(), points: answer.points });
     }
-    return kept.get(id).points;
+    return withStops(kept.get(id).points, stops);
   };
   const asked = readings
     .filter(({ name }) => !NOT_KEPT.has(name) && !/_(bad_runs|left_out)$/.test(name))
@@ -71,6 +73,22 @@ export async function pastOf(readings, node, days, chosen) {
   return found;
 }
 
+/** Takes the stops out of the points. The last point before a stop is marked: its line ends there. */
+export function withStops(points, stops) {
+  const iso = (time) => new Date(time).toISOString();
+  const pieces = points.flatMap((point) => {
+    const span = { from: Date.parse(point.from), to: Date.parse(point.to) };
+    const inside = stops.filter(({ from, to }) => from < span.to && to > span.from);
+    return inside.length === 0
+      ? [point]
+      : inside.reduce(without, [span]).map(({ from, to }) => ({ ...point, from: iso(from), to: iso(to) }));
+  });
+  return pieces.map((point, i) => ({
+    ...point,
+    isLast: stops.some(({ from, to }) => to > Date.parse(point.to) && from < Date.parse(pieces[i + 1]?.from)),
+  }));
+}
+
 /** Points with a null between those that are far apart. */
 function withGaps(points) {
   const rows = [];
@@ -82,6 +100,10 @@ function withGaps(points) {
     }
     rows.push({ time, value: point.mean });
     last = Date.parse(point.to || point.from);
+    if (point.isLast) {
+      rows.push({ time: last + 1, value: point.mean }, { time: last + 2, value: null });
+      last = 0;
+    }
   }
   return rows;
 }

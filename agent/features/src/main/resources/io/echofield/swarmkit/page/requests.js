@@ -24,8 +24,9 @@ async function until(title, yes, effect, hasReason) {
     title,
     yes,
     body: () =>
-      html`<p>${effect}</p>
-        ${choice('It ends', 'until', SPANS)} ${hasReason && line('Reason', 'reason')}`,
+      html`${choice('It ends', 'until', SPANS)}
+        <p>${effect}</p>
+        ${hasReason && line('Reason', 'reason')}`,
   });
   return answers && Object.fromEntries([...answers].filter(([, value]) => value));
 }
@@ -33,9 +34,9 @@ async function until(title, yes, effect, hasReason) {
 /** Changes a task or a group. Only an approval for one machine that reboots nothing asks no more. */
 async function ofTask(verb, label, id) {
   const { task, machines } = await ask('task.show', { id });
-  const names = machines ? machines.map(({ node }) => node) : [task.holder || task.target];
   const isPlain = verb === 'approve' && !machines && task.action !== 'reboot';
-  const which = verb === 'retry' && machines ? machines.filter(hasFailed).map(({ node }) => node) : names;
+  const affected = (machines || []).filter(verb === 'retry' ? hasFailed : isUnfinished);
+  const which = machines ? (affected.length > 0 ? affected : machines).map(({ node }) => node) : [task.holder || task.target];
   const body = () => html`<p>On ${joined(which)}.</p>`;
   if (!isPlain && !(await confirmed({ title: `${label} ${asked(task)}?`, yes: label, body }))) {
     return null;
@@ -45,6 +46,7 @@ async function ofTask(verb, label, id) {
 }
 
 const hasFailed = ({ status }) => status === 'failed';
+const isUnfinished = ({ status }) => !['done', 'cancelled', 'expired', 'removed'].includes(status);
 
 /** Adds a task that fetches text, and opens it: its view shows the text when that is here.
  * No machine lists these actions, so they cannot be checked. */

@@ -3,6 +3,7 @@ import { ask, post } from './api.js';
 import { asked } from './asked.js';
 import { html } from './html.js';
 import { tell } from './outcome.js';
+import { counted } from './text.js';
 
 const LOOK_MILLIS_MIN = 500;
 const LOOK_MILLIS_MAX = 5000;
@@ -46,6 +47,18 @@ const ENDS = { done: 'done', failed: 'failed', cancelled: 'done' };
 
 const endOf = (task) => task.code !== 'task-retries' && !task.cancelling && ENDS[task.status];
 
+/** Names the status once: the reason for a bad end has it already. */
+function told(task) {
+  const { status, cancelling, counts, why } = task;
+  if (/^It (failed|was cancelled)/.test(why)) {
+    return asked(task) + why.slice('It'.length);
+  }
+  const isCounted = counts && (status === 'failed' || status === 'cancelled');
+  return isCounted
+    ? `${asked(task)} on ${counted(Object.values(counts).reduce((a, b) => a + b, 0), 'machine')}: ${why}`
+    : `${asked(task)}, ${cancelling ? 'cancelling' : status}: ${why}`;
+}
+
 /**
  * Tells how a task stands until it ends, or the message is closed or replaced.
  *
@@ -58,7 +71,7 @@ export async function follow(id, changed) {
   let last = '';
   for (let looks = 1; isShown(); looks++) {
     const { task } = await ask('task.show', { id }).catch(() => ({}));
-    const text = task && `${asked(task)}, ${task.cancelling ? 'cancelling' : task.status}: ${task.why}`;
+    const text = task && told(task);
     if (text && text !== last && isShown()) {
       last = text;
       isShown = tell(endOf(task) || 'running', html`${text.replace(/\.?$/, '.')} ${details}`);

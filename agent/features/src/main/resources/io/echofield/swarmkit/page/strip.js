@@ -77,7 +77,7 @@ function marksOf(node, events, start) {
   return marks;
 }
 
-const without = (spells, gap) =>
+export const without = (spells, gap) =>
   spells.flatMap((spell) => [
     { ...spell, to: Math.min(spell.to, gap.from) },
     { ...spell, from: Math.max(spell.from, gap.to) },
@@ -119,6 +119,16 @@ export function strip(spells, from, to, words = {}) {
   const low = gradient(cells.map((rank) => (rank < 0 ? 'var(--line)' : COLOURS.ok)));
   return html`<span class="strip" role="img" aria-label="${text}" title="${text}" style="background-image:${tall},${low}"></span>`;
 }
+
+const MEANINGS = { ok: 'ok', degraded: 'degraded', critical: 'critical', silent: 'out of contact', unknown: 'unknown' };
+
+/** What the colours of a strip mean. */
+export const legend = html`<p class="legend small" data-key="legend">
+  Last 24 h:
+  ${Object.entries(MEANINGS).map(
+    ([state, text]) => html`<span><i style="background:${COLOURS[state] || 'var(--line)'}"></i>${text}</span>`,
+  )}
+</p>`;
 
 function gradient(colours) {
   const stops = colours.flatMap((colour, i) =>

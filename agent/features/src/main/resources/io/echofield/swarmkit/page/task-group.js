@@ -2,6 +2,7 @@
 import { askedMarkup, progress } from './asked.js';
 import { html } from './html.js';
 import { unbroken, whole } from './names.js';
+import { printed } from './output.js';
 import { gist, signed, standing } from './parts.js';
 import { nextSteps, stopButton } from './task-buttons.js';
 import { number } from './text.js';
@@ -31,12 +32,15 @@ export function groupDetail(task, machines) {
     </ul>`;
 }
 
-function line({ node, id, status, seconds, text, cancelling: stops }) {
+function line({ node, id, status, seconds, text, result = '', cancelling: stops }) {
+  // The text ends with the last line of the result.
+  const isLong = result.trim().includes('\n');
   return html`<li data-key="${node}">
     ${id ? html`<a href="#tasks/${id}">${whole(node)}</a>` : html`<span>${whole(node)}</span>`}
     ${stops ? signed('running', 'cancelling') : signed(SIGNS[status] || status, status)}
     <small>${seconds !== undefined && short(seconds)}</small>
-    <p>${text && unbroken(text)}</p>
+    <p>${text && !(isLong && status === 'done') && unbroken(text)}</p>
     ${id && stopButton({ id, status, cancelling: stops })}
+    ${isLong && html`<div class="printed">${printed(result)}</div>`}
   </li>`;
 }

@@ -5,6 +5,7 @@ import { nextSteps } from './task-buttons.js';
 import { groupDetail } from './task-group.js';
 import { html } from './html.js';
 import { unbroken } from './names.js';
+import { printed } from './output.js';
 import { margin, nameList, standing, typed } from './parts.js';
 import { moment, timed } from './time.js';
 import { sentence } from './text.js';
@@ -32,6 +33,8 @@ export function detail({ task, machines, entries, why, output }, overview) {
   }
   const parameters = task.summary ? [] : Object.entries(task.parameters || {}).filter(([, value]) => !isHash(value));
   const names = overview.nodes.map((node) => node.node);
+  const hasOutput = output.stored || Boolean(output.text && !output.transfer);
+  const shownResult = hasOutput && entries.filter(({ kind }) => kind === 'result').pop();
   const told = (text) => unbroken(sentence(timed(text, overview.time), names));
   return html`<h1 tabindex="-1">${askedMarkup(task)} <small>${task.id.slice(0, 8)}</small></h1>
     ${nameList([task.holder || task.target], overview.nodes, 'For ')}
@@ -53,7 +56,7 @@ export function detail({ task, machines, entries, why, output }, overview) {
         )}
       </dl>`
     }
-    ${output.stored && html`<pre class="output" role="region" aria-label="Output" tabindex="0">${output.text}</pre>`}
+    ${hasOutput && printed(output.text)}
     ${
       output.more_there &&
       !output.stored &&
@@ -65,7 +68,7 @@ export function detail({ task, machines, entries, why, output }, overview) {
         (entry) =>
           html`<li class="${sign(entry)}" data-key="${entry.entry}">
             ${margin(entry.time, overview.time)}
-            <p class="${entry.kind === 'result' && 'result'}">${unbroken(entry.sentence)}</p>
+            <p class="${entry.kind === 'result' && 'result'}">${unbroken(entry === shownResult ? `${entry.author} reported the output above.` : entry.sentence)}</p>
           </li>`,
       )}
     </ol>

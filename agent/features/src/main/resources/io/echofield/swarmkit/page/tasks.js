@@ -1,6 +1,6 @@
 // All tasks: open ones first, then the newest.
 import { ask } from './api.js';
-import { askedMarkup, progress } from './asked.js';
+import { askedMarkup, isErrand, progress } from './asked.js';
 import { follow } from './find.js';
 import { html } from './html.js';
 import { unbroken, whole } from './names.js';
@@ -45,13 +45,14 @@ export function show({ overview, data, route }) {
     </section>`;
   }
   const { counts } = list;
+  const tasks = list.tasks.filter((task) => route.query.all || route.query.search || !isErrand(task));
   return html`<section>
     <div class="head">
       <h1 tabindex="-1">${headline(counts)}</h1>
     </div>
     <div data-key="tasks">
       ${filters(counts, route)}
-      ${list.tasks.length === 0 ? html`<p>${nothing(route.query, list)}</p>` : table(list.tasks, overview, route)}
+      ${tasks.length === 0 ? html`<p>${nothing(route.query, list)}</p>` : table(tasks, overview, route)}
       ${more(list, route)}
       ${overview.has_transfers && html`<p class="more"><a href="#transfers">Logs and files, with their progress</a></p>`}
     </div>

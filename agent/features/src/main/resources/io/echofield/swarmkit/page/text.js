@@ -38,6 +38,20 @@ export const few = (names) =>
   joined(names.length > 4 ? [...names.slice(0, 3), `${number(names.length - 3)} more`] : names);
 
 /**
+ * @param {string} text
+ * @param {number} max the most letters before "…"
+ */
+export function shortened(text, max) {
+  const letters = [...text];
+  return letters.length > max ? letters.slice(0, max).join('') + '…' : text;
+}
+
+let machines = new Set();
+
+/** Tells {@link sentence} which words are names of machines. */
+export const knowNames = (nodes) => (machines = new Set(nodes.map(({ node }) => node)));
+
+/**
  * With a full stop, and a capital letter unless it begins with a name of a machine.
  *
  * @param {string} text
@@ -48,7 +62,7 @@ export function sentence(text, names = []) {
   if (!trimmed) {
     return '';
   }
-  const isName = names.some((name) => trimmed.startsWith(name));
+  const isName = machines.has(/^[\w.-]*/.exec(trimmed)[0]) || names.some((name) => trimmed.startsWith(name));
   const begun = isName ? trimmed : trimmed[0].toUpperCase() + trimmed.slice(1);
   return /[.?!:]$/.test(begun) ? begun : begun + '.';
 }

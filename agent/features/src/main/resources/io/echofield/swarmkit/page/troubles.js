@@ -1,5 +1,6 @@
 // Problems, in the node's order and words. Each is one line that opens.
 import { button, buttonFor } from './buttons.js';
+import { isPause } from './columns.js';
 import { html } from './html.js';
 import { isOperator } from './login.js';
 import { unbroken } from './names.js';
@@ -33,15 +34,23 @@ function byCause(problems) {
   const lines = new Map();
   for (const problem of problems) {
     const { what, why, nodes, by_itself: isQuiet, known } = problem;
-    const end = ` on ${nodes[0]}.`;
-    const start = nodes.length === 1 && what.endsWith(end) && what.slice(0, -end.length);
-    const cause = start ? JSON.stringify([start, why, isQuiet, known]) : problem;
-    lines.set(cause, { start, parts: [...(lines.get(cause)?.parts || []), problem] });
+    const around = nodes.length === 1 && aroundName(problem, what, nodes[0]);
+    const cause = around ? JSON.stringify([around, why, isQuiet, known]) : problem;
+    lines.set(cause, { around, parts: [...(lines.get(cause)?.parts || []), problem] });
   }
-  return [...lines.values()].map(({ start, parts }) => ({
+  return [...lines.values()].map(({ around, parts }) => ({
+    count: parts.length,
     parts: asOne(parts),
-    what: parts.length > 1 ? `${start} on ${few([...new Set(parts.map(({ nodes }) => nodes[0]))].sort(naturally))}.` : parts[0].what,
+    what: parts.length > 1 ? around.join(few([...new Set(parts.map(({ nodes }) => nodes[0]))].sort(naturally))) : parts[0].what,
   }));
+}
+
+/** The words before and after the names, if the sentence can be said of several machines. */
+function aroundName(problem, what, name) {
+  if (isPause(problem) && what.startsWith(`${name} is `)) {
+    return ['', what.slice(name.length).replace(' is ', ' are ')];
+  }
+  return what.endsWith(` on ${name}.`) && [what.slice(0, -`${name}.`.length), '.'];
 }
 
 /** A service that is down on several machines needs its buttons once; each task has its own. */
@@ -56,25 +65,27 @@ const asOne = (parts) =>
  * @param {boolean} isOpen whether the first line is open at first
  */
 export function troubles(problems, page, isOpen = false) {
-  const lines = byCause(problems).map((each, i) => line(each, page, isOpen && i === 0));
+  const causes = byCause(problems);
+  const lines = causes.map((each, i) => line(each, page, isOpen && i === 0));
   const max = PHONE.matches ? PHONE_LINES_MAX : LINES_MAX;
   const rest = lines.splice(lines.length > max ? max - 1 : lines.length);
+  const folded = causes.slice(lines.length).reduce((sum, { count }) => sum + count, 0);
   return (
     lines.length > 0 &&
     html`<div class="problems" data-key="problems">
       <h2 class="unseen">Problems</h2>
       ${lines}
-      ${rest.length > 0 && html`<details class="rest" data-key="rest"><summary>${counted(rest.length, 'more problem')}</summary>${rest}</details>`}
+      ${rest.length > 0 && html`<details class="rest" data-key="rest"><summary>${counted(folded, 'more problem')}</summary>${rest}</details>`}
     </div>`
   );
 }
 
 /** An acknowledged problem keeps its sign and loses its colour. */
-function line({ what, parts }, page, isOpen) {
+function line({ what, parts, count }, page, isOpen) {
   const [first] = parts;
   const { id, state, why, known_until: known, by_itself: isQuiet } = first;
   const look = known ? `${sign(state)} known` : isQuiet ? 'running known' : sign(state);
-  const tag = known ? 'acknowledged' : isQuiet && 'needs nobody';
+  const tag = known ? 'acknowledged' : isQuiet ? 'needs nobody' : count > 1 && counted(count, 'problem');
   return html`<details class="problem ${look}" data-key="${id || what}" ${isOpen && html`open`}>
     <summary>
       <b>${what}</b><span>${why || first.next}</span>${tag && html`<em>${tag}</em>`}
@@ -122,6 +133,7 @@ function buttonsOf(problem) {
       button('Restart…', { verb: 'run', action: 'restart', nodes, service: fields.check }),
     buttonOf(problem),
     / task approve /.test(command) && buttonFor(command.replace('approve', 'cancel'), { typeOn }),
+    /^(gone|silent)$/.test(code) && button('Away until…', { verb: 'away', nodes }),
     ack && (nodes.length > 1 ? button('Acknowledge…', { verb: 'known', nodes, about }) : buttonFor(ack)),
   ].filter(Boolean);
 }

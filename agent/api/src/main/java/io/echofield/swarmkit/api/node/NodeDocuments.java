@@ -234,6 +234,7 @@ final class NodeDocuments {
                 ? Optional.of(node.ledger().index().openTasks())
                 : Optional.empty(),
             Optional.of(node.uptimeSeconds()),
+            Optional.empty(),
             node.report().map(KeyReadings::of));
     return new NodeRow(
         info.node().text(),
@@ -259,7 +260,7 @@ final class NodeDocuments {
         view.state().word(),
         reason(view),
         Documents.knownTime(view.sinceWallMillis()),
-        reported(peer.flatMap(Peer::report)),
+        reported(view),
         peer.flatMap(known -> Documents.age(known.heardWallMillis(), nowMillis)),
         peer.map(Peer::version).flatMap(Documents::unlessEmpty),
         view.via().map(node::nameOf),
@@ -275,12 +276,14 @@ final class NodeDocuments {
     return unknown ? MessageCatalog.of(Phrase.NO_NEWS.reason()) : view.reason();
   }
 
-  private static NodeRow.Reported reported(Optional<HealthReport> report) {
+  private NodeRow.Reported reported(PeerView view) {
+    Optional<HealthReport> report = view.report();
     return new NodeRow.Reported(
         report.map(HealthReport::score),
         report.map(known -> HexFormat.of().toHexDigits(known.ledgerPrefix()).substring(0, 8)),
         report.map(HealthReport::tasksOpen),
         report.map(HealthReport::uptimeSeconds),
+        report.flatMap(any -> Documents.age(view.reportedWallMillis(), nowMillis)),
         report.map(KeyReadings::of));
   }
 

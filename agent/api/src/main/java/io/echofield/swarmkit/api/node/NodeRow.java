@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param key empty for a machine that only the configuration names
  * @param since when its state began
- * @param ageS the age of its newest report
+ * @param ageS the age of its newest message
  * @param via the node that passed that report on
  * @param link the link on which it was reachable last
  */
@@ -34,12 +34,14 @@ public record NodeRow(
    * The values of a node's health report; missing until it has sent one.
    *
    * @param ledger the beginning of its ledger hash
+   * @param reportAgeS the age of these values; most messages carry no report
    */
   public record Reported(
       Optional<Integer> score,
       Optional<String> ledger,
       Optional<Long> tasksOpen,
       Optional<Long> uptimeS,
+      Optional<Long> reportAgeS,
       Optional<KeyReadings> measured)
       implements Inlined {}
 

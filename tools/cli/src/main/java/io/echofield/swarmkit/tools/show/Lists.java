@@ -56,11 +56,12 @@ public final class Lists {
   /** Lists the nodes with those readings that at least one of them has. */
   public static List<String> readings(AnswerFields answer, Colours colours, Instant now) {
     List<NodeRow> nodes = answer.as(NodeList.class).nodes();
-    String headings = "~NODE STATE >HEARD >LOAD >CPU >RAM >DISK >TEMP >BATTERY >DOWN";
+    String headings = "~NODE STATE >MEASURED >LOAD >CPU >RAM >DISK >TEMP >BATTERY >DOWN";
     Table table = new Table(colours, headings.split(" "));
     for (NodeRow node : nodes) {
       Stream<String> values = Stream.of(ReadingColumn.values()).map(column -> column.text(node));
-      table.row(Stream.concat(Stream.of(node.node(), node.state(), heard(node)), values).toArray());
+      String age = node.reported().reportAgeS().map(TimeText::seconds).orElse("-");
+      table.row(Stream.concat(Stream.of(node.node(), node.state(), age), values).toArray());
     }
     for (ReadingColumn column : ReadingColumn.values()) {
       table.keepIf(nodes.stream().anyMatch(node -> column.of(node).isPresent()), column.name());
@@ -72,7 +73,7 @@ public final class Lists {
     return nodes.stream().map(node -> orDash(node.version())).distinct().toList();
   }
 
-  /** Returns the age of a peer's last report. */
+  /** Returns the age of a peer's last message. */
   static String heard(NodeRow node) {
     return node.self() ? "-" : node.ageS().map(TimeText::seconds).orElse("-");
   }

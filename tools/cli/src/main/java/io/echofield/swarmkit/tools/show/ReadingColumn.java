@@ -16,6 +16,8 @@ public enum ReadingColumn {
   BATTERY("battery_pct"),
   DOWN("services_down");
 
+  private static final long FRESH_SECONDS = 900;
+
   private final String reading;
 
   ReadingColumn(String reading) {
@@ -32,10 +34,11 @@ public enum ReadingColumn {
     return of(JsonRecords.read(NodeRow.class, row)).map(value -> sign * value).orElse(Double.NaN);
   }
 
-  /** The last values of a machine that is gone stand in brackets. */
+  /** The values of an old report, or of a machine that is gone, stand in brackets. */
   String text(NodeRow node) {
     String form = this == LOAD ? "%.2f" : reading.endsWith("_pct") ? "%.0f%%" : "%.0f";
-    String shown = node.isGone() ? "(" + form + ")" : form;
+    boolean isOld = node.isGone() || node.reported().reportAgeS().orElse(0L) > FRESH_SECONDS;
+    String shown = isOld ? "(" + form + ")" : form;
     return of(node).map(value -> String.format(Locale.ROOT, shown, value)).orElse("-");
   }
 }

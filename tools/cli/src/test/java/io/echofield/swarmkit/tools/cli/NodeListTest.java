@@ -19,8 +19,9 @@ class NodeListTest {
         {"nodes":[
          {"node":"base","state":"ok","self":true,"readings":{"load1":0.4,"disk_pct":7.2}},
          {"node":"buoy","state":"silent"},
-         {"node":"ship","state":"silent","age_s":7200,"readings":{"disk_pct":50,"battery_pct":12}},
-         {"node":"van","state":"critical","age_s":5,
+         {"node":"ship","state":"silent","report_age_s":7200,
+          "readings":{"disk_pct":50,"battery_pct":12}},
+         {"node":"van","state":"critical","age_s":5,"report_age_s":1200,
           "readings":{"load1":2,"disk_pct":97.6,"battery_pct":80,"services_down":1}}]}
         """);
   }
@@ -30,11 +31,11 @@ class NodeListTest {
     assertThat(agent.run("node", "list", "--sort", "disk")).isZero();
     assertThat(agent.out().lines())
         .containsExactly(
-            "NODE  STATE     HEARD  LOAD   DISK  BATTERY  DOWN",
-            "van   critical    5 s  2.00    98%      80%     1",
-            "ship  silent      2 h     -  (50%)    (12%)     -",
-            "base  ok            -  0.40     7%        -     -",
-            "buoy  silent        -     -      -        -     -");
+            "NODE  STATE     MEASURED    LOAD   DISK  BATTERY  DOWN",
+            "van   critical      20 m  (2.00)  (98%)    (80%)   (1)",
+            "ship  silent         2 h       -  (50%)    (12%)     -",
+            "base  ok               -    0.40     7%        -     -",
+            "buoy  silent           -       -      -        -     -");
   }
 
   @Test

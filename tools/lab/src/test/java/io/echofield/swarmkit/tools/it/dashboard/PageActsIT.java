@@ -30,6 +30,12 @@ class PageActsIT {
         .filter(each => each.getBoundingClientRect().height < 44).map(each => each.innerText);
       """;
 
+  private static final String BUTTONS_CUT_OFF =
+      """
+      return [...document.querySelectorAll('.selection .act')]
+        .filter(each => each.getBoundingClientRect().right > innerWidth).length;
+      """;
+
   private OrderedFleet fleet;
   private PageBrowser browser;
   private Path log;
@@ -106,6 +112,8 @@ class PageActsIT {
     Path full = Files.createFile(fleet.file("van-2", "full"));
     assertThat(logIn()).contains("#login=");
     browser.click("#all");
+    browser.awaitText(".selection", "3 machines selected");
+    assertThat(browser.run(BUTTONS_CUT_OFF)).isEqualTo(0L);
     browser.tap("Run a script…");
     browser.awaitText("dialog", "On 2 machines");
     browser.awaitText("dialog", "base (does not have it)");
@@ -113,12 +121,13 @@ class PageActsIT {
     browser.awaitText("dialog", "On 1 machine");
     inspect("order");
     browser.tap("Run");
-    browser.awaitText("#outcome", "It failed on van-2");
+    browser.awaitText("#outcome", "update-maps failed on van-2");
     inspect("failed");
 
     Files.delete(full);
     browser.tap("Details");
-    browser.awaitText(".detail", "no space left");
+    browser.awaitText(".output", "no space left");
+    assertThat(browser.text(".log")).contains("van-2 reported the output above.");
     browser.tap("Retry…");
     browser.awaitText("dialog", "On van-2");
     browser.tap("Retry");
@@ -153,6 +162,10 @@ class PageActsIT {
     browser.awaitText("dialog[open]", "Pause van-2?");
     inspect("pause");
     browser.tap("Pause");
+    browser.show("fleet?search=paused");
+    browser.awaitText(".nodes", "paused");
+    assertThat(browser.texts(".nodes .name")).containsExactly("van-2");
+    browser.show("node/van-2");
     browser.tap("Resume");
     browser.tap("Away until…");
     browser.tap("Mark as away");

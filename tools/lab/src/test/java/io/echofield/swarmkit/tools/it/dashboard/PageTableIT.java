@@ -52,6 +52,7 @@ class PageTableIT extends InLab {
               tasks -> assertThat(tasks).contains("van-2", "notify", "collect-diagnostics"),
               down -> assertThat(down).matches("van-1 \\d\\d:\\d\\d to \\d\\d:\\d\\d.*"));
       assertThat(browser.texts(".old .name")).contains("ship-aurora", "ship-petrel");
+      assertThat(browser.texts("td.c-measured")).anyMatch(age -> age.matches("\\d+.h ago"));
       assertThat(browser.stumblingBlocks()).isEmpty();
 
       browser.tap("Battery");
@@ -68,6 +69,11 @@ class PageTableIT extends InLab {
       browser.awaitText("dialog[open]", "On 30 machines");
       assertThat(browser.run("return asked.size")).isEqualTo(30L);
       browser.tap("Back");
+      browser.tap("Restart a service…");
+      browser.awaitText("dialog[open]", "Restart a service on these machines");
+      assertThat(browser.run("return document.querySelector('[name=param-service]').value"))
+          .isEqualTo("gpsd");
+      browser.tap("Back");
       browser.show("node/van-1");
       browser.tap("Restart a service…");
       browser.awaitText("dialog[open]", "Restart a service on van-1");
@@ -78,6 +84,11 @@ class PageTableIT extends InLab {
       browser.show("fleet?search=pump-1");
       browser.tap("Away until…");
       browser.awaitText("dialog", "Mark pump-1 as away");
+      browser.tap("Back");
+      browser.show("fleet?search=older");
+      awaitNames(browser, List.of("ws-04")::equals);
+      browser.show("fleet");
+      browser.awaitText(".selection", "30 machines selected");
     }
   }
 
