@@ -486,6 +486,54 @@ answers restart 'untried refused: remediation.mode is dry-run *'
 answers $'order restart\nservice=logger' 'untried refused: parameter service must be one of web'
 echo 'remediation: {mode: off}' >>/etc/echofield/service.yaml
 answers 'order update-maps' 'untried refused: remediation.mode is off *'
+
+step 'after a join with manage, watch and repair a service that is installed later'
+cp /tmp/orders.yaml /etc/echofield/service.yaml
+line=$(base swarm invite station --accept manage -q)
+bash -c "${line#sudo }" >/dev/null
+unit() { printf '%s\n' '[Service]' 'ExecStart=/bin/sleep 9999' "${@:2}" >"/etc/systemd/system/$1.service"; }
+unit gpsd
+unit unused
+unit setup Type=oneshot '[Install]' WantedBy=multi-user.target
+ln -s gpsd.service /etc/systemd/system/gps.service
+ln -s /lib/systemd/system/echofield.service /etc/systemd/system/fleet.service
+systemctl enable --quiet setup debug-shell
+systemctl start gpsd
+systemd-run --quiet --unit passing sleep 9999
+cat >/tmp/fleet.yaml <<'YAML'
+health: {checks: {service: {gpsd: running}}}
+remediation: {rules: [{when: gpsd down, do: {restart: gpsd}}]}
+YAML
+base config share /tmp/fleet.yaml --label site=north >/dev/null
+is_watched() { [[ $(base health show station -o json) == *'"name":"gpsd_up","value":1,'* ]]; }
+await is_watched
+systemctl kill -s KILL gpsd
+await repaired gpsd
+systemctl is-active --quiet gpsd || fail 'gpsd does not run'
+[[ $(base logs station gpsd --wait) == *'status=9/KILL'* ]] || fail 'the log of gpsd has not come'
+[[ $(stat -c %U /srv/echofield) == echofield ]] || fail 'no folder for files'
+
+step 'refuse the units that manage does not cover'
+uncovered() { answers "restart-any"$'\n'"service=$1" "untried refused: repairs=\* does not cover $1: *$2*"; }
+uncovered multi-user.target 'no service'
+uncovered debug-shell shell
+uncovered setup one-shot
+uncovered passing transient
+uncovered unused 'neither enabled nor started'
+uncovered fleet EchoField
+uncovered echofield-root@1 EchoField
+answers $'order restart\nservice=rescue' 'untried refused: repairs=\* does not cover rescue: *'
+answers $'fetch-logs\nlines=9\nservice=system.slice\nsince=0\ntitle=t' 'untried refused: accept.logs does not name *'
+answers $'restart-any\nservice=gps' 'done restarted gps *'
+[[ $(wc -l </var/lib/echofield-root/restart-gpsd) == 2 ]] || fail 'an alias has a rate limit of its own'
+
+step 'cancel a command that hangs'
+as ada echofield run -n base --on station -- sleep 1000 &
+hung=$!
+await pgrep -u echofield -x sleep
+base task cancel "$(base task list --action run-command -o jsonl | grep -oP '"id":"\K\w+')" --wait
+if wait $hung; then fail 'a cancelled command ends with 0'; fi
+if pgrep -u echofield -x sleep; then fail 'the command runs on'; fi
 base agent stop
 rm $scripts/*
 
