@@ -90,6 +90,9 @@ class CommandParsingTest {
       } else if (option.isMultiValue()) {
         root.parseArgs((command + name + "a" + name + "b --help").split(" ", -1));
         assertThat(option.<List<String>>getValue()).containsExactly("a", "b");
+      } else if (!option.inherited() && option.typeInfo().isEnum()) {
+        List<String> legal = option.typeInfo().getEnumConstantNames();
+        assertRefusedAsRepeated(command + name + legal.get(0) + name + legal.get(1));
       } else if (!option.inherited() && !option.typeInfo().isBoolean()) {
         String unit =
             option.type() == Duration.class ? "s" : option.paramLabel().equals("SIZE") ? "MB" : "";
