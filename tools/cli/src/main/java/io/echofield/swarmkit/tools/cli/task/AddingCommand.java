@@ -76,7 +76,8 @@ abstract class AddingCommand extends Subcommand {
   }
 
   /** Returns the call that adds or checks the task. */
-  final AgentRequest task(String call, String action, Map<String, String> parameters) {
+  final AgentRequest task(
+      String call, String action, Map<String, String> parameters, boolean exclusive) {
     return request(call)
         .with("action", action)
         .with("on", machines.hasNames() ? machines.names() : null)
@@ -87,6 +88,8 @@ abstract class AddingCommand extends Subcommand {
         .with("priority", priority)
         .with("expires_s", expires == null ? null : DurationArgument.seconds(expires))
         .with("after", after)
+        .withIf(exclusive, "exclusive", true)
+        .withIf(exclusive && globals.isYes(), "risked", true)
         .with(unchecked ? "unchecked" : "check", true);
   }
 

@@ -92,11 +92,11 @@ public final class RunCommand extends AddingCommand {
     String action = RemoteCommands.ACTION.text();
     if (globals.isDryRun()) {
       return check(
-          task("task.check", action, parameters),
+          task("task.check", action, parameters, false),
           "add a task that runs " + Table.printable(line()) + " for");
     }
     try (AgentCalls agent = globals.agent(effort(!detached))) {
-      ApiAnswer answer = task("task.add", action, parameters).send(agent);
+      ApiAnswer answer = task("task.add", action, parameters, false).send(agent);
       AnswerFields added = AnswerPrinter.check(answer);
       notice(added);
       return detached

@@ -122,10 +122,8 @@ public final class TaskAddCommand extends AddingCommand {
   }
 
   private AgentRequest task(String call) {
-    return task(
-            call, action.replace('_', '-'), parameters) // people type the name of the script's file
-        .withIf(exclusive, "exclusive", true)
-        .withIf(exclusive && globals.isYes(), "risked", true);
+    // People type the name of the script's file.
+    return task(call, action.replace('_', '-'), parameters, exclusive);
   }
 
   private List<String> lines(AnswerFields answer, Instant now) {
