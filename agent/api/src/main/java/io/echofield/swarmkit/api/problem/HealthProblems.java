@@ -25,6 +25,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.ResourceLimits;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
+import io.echofield.swarmkit.remedy.Orders;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -185,7 +186,16 @@ final class HealthProblems {
     if (isDue) {
       problem.and(Phrase.REPAIR_DUE.reason());
     }
-    if (repair
+    Optional<RepairInProgress> refused = repair.filter(each -> isRefused(each, machine));
+    if (refused.isPresent()) {
+      String cause = refused.get().failure();
+      problem.and(
+          Phrase.REPAIR_REFUSED
+              .reason()
+              .with("action", refused.get().action())
+              .with("cause", cause));
+      MissingConsent.notCovered(cause).ifPresent(word -> lacksConsent(problem, word, machine));
+    } else if (repair
         .map(each -> each.isFresh(snapshot.nowMillis()))
         .orElse(isDue || reason.is(ProblemCode.REPAIRING))) {
       problem.by(Responsible.NOBODY).state("running");
@@ -202,12 +212,13 @@ final class HealthProblems {
         .flatMap(worst -> takeFailedRun(machine.id(), worst))
         .ifPresent(task -> withFailedRun(problem, task));
     takeStalledRepair(machine.id(), bad.stream().findFirst())
+        .filter(stalled -> refused.isEmpty() || stalled.kind() == StalledTask.For.APPROVAL)
         .ifPresentOrElse(
             stalled -> withStalledTask(problem, stalled, machine),
             // This node adds what its rules do in more detail.
             () ->
                 repair
-                    .filter(any -> !isSelf)
+                    .filter(any -> !isSelf && refused.isEmpty())
                     .map(HealthProblems::underWay)
                     .ifPresent(problem::and));
     bad.stream()
@@ -216,6 +227,14 @@ final class HealthProblems {
         .or(() -> snapshot.memory().of(machine.id()))
         .ifPresent(spell -> since(problem, spell));
     return Optional.of(problem);
+  }
+
+  /** Whether a repair lacked consent at its last attempt, and still does. */
+  private boolean isRefused(RepairInProgress repair, Problem.Machine machine) {
+    return repair.failure().startsWith(Orders.NOT_COVERED)
+        && MissingConsent.notCovered(repair.failure())
+            .filter(word -> MissingConsent.isGiven(node, machine.id(), word, repair.failure()))
+            .isEmpty();
   }
 
   private static void since(Problem problem, FleetHistory.Spell spell) {

@@ -3,8 +3,10 @@ package io.echofield.swarmkit.api.problem;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.machine.service.ManagedUnits;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.Orders;
 import java.util.List;
@@ -18,14 +20,15 @@ public final class MissingConsent {
   private MissingConsent() {}
 
   /** Returns what to type after {@code config accept}, quoted for a shell. */
-  public static Optional<String> of(SwarmNode node, TaskView task, String reason) {
+  public static Optional<String> of(SwarmNode node, TaskView task, String stored) {
+    String reason = RepairNote.of(task).map(note -> note.outcome(stored).text()).orElse(stored);
     String service = task.spec().parameters().getOrDefault("service", "SERVICE");
     boolean restarts = task.body().action().text().equals(Orders.RESTART);
     if (reason.startsWith(Orders.NOT_COVERED)) {
-      return repairs(reason.substring(Orders.NOT_COVERED.length()).split(": ", 2)[0]);
+      return notCovered(reason);
     } else if (reason.equals(Orders.NO_SERVICE)
         || (restarts && reason.startsWith("parameter service must be one of"))) {
-      return repairs(service);
+      return repairs(service, "");
     } else if (!reason.equals(ActionCatalog.UNSUPPORTED)) {
       return Optional.of("orders").filter(any -> reason.equals(Orders.NOT_ACCEPTED));
     }
@@ -39,7 +42,7 @@ public final class MissingConsent {
   /** Whether a machine has accepted such a word since it refused a task for this reason. */
   static boolean isGiven(SwarmNode node, Author machine, String word, String reason) {
     String[] wanted = word.split("=", 2);
-    String all = reason.startsWith(Orders.NOT_COVERED) ? "" : "*";
+    String all = reason.contains(Orders.NOT_COVERED) ? "" : "*";
     return node.profile(machine).flatMap(NodeProfile::consent).stream()
         .flatMap(consent -> consent.accepts().stream())
         .map(given -> List.of(given.split("[=,]")))
@@ -51,8 +54,14 @@ public final class MissingConsent {
                     || given.contains(wanted[wanted.length - 1]));
   }
 
-  private static Optional<String> repairs(String service) {
-    return Optional.of(ShellWord.of("repairs=" + service));
+  /** Returns the word for a reason that begins with {@link Orders#NOT_COVERED}. */
+  static Optional<String> notCovered(String reason) {
+    return repairs(reason.substring(Orders.NOT_COVERED.length()).split(": ", 2)[0], reason);
+  }
+
+  private static Optional<String> repairs(String service, String refusal) {
+    return Optional.of(ShellWord.of("repairs=" + service))
+        .filter(any -> ManagedUnits.danger(service, refusal).isEmpty());
   }
 
   /** Returns the words of one kind that shared settings need on a machine, quoted likewise. */

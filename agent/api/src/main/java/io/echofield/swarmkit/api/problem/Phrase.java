@@ -12,6 +12,7 @@ public enum Phrase implements Reason.Code {
   REPAIR_ASKS,
   REPAIR_IN_VAIN,
   REPAIR_FAILED,
+  REPAIR_REFUSED,
   FIRST_FAILED_RUN,
   CONSENT_MISSING,
   SAME_PROBLEM,

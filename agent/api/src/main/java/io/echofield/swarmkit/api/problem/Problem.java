@@ -167,6 +167,11 @@ public final class Problem {
     return stuck;
   }
 
+  /** Returns the consent that its command gives, or nothing. */
+  String consent() {
+    return advice.text("consent");
+  }
+
   /** Returns the first mark. */
   public String about() {
     return marks.keySet().iterator().next();

@@ -137,7 +137,12 @@ public final class Problems {
       Object key =
           shared.isEmpty() || asks || !(problem.needsPerson() || problem.isKnown())
               ? problem
-              : List.of(reason.code(), shared, problem.who(), problem.machines.contains(self));
+              : List.of(
+                  reason.code(),
+                  shared,
+                  problem.who(),
+                  problem.machines.contains(self),
+                  problem.consent());
       alike.computeIfAbsent(key, any -> new ArrayList<>()).add(problem);
     }
     List<Problem> once = new ArrayList<>();

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.text.DidYouMean;
 import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.machine.service.ManagedUnits;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.KnownActions;
@@ -37,9 +38,10 @@ final class OrderAdvice {
    *
    * @param mayWait whether that node is away and may get the order before it returns. Then only
    *     what looks like a slip is refused.
+   * @param needs the consent that shared settings lack there
    */
   static Optional<Found> of(
-      Command.AddTask task, String name, KnownActions known, boolean mayWait) {
+      Command.AddTask task, String name, KnownActions known, boolean mayWait, List<String> needs) {
     if (!known.complete()) {
       return Optional.empty();
     }
@@ -63,6 +65,12 @@ final class OrderAdvice {
               "did you mean \""
                   + near.get()
                   + "\"? For a script that is new there, add --unchecked"));
+    } else if (needs.contains("scripts")) {
+      Found refused =
+          Found.wrong(
+              fault + ", and does not accept shared scripts",
+              "on " + name + ", type sudo echofield config accept scripts");
+      return Optional.of(mayWait ? waits(refused) : refused);
     }
     return Optional.of(
         mayWait
@@ -108,16 +116,25 @@ final class OrderAdvice {
     String typed = service == null ? "NAME" : service;
     String next =
         "on " + name + ", type sudo echofield config accept " + ShellWord.of("repairs=" + typed);
+    Optional<Found> danger =
+        ManagedUnits.danger(typed, "")
+            .map(
+                why ->
+                    Found.wrong(
+                        name + " does not restart " + typed + ": " + why,
+                        "name an ordinary service"));
     if (!action.equals(Orders.RESTART)) {
       return Optional.empty();
     } else if (known.isEmpty()) {
-      return Optional.of(Found.wrong(name + " has no service to restart", next));
+      return danger.or(() -> Optional.of(Found.wrong(name + " has no service to restart", next)));
     }
     return known
         .filter(order -> service != null && catalog.isOrder(order.name()) && lacks(order, task))
         .map(order -> order.variable().get(0).kind().allowed())
         .map(
-            allowed -> Found.wrong(name + " restarts only " + allowed, "for another one, " + next));
+            allowed ->
+                danger.orElse(
+                    Found.wrong(name + " restarts only " + allowed, "for another one, " + next)));
   }
 
   /** Whether the service is all that is wrong. */

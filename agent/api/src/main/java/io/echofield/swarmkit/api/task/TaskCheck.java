@@ -116,7 +116,7 @@ public record TaskCheck(SwarmNode node, KnownActions own) {
       return Found.notice(name + " has not reported its actions, so this was not checked");
     }
     KnownActions known = told(profile.get());
-    return OrderAdvice.of(task, name, known, isAway(target) && isOperator())
+    return OrderAdvice.of(task, name, known, isAway(target) && isOperator(), profile.get().needs())
         .orElseGet(() -> withMode(look(task, name, known, " " + name), task, target));
   }
 

@@ -74,9 +74,12 @@ final class TaskReasons {
       return held(task, task.holder().orElseThrow());
     }
     Reason waits = behind(task).orElseGet(() -> waits(task));
-    return task.status() == TaskStatus.FAILED
-        ? failed(task, TaskCode.TASK_RETRIES).with("waits", waits)
-        : waits;
+    if (task.status() != TaskStatus.FAILED) {
+      return waits;
+    }
+    Reason retries = failed(task, TaskCode.TASK_RETRIES).with("waits", waits);
+    Reason cause = failure(task, task.reason());
+    return cause.is(StoredFailure.FAILED_NO_SERVICE) ? retries.with("cause", cause) : retries;
   }
 
   private Reason about(TaskView task, TaskCode code) {
@@ -184,6 +187,9 @@ final class TaskReasons {
             .filter(word -> word.contains("repairs=") && !isOver)
             .map(word -> StoredFailure.FAILED_NO_SERVICE.reason().with("consent", word))
             .orElseGet(() -> StoredFailure.read(task.body().action(), stored, isOver));
+    if (kind.is(StoredFailure.FAILED_NO_SERVICE) && kind.text("consent").isEmpty()) {
+      kind = StoredFailure.FAILED_OTHERWISE.reason(); // no consent is to be advised
+    }
     Reason failure =
         about(task, kind).with("add", "echofield task add " + task.body().action() + where);
     return failure.is(StoredFailure.FAILED_NO_OPERATOR)

@@ -23,6 +23,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.SizedSwarms;
@@ -31,6 +32,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Sizes;
 import java.nio.file.Path;
@@ -264,6 +266,40 @@ class ProblemsTest {
     assertThat(brief()).containsExactly("service-down [van] nobody");
     assertThat(only()).containsEntry("by_itself", true).doesNotContainKeys("next", "command");
     assertThat(only().get("details").toString()).contains("repair-runs");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"web: it is transient, repairs=web", "web: it belongs to EchoField,"})
+  void aRepairThatConsentRefusesIsNoRecovery(String refusal, String word) {
+    Term down = Term.down("web", Hold.USUAL);
+    van.rules = List.of(new Rule("web", List.of(down), List.of(new ActionName("noop"))));
+    van.remedyText = Orders.NOT_COVERED + refusal;
+    van.machine =
+        new VirtualMachine() {
+          @Override
+          public Findings look() {
+            return Findings.of(List.of(WEB_DOWN));
+          }
+
+          @Override
+          public boolean carriesOut(Job.RunRemedy remedy) {
+            return false;
+          }
+        };
+    van.restart();
+
+    for (int minutes : List.of(5, 40)) {
+      run(minutes);
+      assertThat(only()).containsEntry("code", "service-down").containsEntry("by_itself", false);
+      assertThat(only().toString())
+          .contains("noop was " + van.remedyText)
+          .doesNotContain("did not help");
+      if (word == null) {
+        assertThat(only().toString()).doesNotContain("config accept");
+      } else {
+        assertThat(only()).containsEntry("command", "sudo echofield config accept " + word);
+      }
+    }
   }
 
   @Test

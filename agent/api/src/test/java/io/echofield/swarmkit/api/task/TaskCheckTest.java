@@ -108,11 +108,31 @@ class TaskCheckTest {
     Spec spec = Spec.of(new TreeMap<>(Map.of("service", "db")));
     Command.AddTask task = new Command.AddTask(restart.name(), van.author(), spec, false);
 
-    assertThat(OrderAdvice.of(task, "van", known, false))
+    assertThat(OrderAdvice.of(task, "van", known, false, List.of()))
         .contains(
             TaskCheck.Found.wrong(
                 "van restarts only web",
                 "for another one, on van, type sudo echofield config accept repairs=db"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "debug-shell, it is a shell or login",
+    "echofield.service, it belongs to EchoField",
+    "multi-user.target, it is no service"
+  })
+  void nobodyIsAdvisedToAcceptADangerousUnit(String unit, String why) {
+    Parameter service = Parameter.required("service", new Parameter.OneOf(List.of("web")));
+    Action restart = Action.of("restart", "restart", RiskClass.R2, Map.of(), List.of(service));
+    Orders orders = new Orders(true, List.of(restart), new TreeMap<>());
+    KnownActions known = new KnownActions(new ActionCatalog(List.of(), () -> orders), true);
+    Spec spec = Spec.of(new TreeMap<>(Map.of("service", unit)));
+    Command.AddTask task = new Command.AddTask(restart.name(), van.author(), spec, false);
+
+    assertThat(OrderAdvice.of(task, "van", known, false, List.of()))
+        .contains(
+            TaskCheck.Found.wrong(
+                "van does not restart " + unit + ": " + why, "name an ordinary service"));
   }
 
   @Test

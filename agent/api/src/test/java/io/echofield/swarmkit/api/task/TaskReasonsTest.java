@@ -22,6 +22,7 @@ import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.remedy.Orders;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -313,6 +314,21 @@ class TaskReasonsTest {
     (other.equals(first) ? second : first).crash();
     swarm.run(30 * MINUTE);
     assertThat(lease(other, task, TaskCode.HOLDER_ABSENT)).containsEntry("code", "lease-exclusive");
+  }
+
+  @Test
+  void aRefusedTaskThatWillBeTriedAgainNamesItsConsent() {
+    swarm.run(5_000);
+    second.remedyMillis = MINUTE;
+    second.remedyText = Orders.NOT_COVERED + "web: it is transient";
+    Spec once = new Spec(1, Spec.PRIORITY_DEFAULT, 0, 1, new TreeMap<>());
+    TaskId task = id(new Command.AddTask(new ActionName("broken"), second.author(), once, false));
+    swarm.run(2 * MINUTE);
+    second.goodbye();
+    swarm.run(5_000);
+    first.command(new Command.RetryTask(task.key()));
+    assertThat(reason(first, task, TaskCode.TASK_RETRIES).get("cause").toString())
+        .contains("failed-no-service", "repairs=web");
   }
 
   @Test

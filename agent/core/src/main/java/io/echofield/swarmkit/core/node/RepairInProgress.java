@@ -14,6 +14,7 @@ import java.util.TreeMap;
  *
  * @param reading that its rule wants to change
  * @param stuck whether it goes on only with a person, or very slowly
+ * @param failure why the last attempt failed; may be empty
  */
 public record RepairInProgress(
     String action,
@@ -21,7 +22,8 @@ public record RepairInProgress(
     String reading,
     boolean runs,
     boolean stuck,
-    long sinceMillis) {
+    long sinceMillis,
+    String failure) {
 
   static final long PATIENCE_MILLIS = 600_000;
 
@@ -49,6 +51,7 @@ public record RepairInProgress(
         note.reading(),
         task.status() == TaskStatus.RUNNING,
         RepairNote.isWaiting(task) || StalledTask.isTriedOften(task),
-        task.updated().wallMillis());
+        task.updated().wallMillis(),
+        note.outcome(task.reason()).text());
   }
 }

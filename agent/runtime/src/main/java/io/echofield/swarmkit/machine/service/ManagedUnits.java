@@ -4,6 +4,8 @@ import io.echofield.swarmkit.machine.process.Program;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Asks systemd whether a name stands for a long-running service that root has enabled or started.
@@ -13,24 +15,42 @@ public final class ManagedUnits {
   /** Excludes a unit if the value of a property matches a regular expression. */
   private record Exclusion(String property, String values, String why) {}
 
-  /** {@code Id} is the unit's own name, also if it was asked for by an alias. */
-  private static final List<Exclusion> EXCLUSIONS =
+  /** Units whose restart can open or stop the machine. {@code Id} is never an alias. */
+  private static final List<Exclusion> DANGEROUS =
       List.of(
-          new Exclusion("LoadState", "(?!loaded$).*", "systemd cannot load such a unit"),
           new Exclusion("Id", ".*(?<!\\.service)", "it is no service"),
           new Exclusion("Id", "echofield[-@.].*", "it belongs to EchoField"),
           new Exclusion(
               "Id", "(debug-shell|rescue|emergency|user)[@.].*", "it is a shell or login"),
           new Exclusion("StandardInput", "tty.*|socket", "it serves one terminal or connection"),
+          new Exclusion("SuccessAction", "(?!none$).+", "its end stops the machine"),
+          new Exclusion("FailureAction", "(?!none$).+", "its end stops the machine"));
+
+  private static final List<Exclusion> OTHERS =
+      List.of(
           new Exclusion("Transient", "yes", "it is transient"),
           new Exclusion("Type", "oneshot", "it is a one-shot unit"),
           new Exclusion("TriggeredBy", ".*\\.timer\\b.*", "it is the job of a timer"),
           new Exclusion("CanStart", "no", "it refuses a manual start"),
-          new Exclusion("CanStop", "no", "it refuses a manual stop"),
-          new Exclusion("SuccessAction", "(?!none$).+", "its end stops the machine"),
-          new Exclusion("FailureAction", "(?!none$).+", "its end stops the machine"));
+          new Exclusion("CanStop", "no", "it refuses a manual stop"));
 
   private ManagedUnits() {}
+
+  /**
+   * Returns why nobody should be advised to accept restarts of a unit.
+   *
+   * @param refusal what its machine has said about it, or nothing; else only the name counts
+   */
+  public static Optional<String> danger(String name, String refusal) {
+    String id = name.matches(".*\\.(service|target)") ? name : name + ".service";
+    return DANGEROUS.stream()
+        .filter(
+            one ->
+                refusal.endsWith(one.why())
+                    || (one.property().equals("Id") && id.matches(one.values())))
+        .map(Exclusion::why)
+        .findFirst();
+  }
 
   /**
    * Returns the one name that a covered service has under all its aliases.
@@ -49,7 +69,10 @@ public final class ManagedUnits {
     List<String> show =
         List.of(root.resolve("usr/bin/systemctl").toString(), "show", properties, "--", name);
     UnitReport unit = UnitReport.read(Program.run(show, deadlineNanos).output());
-    for (Exclusion exclusion : EXCLUSIONS) {
+    if (!unit.value("LoadState").equals("loaded")) {
+      throw new IOException("systemd cannot load such a unit");
+    }
+    for (Exclusion exclusion : Stream.concat(DANGEROUS.stream(), OTHERS.stream()).toList()) {
       if (unit.value(exclusion.property()).matches(exclusion.values())) {
         throw new IOException(exclusion.why());
       }

@@ -60,6 +60,9 @@ public final class VirtualNode implements Comparable<VirtualNode> {
 
   public long remedyMillis = 50;
 
+  /** The result of each action, or why it failed. */
+  public String remedyText = "ran";
+
   /** The age at which a peer's health counts as silent; 0: four beacon intervals. */
   public long maxAgeMillis;
 

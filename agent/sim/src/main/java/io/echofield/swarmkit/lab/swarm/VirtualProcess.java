@@ -282,7 +282,7 @@ final class VirtualProcess {
                   remedy.gen(),
                   remedy.term(),
                   remedy.dryRun() || node.machine.carriesOut(remedy),
-                  remedy.dryRun() ? RepairNote.DRY_RUN + "runs" : "ran",
+                  remedy.dryRun() ? RepairNote.DRY_RUN + "runs" : node.remedyText,
                   remedy.action().text().equals("absent"));
       later(node.remedyMillis, () -> endRemedy(end));
     } else if (job instanceof Job.RunChecks) {

@@ -8,7 +8,9 @@ import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,6 +79,46 @@ class MissingConsentIT {
                   assertThat(fleet.type("why node van").out())
                       .contains("It accepts from operators: orders logs=web")
                       .doesNotContain(ACCEPT + "orders"));
+    }
+  }
+
+  @Test
+  void eachRefusalHasItsOwnLineUnlessTheUnitIsDangerous() throws Exception {
+    try (OrderedFleet fleet = new OrderedFleet(folder, 1, "")) {
+      fleet.join(
+          "van",
+          "accept: {orders: true}\nremediation: {actions: {reboot: {handler: reboot, program: /bin/true}}}\n");
+      fleet.awaitAll();
+      Files.writeString(folder.resolve("survey.sh"), "#!/bin/sh\n");
+      Path shared = Files.writeString(folder.resolve("fleet.yaml"), "scripts: [survey.sh]\n");
+      assertThat(fleet.type("config share " + shared + " --on van").exit()).isZero();
+      List<String> orders =
+          Stream.of("ef-a", "ef-b", "ef-c", "echofield-none")
+              .map(
+                  unit ->
+                      fleet.add("task add restart --on van --unchecked --param service=" + unit))
+              .toList();
+
+      await("each problem has its command", OrderedFleet.PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(fleet.ask("overview", Map.of()).docs("problems"))
+                      .filteredOn(one -> one.text("code").equals("task-failed"))
+                      .extracting(
+                          one -> one.text("command").replaceFirst("why task .*", "why task"))
+                      .containsExactlyInAnyOrder(
+                          ACCEPT + "repairs=ef-a",
+                          ACCEPT + "repairs=ef-b",
+                          ACCEPT + "repairs=ef-c",
+                          "echofield why task"));
+      assertThat(fleet.type("why task " + orders.get(3)).out()).doesNotContain("config accept");
+      await("the base knows what the script lacks", OrderedFleet.PATIENCE)
+          .until(() -> fleet.type("why node van").out().contains(ACCEPT + "scripts"));
+      await("the script is refused at once", OrderedFleet.PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(fleet.type("task add survey --on van").err().replaceAll("\\s+", " "))
+                      .contains("does not accept shared scripts", ACCEPT + "scripts"));
     }
   }
 }
