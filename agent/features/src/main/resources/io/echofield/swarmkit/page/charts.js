@@ -28,7 +28,7 @@ const place = ({ name }) => (MAIN.indexOf(diskOf(name) ? 'disk_free_pct' : name)
 export function shownReadings(all) {
   const byName = new Map(all.map((reading) => [reading.name, reading]));
   const rest = (limit) => (limit === undefined ? undefined : 100 - limit);
-  const parts = new Set(['links', 'links_up']);
+  const parts = new Set(['links', 'links_up', 'pause']);
   const readings = all.map((reading) => {
     const disk = diskOf(reading.name);
     if (reading.name === 'load1') {

@@ -9,6 +9,7 @@ import { moment, now, words } from './time.js';
 
 const FRESH_SECONDS = 60;
 const ROWS_MAX = 8;
+const DAY_SECONDS = 86400;
 const UNSAVED_MILLIS_MAX = 15 * 60 * 1000;
 
 /** The view waits this long for the other machine; a later answer shows with the next look. */
@@ -123,7 +124,7 @@ function fault({ reading, state, value, why, seconds, lasting }) {
 function missing(row, next, today) {
   const says = !next || next.code !== row.code;
   return html`<p class="${row.code === 'not_kept' && 'small'}">
-      No history for ${words(row.seconds)} before ${moment(row.to, today)}. ${says && unbroken(row.why)}
+      No history for ${words(row.seconds > DAY_SECONDS ? Math.round(row.seconds / DAY_SECONDS) * DAY_SECONDS : row.seconds)} before ${moment(row.to, today)}. ${says && unbroken(row.why)}
     </p>
     ${says && row.command && typed(row.command)}`;
 }

@@ -24,7 +24,7 @@ export function groupDetail(task, machines) {
     ${gist(task)}
     <p>
       For ${task.target}${task.batch && `, ${number(task.batch)} at a time`}.<br />
-      ${standing(task)}: ${unbroken(task.why)}
+      ${/^[\d,]+ (done|failed|cancelled)\.$/.test(task.why) ? signed(task.status, task.why) : [standing(task), ': ', unbroken(task.why)]}
     </p>
     ${progress(task)} ${nextSteps(task, task.next)}
     <ul class="group">

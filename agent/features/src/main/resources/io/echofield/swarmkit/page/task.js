@@ -11,6 +11,7 @@ import { moment, timed } from './time.js';
 import { sentence } from './text.js';
 
 const ENTRIES_MAX = 200;
+const OUTPUTS_MAX = 10;
 
 /** @param {string} id */
 export async function loadDetail(id) {
@@ -20,7 +21,18 @@ export async function loadDetail(id) {
     ask('why.task', { id }),
   ]);
   const output = shown.machines ? {} : await ask('task.output', { id });
-  return { task: shown.task, machines: shown.machines, entries: history.entries, why, output };
+  const machines = shown.machines && (await withWholeOutputs(shown.machines));
+  return { task: shown.task, machines, entries: history.entries, why, output };
+}
+
+/** The ledger has only the end of a long output; this node may have fetched the rest. */
+function withWholeOutputs(machines) {
+  const whole = async (machine) => {
+    const isCut = machines.length <= OUTPUTS_MAX && machine.result?.startsWith('[...]');
+    const output = isCut && (await ask('task.output', { id: machine.id }).catch(() => ({})));
+    return output?.stored ? { ...machine, result: output.text } : machine;
+  };
+  return Promise.all(machines.map(whole));
 }
 
 /**

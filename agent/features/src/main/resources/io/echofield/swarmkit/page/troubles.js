@@ -53,9 +53,9 @@ function aroundName(problem, what, name) {
   return what.endsWith(` on ${name}.`) && [what.slice(0, -`${name}.`.length), '.'];
 }
 
-/** A service that is down on several machines needs its buttons once; each task has its own. */
+/** A service that is down on several machines, or their pause, needs its buttons once; each task has its own. */
 const asOne = (parts) =>
-  parts.every(({ code, stuck, who }) => code === 'service-down' && !stuck && who === parts[0].who)
+  parts.every((part) => (part.code === 'service-down' || (isPause(part) && !part.command)) && !part.stuck && part.who === parts[0].who)
     ? [{ ...parts[0], nodes: parts.flatMap(({ nodes }) => nodes) }]
     : parts;
 
@@ -131,7 +131,7 @@ function buttonsOf(problem) {
     isRetried(problem) && ofTask('cancel'),
     /^service-(down|stopped)$/.test(code) &&
       button('Restart…', { verb: 'run', action: 'restart', nodes, service: fields.check }),
-    buttonOf(problem),
+    buttonOf(problem) || (isPause(problem) && button('Resume', { verb: 'resume', nodes })),
     / task approve /.test(command) && buttonFor(command.replace('approve', 'cancel'), { typeOn }),
     /^(gone|silent)$/.test(code) && button('Away until…', { verb: 'away', nodes }),
     ack && (nodes.length > 1 ? button('Acknowledge…', { verb: 'known', nodes, about }) : buttonFor(ack)),
