@@ -32,7 +32,7 @@ class NodeListTest {
     assertThat(agent.out().lines())
         .containsExactly(
             "NODE  STATE     MEASURED    LOAD   DISK  BATTERY  DOWN",
-            "van   critical      20 m  (2.00)  (98%)    (80%)   (1)",
+            "van   critical    20 min  (2.00)  (98%)    (80%)   (1)",
             "ship  silent         2 h       -  (50%)    (12%)     -",
             "base  ok               -    0.40     7%        -     -",
             "buoy  silent           -       -      -        -     -");
