@@ -86,6 +86,8 @@ fi
 
 # The machine's own services stay outside, and containers often forbid packages to start theirs.
 rm -rf "$root"/etc/systemd/system "$root"/etc/rc?.d "$root/var/lib/systemd" "$root/usr/sbin/policy-rc.d"
+# A trial of "--accept manage" on this machine may have left it, with another owner.
+rm -rf "${root:?}/srv/echofield"
 mkdir -p "$root/etc/systemd/system" "$root/var/lib/systemd"
 : >"$root/etc/machine-id"
 : >"$root/etc/fstab"
