@@ -434,7 +434,12 @@ class SharedSettingsIT {
         .asInstanceOf(InstanceOfAssertFactories.LIST)
         .containsExactlyInAnyOrder("van-1", "van-2");
     await(PATIENCE).until(() -> answers(base, 0).get("van-1").equals("applied"));
-    assertThat(checkMaps(base, "van-1").text("error")).isEqualTo("van-1 has no action \"maps\"");
+    assertThat(checkMaps(base, "van-1").text("error")).startsWith("van-1 has no action \"maps\"");
+    // The reason comes with a beacon, not with the answer.
+    await(PATIENCE)
+        .until(
+            () -> checkMaps(base, "van-1").text("error"),
+            "van-1 has no action \"maps\", and does not accept shared scripts"::equals);
   }
 
   private static ApiAnswer checkMaps(Agent agent, String on) {
