@@ -15,6 +15,7 @@ import io.echofield.swarmkit.tools.show.Lists;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Collects the output of one machine's command: from the ledger if the task's result has all of it,
@@ -26,6 +27,10 @@ final class RunOutput {
   /** The end of a task may overtake its result. */
   private static final int RESULT_LOOKS_MAX = 50;
 
+  /** After a restart, a machine's result may arrive before the beacon that shows a way to it. */
+  private static final long RETURN_NANOS_MAX = TimeUnit.SECONDS.toNanos(15);
+
+  private final long startNanos = System.nanoTime();
   private final TaskWait calls;
   private final TaskRow task;
   private AnswerFields known;
@@ -67,7 +72,7 @@ final class RunOutput {
                     .with(Transfer.TASK, task.id())
                     .withNonEmpty(Transfer.PAID, paid ? "true" : ""));
     obstacle = calls.ask("file.check", fetch).docs("machines").get(0).text("way");
-    if (obstacle.equals("free") || obstacle.equals("metered")) {
+    if (!obstacle.equals("narrow")) {
       transfer = Optional.of(calls.ask("task.add", fetch.with("unchecked", true)).text("id"));
     }
   }
@@ -85,7 +90,7 @@ final class RunOutput {
   /** Waits for the transfer as long as it moves, and cancels it otherwise. */
   private void await(String id) {
     AnswerFields fetched = output(id);
-    while (isOpen(fetched) && !fetched.doc("transfer").has("waits")) {
+    while (isOpen(fetched) && mayMove(fetched.doc("transfer").text("waits"))) {
       calls.sleep(PAUSE_MILLIS);
       fetched = output(id);
     }
@@ -96,6 +101,11 @@ final class RunOutput {
       AnswerFields unused =
           calls.ask("task.cancel", Map.of("id", id, "reason", "nobody waits for it"));
     }
+  }
+
+  private boolean mayMove(String waits) {
+    return waits.isEmpty()
+        || (waits.equals("away") && System.nanoTime() - startNanos < RETURN_NANOS_MAX);
   }
 
   private static boolean isOpen(AnswerFields fetched) {
