@@ -19,7 +19,7 @@ class PagePictures {
         PageBrowser browser = new PageBrowser(folder)) {
       PageScene scene = new PageScene(lab, 12, true);
       scene.settle(true);
-      browser.look(1_320, 724, "light");
+      browser.look(1_320, 740, "light");
       browser.open(scene.base().ask("page.link", Map.of()).text("link"));
       browser.picture(pictures.resolve("page-fleet.png"));
       browser.look(900, 752, "dark");
