@@ -6,15 +6,17 @@ import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.network.TcpProxy;
-import io.echofield.swarmkit.tools.field.FieldBroker;
+import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.FieldNode;
-import io.echofield.swarmkit.tools.field.FieldSwarm;
+import io.echofield.swarmkit.tools.field.TutorialSwarm;
 import io.echofield.swarmkit.tools.field.Wait;
 import io.echofield.swarmkit.tools.measure.BenchParameter;
+import io.echofield.swarmkit.tools.measure.BenchTarget;
 import io.echofield.swarmkit.tools.measure.Benchmark;
 import io.echofield.swarmkit.tools.measure.Measurement;
 import io.echofield.swarmkit.tools.measure.Metric;
 import io.echofield.swarmkit.tools.measure.Plan;
+import io.echofield.swarmkit.tools.measure.Series;
 import io.echofield.swarmkit.tools.measure.Trial;
 import io.echofield.swarmkit.tools.measure.Values;
 import io.echofield.swarmkit.tools.show.AnswerFields;
@@ -35,12 +37,16 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** Puts a file from one agent on another, whose cable to the broker is fast, often cut, or slow. */
 final class FileTransfer implements Benchmark {
   private static final Metric DESCRIPTORS = new Metric("further descriptors", "open", LOWER);
   private static final Metric SPEED = new Metric("speed", "MB/s", Metric.Better.HIGHER);
+  private static final Metric SENDER = new Metric("CPU time of the sender", "ms/MB", LOWER);
+  private static final Metric RECEIVER = new Metric("CPU time of the receiver", "ms/MB", LOWER);
+  private static final Metric BROKER = new Metric("CPU time of the broker", "ms/MB", LOWER);
   private static final Metric SECONDS = new Metric("until it is done", "s", LOWER);
   private static final Metric BYTES = new Metric("bytes on the line", "x the file", LOWER);
   private static final Metric BREAKS = new Metric("cuts and kills", "times", Metric.Better.HIGHER);
@@ -55,9 +61,13 @@ final class FileTransfer implements Benchmark {
 
   private static final BenchParameter FILES =
       new BenchParameter("files", "only 2 MB in so many files; 0: all lines", 0, 0, 10_000);
+  private static final BenchParameter LINES =
+      new BenchParameter("lines", "1: only the good line; 2: also the cut and slow ones", 2, 1, 2);
 
   private static final int MANY_BYTES = 2_000_000;
   private static final long MANY_LINE_BYTES = 50_000;
+  private static final String VAN = "van";
+  private static final double CPU_GOAL = 0.5;
   private static final String GOOD = "good line";
   private static final Path RSYNC = Path.of("/usr/bin/rsync");
   private static final long CUT_LINE_BYTES = 3_000_000;
@@ -66,6 +76,7 @@ final class FileTransfer implements Benchmark {
   private static final long WAIT_MILLIS_MAX = 1_800_000;
   private static final int CALL_BYTES = 512 * 1_024;
   private static final int TASKS = 10;
+  private static final int LOOKS_PER_CALL = 100;
 
   @Override
   public String name() {
@@ -74,33 +85,44 @@ final class FileTransfer implements Benchmark {
 
   @Override
   public String measures() {
-    return "A file from one agent to another: its speed beside rsync; its bytes on a line that is cut"
+    return "A file from the tutorial's base to a van: its CPU time, and its speed beside rsync; its bytes on a line that is cut"
         + " every 20 s while both ends are killed; a task's delay while it fills 100 kB/s."
         + " Also 2 MB in 1, 100 and 1,000 files at 50 kB/s.";
   }
 
   @Override
   public List<BenchParameter> parameters() {
-    return List.of(MEGABYTES, MEGABITS, FILES);
+    return List.of(MEGABYTES, MEGABITS, FILES, LINES);
   }
 
   @Override
-  public Plan prepare(Values values, Path folder) throws IOException {
+  public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
     boolean rsync = Files.isExecutable(RSYNC);
     List<Trial> trials = new ArrayList<>();
+    List<BenchTarget> targets = new ArrayList<>();
     int only = values.getInt(FILES);
+    boolean all = values.getInt(LINES) > 1;
     if (only == 0) {
       Path file = random(folder.resolve("maps.tar"), 1_000_000L * values.getInt(MEGABYTES));
-      Path endless = random(folder.resolve("slow.tar"), 10_000_000);
       long rate = values.get(MEGABITS) * 1_000_000 / 8;
-      trials.add(new Trial(GOOD, Trial.OURS, where -> good(where, file, rate)));
+      for (Build build : Build.all()) {
+        TutorialSwarm swarm = swarm(folder.resolve("swarm-" + trials.size()), build);
+        trials.add(new Trial(GOOD, build.side(), unused -> good(swarm, file, rate)));
+        if (build.side().equals(Build.EARLIER)) {
+          Stream.of(SENDER, RECEIVER).map(FileTransfer::target).forEach(targets::add);
+        }
+      }
       if (rsync) {
         trials.add(new Trial(GOOD, "rsync", where -> rsync(where, List.of(file), rate)));
       }
-      trials.add(new Trial("cut line", Trial.OURS, where -> cut(where, file)));
-      trials.add(new Trial("100 kB/s", Trial.OURS, where -> slow(where, endless)));
+      if (all) {
+        Path endless = random(folder.resolve("slow.tar"), 10_000_000);
+        trials.add(new Trial("cut line", Trial.OURS, where -> cut(where, file)));
+        trials.add(new Trial("100 kB/s", Trial.OURS, where -> slow(where, endless)));
+      }
     }
-    for (int count : only == 0 ? List.of(1, 100, 1_000) : List.of(only)) {
+    List<Integer> usual = all ? List.of(1, 100, 1_000) : List.of();
+    for (int count : only == 0 ? usual : List.of(only)) {
       Path tiles = Files.createDirectory(folder.resolve("tiles-" + count));
       List<Path> files = new ArrayList<>();
       for (int i = 0; i < count; i++) {
@@ -114,8 +136,17 @@ final class FileTransfer implements Benchmark {
     }
     Map<String, String> missing =
         rsync ? Map.of() : Map.of("rsync", "it is not installed; apt-get install rsync");
-    return new Plan(
-        0, trials, List.of(), Map.of("broker", FieldBroker.kindHere()), missing, List.of());
+    return new Plan(0, trials, targets, Map.of("broker", "embedded"), missing, List.of());
+  }
+
+  private static BenchTarget target(Metric cpu) {
+    return BenchTarget.times(
+        CPU_GOAL, new Series(GOOD, Trial.OURS, cpu), new Series(GOOD, Build.EARLIER, cpu));
+  }
+
+  private static TutorialSwarm swarm(Path folder, Build build)
+      throws IOException, InterruptedException {
+    return TutorialSwarm.make(folder, build, List.of(VAN));
   }
 
   private static Path random(Path file, long size) throws IOException {
@@ -130,13 +161,24 @@ final class FileTransfer implements Benchmark {
     return file;
   }
 
-  private static List<Measurement> good(Path folder, Path file, long rate)
+  /** Each round starts the agents again, so the CPU time includes compiling the transfer's code. */
+  private static List<Measurement> good(TutorialSwarm swarm, Path file, long rate)
       throws IOException, InterruptedException {
-    try (Pair pair = new Pair(folder, rate)) {
+    Files.deleteIfExists(swarm.files(VAN).resolve(file.getFileName()));
+    try (Pair pair = new Pair(swarm, rate)) {
+      double unused = pair.taskSeconds(); // both have finished their start
+      Map<Metric, Long> before = pair.cpuNanos();
       long start = System.nanoTime();
       String task = pair.put(file);
-      Wait.until("the file is there", WAIT_MILLIS_MAX, () -> pair.isDone(task));
-      return speed(List.of(file), pair.maps, start, pair.cable);
+      pair.await(task, file);
+      Map<Metric, Long> after = pair.cpuNanos();
+      List<Measurement> all = new ArrayList<>(speed(List.of(file), pair.maps, start, pair.cable));
+      for (Metric cpu : List.of(SENDER, RECEIVER, BROKER)) {
+        // Nanoseconds for a byte are milliseconds for a megabyte.
+        all.add(
+            new Measurement(cpu, (double) (after.get(cpu) - before.get(cpu)) / Files.size(file)));
+      }
+      return all;
     }
   }
 
@@ -212,7 +254,7 @@ final class FileTransfer implements Benchmark {
   /** Between two cuts one end is killed: first the reader, then the source. */
   private static List<Measurement> cut(Path folder, Path file)
       throws IOException, InterruptedException {
-    try (Pair pair = new Pair(folder, CUT_LINE_BYTES)) {
+    try (Pair pair = new Pair(swarm(folder, Build.own()), CUT_LINE_BYTES)) {
       String task = pair.put(file);
       long start = System.nanoTime();
       int breaks = 0;
@@ -239,7 +281,7 @@ final class FileTransfer implements Benchmark {
 
   private static List<Measurement> slow(Path folder, Path file)
       throws IOException, InterruptedException {
-    try (Pair pair = new Pair(folder, SLOW_LINE_BYTES)) {
+    try (Pair pair = new Pair(swarm(folder, Build.own()), SLOW_LINE_BYTES)) {
       double[] idle = pair.taskSeconds(0);
       String unused = pair.put(file);
       TimeUnit.SECONDS.sleep(3);
@@ -258,14 +300,14 @@ final class FileTransfer implements Benchmark {
   /** The files are put while the van is off, so the line also carries their tasks. */
   private static List<Measurement> many(Path folder, List<Path> files)
       throws IOException, InterruptedException {
-    try (Pair pair = new Pair(folder, MANY_LINE_BYTES)) {
+    try (Pair pair = new Pair(swarm(folder, Build.own()), MANY_LINE_BYTES)) {
       int idle = pair.van.descriptors();
       pair.van.close();
       List<String> tasks = new ArrayList<>();
       for (Path file : files) {
         tasks.add(pair.put(file));
       }
-      pair.van = pair.swarm.start("van", pair.broker, pair.cable);
+      pair.van = pair.swarm.startVan(VAN, pair.cable.port());
       long start = System.nanoTime();
       int most = idle;
       List<Double> delays = new ArrayList<>();
@@ -290,31 +332,25 @@ final class FileTransfer implements Benchmark {
     }
   }
 
-  /** The base beside its broker, and a van at the end of a cable. */
+  /** The base with its broker, and a van at the end of a cable. */
   private static final class Pair implements AutoCloseable {
-    private final FieldSwarm swarm;
+    private final TutorialSwarm swarm;
     private final Path maps;
-    private final FieldBroker broker;
     private final TcpProxy cable;
     private FieldNode base;
     private FieldNode van;
 
-    Pair(Path folder, long bytesPerSecond) throws IOException, InterruptedException {
-      swarm = FieldSwarm.make(folder, List.of("base", "van"));
-      maps = Files.createDirectory(folder.resolve("maps"));
-      Files.writeString(
-          swarm.dataDir("van").resolve("accept.yaml"), "accept: {files: ['" + maps + "']}\n");
-      broker = swarm.broker();
-      cable = TcpProxy.to(broker.port());
+    Pair(TutorialSwarm swarm, long bytesPerSecond) throws IOException, InterruptedException {
+      this.swarm = swarm;
+      maps = swarm.files(VAN);
+      cable = TcpProxy.to(swarm.port());
       cable.limit(bytesPerSecond);
       boolean ready = false;
       try {
-        base = swarm.start("base", broker.linkFlags(broker.port()));
-        van = swarm.start("van", broker, cable);
-        Wait.until(
-            "the nodes reach each other",
-            WAIT_MILLIS_MAX,
-            () -> base.reaches("van") && van.reaches("base"));
+        base = swarm.startBase();
+        Wait.until("the broker listens", WAIT_MILLIS_MAX, base::linksUp);
+        van = swarm.startVan(VAN, cable.port());
+        TutorialSwarm.awaitContact(base, van);
         ready = true;
       } finally {
         if (!ready) {
@@ -352,12 +388,29 @@ final class FileTransfer implements Benchmark {
                   "action",
                   TransferKind.PUT.action().text(),
                   "on",
-                  "van",
+                  VAN,
                   "params",
                   parameters,
                   "unchecked",
                   true))
           .text("id");
+    }
+
+    /** Waits for a put. It asks the base rarely, because each answer adds to the CPU time. */
+    void await(String task, Path file) throws IOException, InterruptedException {
+      Path copy = maps.resolve(file.getFileName());
+      AtomicInteger looks = new AtomicInteger();
+      Wait.until(
+          "the file is there",
+          WAIT_MILLIS_MAX,
+          () ->
+              (Files.exists(copy) || looks.incrementAndGet() % LOOKS_PER_CALL == 0)
+                  && isDone(task));
+    }
+
+    Map<Metric, Long> cpuNanos() throws IOException {
+      return Map.of(
+          SENDER, base.cpuNanos(), RECEIVER, van.cpuNanos(), BROKER, base.brokerCpuNanos());
     }
 
     boolean isDone(String id) throws IOException {
@@ -371,10 +424,10 @@ final class FileTransfer implements Benchmark {
     void kill(boolean reader) throws IOException, InterruptedException {
       if (reader) {
         van.kill();
-        van = swarm.start("van", broker, cable);
+        van = swarm.startVan(VAN, cable.port());
       } else {
         base.kill();
-        base = swarm.start("base", broker.linkFlags(broker.port()));
+        base = swarm.startBase();
       }
     }
 
@@ -390,7 +443,7 @@ final class FileTransfer implements Benchmark {
     }
 
     double taskSeconds() throws IOException, InterruptedException {
-      String id = base.addNotifies("van", List.of("check the pump")).get(0);
+      String id = base.addNotifies(VAN, List.of("check the pump")).get(0);
       return Wait.until("the task is done", WAIT_MILLIS_MAX, () -> isDone(id));
     }
 
@@ -398,7 +451,6 @@ final class FileTransfer implements Benchmark {
     public void close() {
       Stream.of(van, base).filter(Objects::nonNull).forEach(FieldNode::close);
       cable.close();
-      broker.close();
     }
   }
 }

@@ -188,6 +188,11 @@ public final class FieldNode implements MeasuredProgram {
     return process.cpuNanos();
   }
 
+  /** Returns the CPU time so far of its embedded broker, which {@link #cpuNanos} leaves out. */
+  public long brokerCpuNanos() {
+    return process.cpuNanosOfChildren();
+  }
+
   /** Returns how many file descriptors it has open. */
   public int descriptors() throws IOException {
     try (Stream<Path> all = Files.list(Path.of("/proc/" + process.pid() + "/fd"))) {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,13 +53,7 @@ final class FieldProcess implements AutoCloseable {
       throws IOException, InterruptedException {
     List<String> watched = new ArrayList<>(List.of("sh", "-c", WATCH, "sh"));
     watched.addAll(command);
-    ProcessBuilder builder = new ProcessBuilder(watched);
-    builder.directory(folder.toFile());
-    builder.redirectErrorStream(true).redirectOutput(log.toFile());
-    builder.environment().keySet().removeIf(key -> key.startsWith("ECHOFIELD_"));
-    builder.environment().putIfAbsent("JAVA_HOME", System.getProperty("java.home"));
-    builder.environment().putAll(environment);
-    Process shell = builder.start();
+    Process shell = builder(watched, folder, environment).redirectOutput(log.toFile()).start();
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(START_MILLIS_MAX);
     String first = "";
     while (first.isEmpty() && System.nanoTime() < end) {
@@ -71,6 +66,17 @@ final class FieldProcess implements AutoCloseable {
       throw new IOException("cannot start " + name + ": " + first);
     }
     return new FieldProcess(name, shell, log, Long.parseLong(first));
+  }
+
+  /** Prepares a program with one stream for all output, and without the user's own settings. */
+  static ProcessBuilder builder(
+      List<String> command, Path folder, Map<String, String> environment) {
+    ProcessBuilder builder = new ProcessBuilder(command);
+    builder.directory(folder.toFile()).redirectErrorStream(true);
+    builder.environment().keySet().removeIf(key -> key.startsWith("ECHOFIELD_"));
+    builder.environment().putIfAbsent("JAVA_HOME", System.getProperty("java.home"));
+    builder.environment().putAll(environment);
+    return builder;
   }
 
   /** Whether a program is installed: it runs with this argument and succeeds. */
@@ -113,6 +119,15 @@ final class FieldProcess implements AutoCloseable {
         .flatMap(program -> program.info().totalCpuDuration())
         .orElseThrow(() -> new IOException("the kernel does not report the CPU time of " + name))
         .toNanos();
+  }
+
+  /** CPU time so far of the running processes that it has started; in steps of 10 ms. */
+  long cpuNanosOfChildren() {
+    return ProcessHandle.of(pid).stream()
+        .flatMap(ProcessHandle::children)
+        .flatMap(child -> child.info().totalCpuDuration().stream())
+        .mapToLong(Duration::toNanos)
+        .sum();
   }
 
   /** Current resident memory in bytes. */

@@ -19,6 +19,7 @@ import io.echofield.swarmkit.machine.network.TcpProxy;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -50,7 +51,7 @@ public final class FieldSwarm {
   private final Map<String, String> variables;
   private final RunningAgents agents;
 
-  private FieldSwarm(Path folder, Build build) {
+  FieldSwarm(Path folder, Build build) {
     this(folder, build, Map.of());
   }
 
@@ -177,9 +178,15 @@ public final class FieldSwarm {
 
   /** Starts a member's agent with more flags, and waits until it answers. */
   public FieldNode start(String name, List<String> flags) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.addAll(List.of(build.launcher().toString(), "agent", "run", "--node-id", name));
-    command.addAll(List.of("--data-dir", dataDir(name).toString(), "--swarm", SWARM));
+    List<String> all = new ArrayList<>(List.of("--node-id", name));
+    all.addAll(List.of("--data-dir", dataDir(name).toString(), "--swarm", SWARM));
+    all.addAll(flags);
+    return run(name, all);
+  }
+
+  /** Starts an agent with no other flags than these, and waits until it answers. */
+  FieldNode run(String name, List<String> flags) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(build.launcher().toString(), "agent", "run"));
     command.addAll(flags);
     Path log = folder.resolve(name + ".log");
     FieldProcess process = FieldProcess.start(name, command, folder, log, environment());
@@ -199,6 +206,21 @@ public final class FieldSwarm {
       if (!ready) {
         process.close();
       }
+    }
+  }
+
+  /**
+   * Runs a command for a member's agent, which ends within its own timeouts; throws if it fails.
+   */
+  void type(String name, List<String> words) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>(List.of(build.launcher().toString()));
+    command.addAll(words);
+    command.addAll(List.of("--data-dir", dataDir(name).toString()));
+    Process process = FieldProcess.builder(command, folder, environment()).start();
+    process.getOutputStream().close();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    if (process.waitFor() != 0) {
+      throw new IOException(String.join(" ", words) + " failed on " + name + ": " + output.strip());
     }
   }
 
