@@ -38,6 +38,25 @@ import org.xml.sax.SAXException;
 final class BrokerConfiguration {
   private static final String ROOT = "hivemq";
 
+  /** Separates the texts of an element that is repeated. XML cannot contain this character. */
+  private static final String REPEATED = "\0";
+
+  /**
+   * The broker chooses the first that a client offers. Without the optimising compiler, Java does
+   * not use the CPU's AES instructions, and ChaCha20 takes a third of the time.
+   */
+  private static final String CIPHER_SUITES =
+      String.join(
+          REPEATED,
+          "TLS_CHACHA20_POLY1305_SHA256",
+          "TLS_AES_128_GCM_SHA256",
+          "TLS_AES_256_GCM_SHA384",
+          "TLS_ECDHE_ECDSA_WITH_CHACHA20_POLY1305_SHA256",
+          "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
+          "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
+          "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+          "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384");
+
   private BrokerConfiguration() {}
 
   /** Returns the configuration with one plain listener and the limits in {@link BrokerLimits}. */
@@ -75,6 +94,7 @@ final class BrokerConfiguration {
     String listener = "listeners/tls-tcp-listener/";
     values.put(listener + "bind-address", bind);
     values.put(listener + "port", text(tls.port()));
+    values.put(listener + "tls/cipher-suites/cipher-suite", CIPHER_SUITES);
     values.put(listener + "tls/keystore/path", tls.keyStore().toString());
     values.put(listener + "tls/keystore/password", tls.password());
     values.put(listener + "tls/keystore/private-key-password", tls.password());
@@ -151,13 +171,17 @@ final class BrokerConfiguration {
         continue;
       }
       previous = name;
-      writer.writeStartElement(name);
-      if (slash < 0) {
-        writer.writeCharacters(values.get(path));
-      } else {
+      if (slash >= 0) {
+        writer.writeStartElement(name);
         writeBelow(writer, prefix + name + "/", values);
+        writer.writeEndElement();
+        continue;
       }
-      writer.writeEndElement();
+      for (String text : values.get(path).split(REPEATED, -1)) {
+        writer.writeStartElement(name);
+        writer.writeCharacters(text);
+        writer.writeEndElement();
+      }
     }
   }
 
@@ -183,10 +207,7 @@ final class BrokerConfiguration {
       }
     }
     if (leaf) {
-      String before = values.put(path, element.getTextContent());
-      if (before != null) {
-        values.put(path, before + " and " + element.getTextContent());
-      }
+      values.merge(path, element.getTextContent(), (before, next) -> before + REPEATED + next);
     }
   }
 

@@ -73,6 +73,24 @@ class TlsListenerIT {
   }
 
   @Test
+  void chaCha20IsPreferredAndClientsWithOnlyAesAreServed() throws Exception {
+    ChildBroker broker = new ChildBroker(fleet.settings(BrokerClients.members("base")));
+    try {
+      int port = broker.start(state -> {}).tlsPort().orElseThrow();
+      for (String prefix : List.of("TLS_", "TLS_ECDHE_ECDSA_WITH_")) {
+        String small = prefix + "AES_128_GCM_SHA256";
+        String large = prefix + "AES_256_GCM_SHA384";
+        String chaCha = prefix + "CHACHA20_POLY1305_SHA256";
+        assertThat(chosen(port, large, small, chaCha)).isEqualTo(chaCha);
+        assertThat(chosen(port, small)).isEqualTo(small);
+        assertThat(chosen(port, large)).isEqualTo(large);
+      }
+    } finally {
+      broker.stop();
+    }
+  }
+
+  @Test
   void aTakenPortIsFoundOnEitherListener() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
@@ -136,6 +154,16 @@ class TlsListenerIT {
       return true;
     } catch (MqttException e) {
       return false;
+    }
+  }
+
+  private String chosen(int tlsPort, String... offered) throws Exception {
+    String authority = fleet.certificate().authorityPem();
+    try (SSLSocket socket =
+        (SSLSocket) BrokerClients.trusting(authority).createSocket("127.0.0.1", tlsPort)) {
+      socket.setEnabledCipherSuites(offered);
+      socket.startHandshake();
+      return socket.getSession().getCipherSuite();
     }
   }
 
