@@ -3,9 +3,13 @@ package io.echofield.swarmkit.broker.embed;
 import com.google.inject.Injector;
 import com.hivemq.embedded.EmbeddedHiveMQ;
 import com.hivemq.mqtt.topic.tree.LocalTopicTree;
+import com.hivemq.persistence.clientqueue.ClientQueueLocalPersistence;
+import com.hivemq.persistence.clientqueue.ClientQueueXodusLocalPersistence;
 import com.hivemq.persistence.connection.ConnectionPersistence;
+import com.hivemq.persistence.payload.PublishPayloadPersistence;
 import com.hivemq.persistence.retained.RetainedMessagePersistence;
 import io.echofield.swarmkit.broker.BrokerException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 
 /** The parts of a running broker that its extension API lacks. They may change with its version. */
@@ -13,11 +17,16 @@ record BrokerInternals(
     LocalTopicTree subscriptions,
     ConnectionPersistence connections,
     RetainedMessagePersistence retained) {
+  /** Finds the parts, and makes the queues of clients use {@link QueuedPayloads}. */
   static BrokerInternals of(EmbeddedHiveMQ started) throws BrokerException {
     try {
       Method getter = started.getClass().getDeclaredMethod("getInjector");
       getter.setAccessible(true);
       Injector parts = (Injector) getter.invoke(started);
+      Field store = ClientQueueXodusLocalPersistence.class.getDeclaredField("payloadPersistence");
+      store.setAccessible(true);
+      Object queues = parts.getInstance(ClientQueueLocalPersistence.class);
+      store.set(queues, new QueuedPayloads((PublishPayloadPersistence) store.get(queues)));
       return new BrokerInternals(
           parts.getInstance(LocalTopicTree.class),
           parts.getInstance(ConnectionPersistence.class),

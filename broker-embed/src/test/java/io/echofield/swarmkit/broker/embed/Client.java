@@ -110,7 +110,11 @@ final class Client implements AutoCloseable {
 
   /** Returns the SUBACK's reason code. */
   int subscribe(String filter) throws MqttException {
-    IMqttToken token = paho.subscribe(filter, 1);
+    return subscribe(filter, 1);
+  }
+
+  int subscribe(String filter, int qos) throws MqttException {
+    IMqttToken token = paho.subscribe(filter, qos);
     try {
       token.waitForCompletion(WAIT_MILLIS);
     } catch (MqttException e) {

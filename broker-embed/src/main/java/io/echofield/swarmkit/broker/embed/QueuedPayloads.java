@@ -1,0 +1,90 @@
+package io.echofield.swarmkit.broker.embed;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import com.hivemq.persistence.payload.PublishPayloadPersistence;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Keeps in RAM the payloads that wait for clients at QoS 0, as nodes subscribe. The broker would
+ * write each to disk, although it forgets these queues when it ends. Any thread.
+ *
+ * <p>A payload may have references both here and in the store. Those here are released first,
+ * whichever client is done, so the store keeps it for as long as a stored queue needs it.
+ */
+final class QueuedPayloads implements PublishPayloadPersistence {
+  /** Further payloads go to the store. */
+  static final int BYTES_MAX = 2 << 20;
+
+  private final PublishPayloadPersistence store;
+
+  // under this object's monitor
+  private final Map<Long, byte[]> payloads = new HashMap<>();
+  private final Multiset<Long> references = HashMultiset.create();
+  private int bytes;
+
+  QueuedPayloads(PublishPayloadPersistence store) {
+    this.store = store;
+  }
+
+  @Override
+  public void add(byte[] payload, long id) {
+    // Only the calling method shows the QoS. If a later version renames it, all is stored again.
+    String caller =
+        StackWalker.getInstance().walk(calls -> calls.skip(1).findFirst()).get().getMethodName();
+    if (!caller.equals("addQos0Publish") || !hold(payload, id)) {
+      store.add(payload, id);
+    }
+  }
+
+  @Override
+  public byte[] get(long id) {
+    byte[] payload;
+    synchronized (this) {
+      payload = payloads.get(id);
+    }
+    return payload == null ? store.get(id) : payload;
+  }
+
+  @Override
+  public void decrementReferenceCounter(long id) {
+    if (!release(id)) {
+      store.decrementReferenceCounter(id);
+    }
+  }
+
+  @Override
+  public void incrementReferenceCounterOnBootstrap(long id) {
+    store.incrementReferenceCounterOnBootstrap(id);
+  }
+
+  @Override
+  public void init() {
+    store.init();
+  }
+
+  @Override
+  public void closeDB() {
+    store.closeDB();
+  }
+
+  private synchronized boolean hold(byte[] payload, long id) {
+    if (!references.contains(id)) {
+      if (bytes + payload.length > BYTES_MAX) {
+        return false;
+      }
+      payloads.put(id, payload);
+      bytes += payload.length;
+    }
+    return references.add(id);
+  }
+
+  private synchronized boolean release(long id) {
+    int before = references.remove(id, 1);
+    if (before == 1) {
+      bytes -= payloads.remove(id).length;
+    }
+    return before > 0;
+  }
+}
