@@ -4,19 +4,24 @@
 LINT_SETTINGS=tools/lib/lint
 LINTERS=$PWD/target/linters
 
-lint() {
-  local compiler failed=()
+install_linters() {
   need git git
   need shellcheck shellcheck
   need node nodejs
   need npm npm
+  type -P micromamba >/dev/null || python3 -c 'import ensurepip' 2>/dev/null || missing_packages+=(python3-venv)
   install_missing
+}
+
+lint() {
+  local compiler failed=()
+  install_linters
   lock_checkout
   mkdir -p "$LINTERS"
 
   say 'compiling with Error Prone and -Werror'
-  # It takes minutes and one core, so it runs beside the other linters.
-  maven -Plint test-compile >"$LINTERS/javac.log" 2>&1 &
+  # It takes minutes, so it runs beside the other linters, and compiles two independent modules at a time.
+  maven -T 2 -Plint test-compile >"$LINTERS/javac.log" 2>&1 &
   compiler=$!
   say 'checking the format; "mvn spotless:apply" corrects it'
   maven -q spotless:check || failed+=(format)
@@ -86,8 +91,6 @@ python_linters() {
   if type -P micromamba >/dev/null; then
     micromamba create --quiet --yes --prefix "$home" --override-channels --channel conda-forge --file "$wanted" || return
   else
-    python3 -c 'import ensurepip' 2>/dev/null || missing_packages+=(python3-venv)
-    install_missing
     python3 -m venv "$home" && "$home/bin/pip" install --quiet --requirement "$wanted" || return
   fi
   cp "$wanted" "$home/"
