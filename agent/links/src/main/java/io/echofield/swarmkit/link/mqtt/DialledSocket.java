@@ -128,6 +128,11 @@ final class DialledSocket extends Socket {
         : endpoint.tls().get().over(raw, server.host(), server.port());
   }
 
+  /** Returns the whole payload of a message that Paho has read from this socket. */
+  byte[] restore(byte[] payload) {
+    return input.restore(payload);
+  }
+
   /** Returns the broker's answer to CONNECT, once it has arrived. */
   Optional<Connack> connack() {
     return input.connack();

@@ -48,7 +48,7 @@ final class Mqtt3Connection implements BrokerConnection {
               hello.clientId(),
               new MemoryPersistence(),
               hello.ownPings() ? pinger : new TimerPingSender());
-      client.setCallback(new Callback(listener));
+      client.setCallback(new Callback(listener, socket));
       IMqttToken token = client.connect(options(socket, hello));
       PahoThreads.hurryConnector(token::isComplete);
       socket.awaitClientStart();
@@ -181,7 +181,7 @@ final class Mqtt3Connection implements BrokerConnection {
   }
 
   /** Rule 6: callbacks only pass events on. */
-  private record Callback(Listener listener) implements MqttCallback {
+  private record Callback(Listener listener, DialledSocket socket) implements MqttCallback {
     @Override
     public void connectionLost(Throwable cause) {
       boolean known = cause instanceof MqttException;
@@ -190,7 +190,7 @@ final class Mqtt3Connection implements BrokerConnection {
 
     @Override
     public void messageArrived(String topic, MqttMessage message) {
-      listener.arrived(topic, message.getPayload(), message.isRetained());
+      listener.arrived(topic, socket.restore(message.getPayload()), message.isRetained());
     }
 
     @Override

@@ -57,7 +57,7 @@ final class Mqtt5Connection implements BrokerConnection {
               new MemoryPersistence(),
               hello.ownPings() ? pinger : null, // null: Paho's own
               null);
-      client.setCallback(new Callback(listener));
+      client.setCallback(new Callback(listener, socket));
       IMqttToken token = client.connect(options(socket, hello));
       PahoThreads.hurryConnector(token::isComplete);
       socket.awaitClientStart();
@@ -257,10 +257,10 @@ final class Mqtt5Connection implements BrokerConnection {
   }
 
   /** Rule 6: callbacks only pass events on. */
-  private record Callback(Listener listener) implements MqttCallback {
+  private record Callback(Listener listener, DialledSocket socket) implements MqttCallback {
     @Override
     public void messageArrived(String topic, MqttMessage message) {
-      listener.arrived(topic, message.getPayload(), message.isRetained());
+      listener.arrived(topic, socket.restore(message.getPayload()), message.isRetained());
     }
 
     @Override

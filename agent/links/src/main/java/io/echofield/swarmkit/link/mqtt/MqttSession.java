@@ -459,7 +459,11 @@ final class MqttSession implements BrokerConnection.Listener {
     } else {
       link.queue.settle(itemId).ifPresent(item -> settle(item, reasonCode));
     }
-    link.thread.wake();
+    // An accepted payload gives the link's thread no work, unless others wait.
+    if (reasonCode >= BrokerConnection.REASON_REFUSED_MIN
+        || link.queue.hasNext(Integer.MAX_VALUE)) {
+      link.thread.wake();
+    }
   }
 
   private void settle(SendQueue.Item item, int reasonCode) {

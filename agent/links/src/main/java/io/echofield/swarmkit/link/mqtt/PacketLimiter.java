@@ -5,7 +5,11 @@ import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * Cuts MQTT packets that are larger than any legal frame.
@@ -15,6 +19,10 @@ import java.util.Optional;
  * that length and discards the rest. Paho still acknowledges the packet, and the link refuses it
  * for its size. Any other packet of that length is an error. A read that timed out may be repeated,
  * as on a socket.
+ *
+ * <p>Paho decodes a payload byte by byte, which takes longer than decrypting it. So it gets only
+ * the beginning of a long PUBLISH at QoS 0, and a ticket in place of the rest; {@link #restore}
+ * puts the rest back. Paho still keeps the order of messages and limits how many wait.
  *
  * <p>It also replaces the {@link ReasonCodes} that Paho cannot read.
  */
@@ -29,7 +37,15 @@ final class PacketLimiter extends InputStream {
   private static final int PUBLISH = 3;
   private static final int BUFFER_BYTES = 8 * 1024;
 
+  /** Paho gets so much of a PUBLISH that is more than twice as long. */
+  private static final int BEGINNING_BYTES = 512;
+
+  private static final int TICKET_BYTES = 64;
+
   private final InputStream input;
+
+  /** The rests of payloads that Paho has not delivered yet, by their random tickets. Any thread. */
+  private final Map<Bytes, byte[]> rests = new ConcurrentHashMap<>();
 
   // Position in the stream. A fixed header is collected completely before any of it is passed on.
   private final byte[] header = new byte[5];
@@ -38,6 +54,10 @@ final class PacketLimiter extends InputStream {
   private int headerPassed;
   private int bodyToPass;
   private long bodyToDrop;
+
+  // The end of what is passed, and what it stands for; the ticket is empty if there is no rest.
+  private byte[] ticket;
+  private ByteBuffer rest;
 
   // Position in a PUBACK or SUBACK, and the length of a SUBACK's properties as far as it is read.
   private int ackAt;
@@ -55,6 +75,15 @@ final class PacketLimiter extends InputStream {
   /** Returns the broker's answer to CONNECT, once it has been read completely. Any thread. */
   Optional<Connack> connack() {
     return connack;
+  }
+
+  /** Returns the whole payload of a message that Paho delivers; once for each. Any thread. */
+  byte[] restore(byte[] payload) {
+    int end = payload.length - TICKET_BYTES;
+    byte[] taken = end < 0 ? null : rests.remove(Bytes.copyOf(payload, end, payload.length));
+    return taken == null
+        ? payload
+        : ByteBuffer.allocate(end + taken.length).put(payload, 0, end).put(taken).array();
   }
 
   @Override
@@ -77,7 +106,10 @@ final class PacketLimiter extends InputStream {
       headerPassed += count;
       return count;
     }
-    int count = input.read(target, offset, Math.min(length, bodyToPass));
+    if (ticket.length > 0 && bodyToPass <= ticket.length) {
+      return passTicket(target, offset);
+    }
+    int count = input.read(target, offset, Math.min(length, bodyToPass - ticket.length));
     bodyToPass -= Math.max(count, 0);
     if (answer != null) {
       listen(target, offset, count);
@@ -89,6 +121,22 @@ final class PacketLimiter extends InputStream {
           (byte) (isReasonCode(type, next) ? ReasonCodes.toPaho(type, next) : next);
     }
     return count;
+  }
+
+  /**
+   * Passes one byte of the ticket for each share of the rest that has arrived. Paho would take a
+   * slow line for dead if it got nothing meanwhile.
+   */
+  private int passTicket(byte[] target, int offset) throws IOException {
+    while (rest.remaining() > rest.capacity() / TICKET_BYTES * (bodyToPass - 1)) {
+      int count = input.read(rest.array(), rest.position(), rest.remaining());
+      if (count < 0) {
+        return -1;
+      }
+      rest.position(rest.position() + count);
+    }
+    target[offset] = ticket[TICKET_BYTES - bodyToPass--];
+    return 1;
   }
 
   /**
@@ -127,24 +175,21 @@ final class PacketLimiter extends InputStream {
   /** Returns false if the stream ended. */
   private boolean nextHeader() throws IOException {
     while (bodyToDrop > 0) {
-      long skipped = dropSome();
+      int skipped = input.read(new byte[(int) Math.min(bodyToDrop, BUFFER_BYTES)]);
       if (skipped < 0) {
         return false;
       }
       bodyToDrop -= skipped;
     }
-    while (true) {
+    while (headerCollected < 2 || (header[headerCollected - 1] & 0x80) != 0) {
+      if (headerCollected == header.length) {
+        throw new IOException("packet length is not MQTT");
+      }
       int next = input.read();
       if (next < 0) {
         return false;
       }
       header[headerCollected++] = (byte) next;
-      if (headerCollected > 1 && (next & 0x80) == 0) {
-        break;
-      }
-      if (headerCollected == header.length) {
-        throw new IOException("packet length is not MQTT");
-      }
     }
     begin(lengthOf(header, headerCollected));
     return true;
@@ -155,19 +200,37 @@ final class PacketLimiter extends InputStream {
     if (passed < announced && (header[0] & 0xf0) >> 4 != PUBLISH) {
       throw new IOException("packet of " + announced + " bytes that is not a PUBLISH");
     }
-    headerLength = writeLength(header, passed);
+    ticket = new byte[passed > 2 * BEGINNING_BYTES && beginsPayloadEarly() ? TICKET_BYTES : 0];
+    rest = ByteBuffer.allocate(ticket.length > 0 ? passed - BEGINNING_BYTES : 0);
+    if (ticket.length > 0) {
+      ThreadLocalRandom.current().nextBytes(ticket);
+      rests.put(Bytes.copyOf(ticket), rest.array());
+    }
+    bodyToPass = passed - rest.capacity() + ticket.length;
+    headerLength = writeLength(header, bodyToPass);
     headerCollected = 0;
     headerPassed = 0;
-    bodyToPass = passed;
     ackAt = 0;
     propertiesLeft = 0;
     propertiesKnown = false;
     bodyToDrop = (long) announced - passed;
   }
 
-  private long dropSome() throws IOException {
-    byte[] waste = new byte[(int) Math.min(bodyToDrop, BUFFER_BYTES)];
-    return input.read(waste, 0, waste.length);
+  /**
+   * Whether the next packet is a PUBLISH at QoS 0 with a short topic and properties of at most 127
+   * bytes. MQTT 3.1.1 has the payload in their place, which then begins even earlier.
+   */
+  private boolean beginsPayloadEarly() throws IOException {
+    input.mark(BEGINNING_BYTES);
+    try {
+      // The first byte without the flag "retain", and the length of the topic.
+      return (header[0] & 0xfe) == PUBLISH << 4
+          && input.read() == 0
+          && input.readNBytes(Math.max(0, input.read())).length > 0
+          && input.read() < 0x80;
+    } finally {
+      input.reset();
+    }
   }
 
   private static int lengthOf(byte[] header, int collected) {

@@ -5,12 +5,22 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.SocketTimeoutException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Random;
+import org.eclipse.paho.mqttv5.common.MqttException;
+import org.eclipse.paho.mqttv5.common.MqttMessage;
+import org.eclipse.paho.mqttv5.common.packet.MqttDataTypes;
+import org.eclipse.paho.mqttv5.common.packet.MqttProperties;
+import org.eclipse.paho.mqttv5.common.packet.MqttPublish;
+import org.eclipse.paho.mqttv5.common.packet.MqttWireMessage;
+import org.eclipse.paho.mqttv5.common.packet.util.VariableByteInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,6 +73,10 @@ class PacketLimiterTest {
     byte[] expected = new PacketLimiter(new ByteArrayInputStream(stream)).readAllBytes();
 
     PacketLimiter limiter = new PacketLimiter(new Stuttering(stream, random));
+    assertThat(readAll(limiter, random)).isEqualTo(expected);
+  }
+
+  private static byte[] readAll(PacketLimiter limiter, Random random) throws IOException {
     ByteArrayOutputStream seen = new ByteArrayOutputStream();
     byte[] buffer = new byte[1_000];
     int count = 0;
@@ -74,7 +88,84 @@ class PacketLimiterTest {
         count = 0; // as Paho does: try again
       }
     }
-    assertThat(seen.toByteArray()).isEqualTo(expected);
+    return seen.toByteArray();
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  void pahoGetsLittleOfALongPayloadWhichIsRestoredWhole(long seed) throws Exception {
+    Random random = new Random(seed);
+    List<MqttPublish> sent = new ArrayList<>();
+    for (int length : new int[] {0, 63, 1_000, 1_025, 65_536, 1_025 + random.nextInt(40_000)}) {
+      sent.add(publish("t".repeat(1 + random.nextInt(255)), "", random, length));
+    }
+    sent.add(publish("t".repeat(255), "p".repeat(124), random, 32_768));
+    List<MqttPublish> seen = assertRestored(sent, random);
+    assertThat(seen).allMatch(one -> one.getMessage().getPayload().length <= 1_024);
+  }
+
+  @Test
+  void packetsWithLongTopicsOrPropertiesArriveToo() throws Exception {
+    Random random = new Random(1);
+    List<MqttPublish> sent =
+        List.of(
+            publish("t".repeat(256), "", random, 5_000),
+            publish("t".repeat(2_000), "", random, 0),
+            publish("t", "p".repeat(125), random, 5_000),
+            publish("t", "p".repeat(2_000), random, 5_000));
+    assertThat(assertRestored(sent, random))
+        .extracting(one -> one.getMessage().getPayload().length)
+        .containsExactly(5_000, 0, 5_000, 5_000);
+  }
+
+  @Test
+  void pahoSeesALongPayloadArriveButNeverGetsItsEndEarly() throws Exception {
+    byte[] packet = publish("t", "", new Random(1), 65_536).serialize();
+    int whole = passed(packet, packet.length);
+    for (int arrived = 4_096; arrived < packet.length; arrived += 2_048) {
+      assertThat(passed(packet, arrived)).isGreaterThan(passed(packet, arrived - 2_048));
+    }
+    assertThat(passed(packet, packet.length - 1)).isLessThan(whole);
+  }
+
+  private static int passed(byte[] stream, int arrived) throws IOException {
+    return new PacketLimiter(new ByteArrayInputStream(stream, 0, arrived)).readAllBytes().length;
+  }
+
+  private static MqttPublish publish(String topic, String type, Random random, int length) {
+    byte[] payload = new byte[length];
+    random.nextBytes(payload);
+    MqttProperties properties = new MqttProperties();
+    properties.setContentType(type.isEmpty() ? null : type);
+    MqttMessage message = new MqttMessage(payload, 0, random.nextBoolean(), properties);
+    return new MqttPublish(topic, message, properties);
+  }
+
+  /** Sends the packets over a slow socket, and returns them as Paho decodes them. */
+  private static List<MqttPublish> assertRestored(List<MqttPublish> sent, Random random)
+      throws IOException, MqttException {
+    ByteArrayOutputStream stream = new ByteArrayOutputStream();
+    for (MqttPublish one : sent) {
+      stream.writeBytes(one.serialize());
+    }
+    PacketLimiter limiter = new PacketLimiter(new Stuttering(stream.toByteArray(), random));
+    DataInputStream passed =
+        new DataInputStream(new ByteArrayInputStream(readAll(limiter, random)));
+    List<MqttPublish> seen = new ArrayList<>();
+    for (MqttPublish one : sent) {
+      passed.mark(0);
+      passed.skipNBytes(1);
+      VariableByteInteger length = MqttDataTypes.readVariableByteInteger(passed);
+      passed.reset();
+      byte[] packet = passed.readNBytes(1 + length.getEncodedLength() + length.getValue());
+      MqttPublish read = (MqttPublish) MqttWireMessage.createWireMessage(packet);
+      assertThat(read.getTopicName()).isEqualTo(one.getTopicName());
+      assertThat(limiter.restore(read.getMessage().getPayload()))
+          .isEqualTo(one.getMessage().getPayload());
+      seen.add(read);
+    }
+    assertThat(passed.available()).isZero();
+    return seen;
   }
 
   /** Returns a few bytes at a time, or a timeout. */
