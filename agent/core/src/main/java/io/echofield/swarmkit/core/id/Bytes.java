@@ -93,7 +93,7 @@ public final class Bytes implements Comparable<Bytes> {
 
   /** Returns the part from {@code from} (inclusive) to {@code to} (exclusive). */
   public Bytes slice(int from, int to) {
-    return copyOf(array, from, to);
+    return from == 0 && to == array.length ? this : copyOf(array, from, to);
   }
 
   public boolean startsWith(Bytes prefix) {

@@ -52,6 +52,9 @@ final class Offers implements AutoCloseable {
 
   private volatile Map<TaskKey, Transfer> puts = Map.of();
 
+  /** The put that was requested last. Reading its manifest means hashing up to 32 KiB. */
+  private volatile Optional<Source> lastPut = Optional.empty();
+
   /** The bytes of a transfer. {@code mode}: that of a file that is fetched. */
   record Source(
       Transfer transfer,
@@ -81,6 +84,7 @@ final class Offers implements AutoCloseable {
 
   /** Sets the open transfers that this node is the source of, and forgets all others. */
   void keep(List<Transfer> transfers) {
+    lastPut = Optional.empty();
     puts =
         transfers.stream()
             .filter(transfer -> transfer.kind() == TransferKind.PUT)
@@ -225,9 +229,12 @@ final class Offers implements AutoCloseable {
           .filter(source -> source.transfer().attempt() == request.attempt());
     }
     Bytes file = put.file().orElseThrow(() -> new IOException("the task names no file"));
-    Manifest manifest = spool.manifest(file).orElseThrow(() -> new IOException("it is gone"));
-    return Optional.of(
-        new Source(put, manifest, file, readable(spool.copy(file)), Optional.empty()));
+    Optional<Manifest> known = lastPut.filter(last -> last.id().equals(file)).map(Source::manifest);
+    Manifest manifest =
+        known.or(() -> spool.manifest(file)).orElseThrow(() -> new IOException("it is gone"));
+    Source source = new Source(put, manifest, file, readable(spool.copy(file)), Optional.empty());
+    lastPut = Optional.of(source);
+    return Optional.of(source);
   }
 
   /** Returns the signed message that tells the reader which file it gets. */

@@ -101,4 +101,13 @@ class SenderTest {
     request(put, file, 0, 100);
     assertThat(answer()).isEqualTo(Refusal.GONE);
   }
+
+  @Test
+  void aCopyThatIsDeletedBetweenTwoRequestsIsReportedAsGone() throws Exception {
+    request(put, file, 32, 1);
+    assertThat(answer()).isInstanceOf(Part.class);
+    Files.delete(spool.copy(file));
+    request(put, file, 33, 1);
+    assertThat(answer()).isEqualTo(Refusal.GONE);
+  }
 }
