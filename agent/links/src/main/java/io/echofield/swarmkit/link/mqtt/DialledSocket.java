@@ -224,7 +224,8 @@ final class DialledSocket extends Socket {
 
   @Override
   public synchronized void setSoTimeout(int timeout) throws SocketException {
-    socket.setSoTimeout(timeout);
+    // Paho asks for 1 s, only to see whether it should stop. Closing the socket ends a read too.
+    socket.setSoTimeout(0);
   }
 
   @Override
