@@ -85,6 +85,12 @@ final class ChildCommand {
             "-Dexodus.memoryUsagePercentage=20",
             "-Dio.netty.allocator.numDirectArenas=1",
             "-Dio.netty.allocator.numHeapArenas=1",
+            // Each of the two takes RAM in pieces of 512 KiB instead of 4 MiB.
+            "-Dio.netty.allocator.maxOrder=6",
+            "-Dguice_bytecode_gen_option=DISABLED",
+            "-Dguice_include_stack_traces=OFF",
+            // The broker checks no certificates, so it need not load the system's authorities.
+            "-Djavax.net.ssl.trustStore=NONE",
             // The default needs a helper program, which an update of Java makes unusable.
             "-Djdk.lang.Process.launchMechanism=FORK",
             "-Djava.awt.headless=true",
