@@ -120,6 +120,8 @@ public final class HttpPort {
     given.putIfAbsent("jdk.httpserver.maxConnections", String.valueOf(CONNECTIONS_MAX));
     given.putIfAbsent("sun.net.httpserver.maxReqTime", String.valueOf(CALL_SECONDS_MAX));
     given.putIfAbsent("sun.net.httpserver.idleInterval", String.valueOf(IDLE_SECONDS_MAX));
+    // By default a thread wakes every second to look for calls that take too long.
+    given.putIfAbsent("sun.net.httpserver.timerMillis", "10000");
     // Sessions in memory halve the bytes of a resumed TLS handshake: a ticket has 1 kB.
     given.putIfAbsent("jdk.tls.server.enableSessionTicketExtension", "false");
   }

@@ -319,14 +319,17 @@ public final class AgentApi implements DeclaredCalls {
   }
 
   /**
-   * Takes note of the states of machines and links, which costs little, and ends the records of
-   * known problems that are over. One thread, every few seconds.
+   * Takes note of the states of machines and links, which costs little. One thread.
    *
    * @return what to keep for a later process; empty if no state changed since the last call
    */
   public Optional<FleetHistory.Kept> glance() {
-    known.endWhatIsOver();
     return client.ask(node -> memory.glance(node, statuses(), System.currentTimeMillis()));
+  }
+
+  /** Ends the records of known problems that are over. One thread, every few seconds. */
+  public void endKnownProblems() {
+    known.endWhatIsOver();
   }
 
   private List<LinkStatus> statuses() {

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.time.TokenBucket;
+import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.link.nearby.Broadcasts;
@@ -42,6 +43,7 @@ public final class NearbyFeature implements Feature {
 
   /**
    * How often a node with contact reads the machine's networks; one that is cut off does always.
+   * Also the pause of a quiet node, so it must be shorter than {@link Contact#LOST_MILLIS}.
    */
   private static final long NETWORKS_MILLIS = 10_000;
 
@@ -70,6 +72,7 @@ public final class NearbyFeature implements Feature {
   private volatile Optional<Broadcasts> socket = Optional.empty();
   private volatile boolean stopping;
   private volatile boolean cutOff;
+  private volatile boolean quiet;
   private volatile List<String> heard = List.of();
   private volatile String fault = "";
 
@@ -109,6 +112,7 @@ public final class NearbyFeature implements Feature {
             driver,
             links,
             from -> socket.filter(open -> open.isNeighbour(from)).isPresent());
+    driver.addHook(AfterCommitHook.following((node, now) -> neighbours.watch(node, monoMillis())));
     networksMillis = monoMillis() - NETWORKS_MILLIS;
     while (!stopping) {
       try {
@@ -149,7 +153,9 @@ public final class NearbyFeature implements Feature {
             .query(
                 node -> {
                   heard = neighbours.announced().stream().map(node::nameOf).sorted().toList();
-                  return neighbours.look(node, broker != 0, now);
+                  Neighbours.Step next = neighbours.look(node, broker != 0, now);
+                  quiet = neighbours.isQuiet(now);
+                  return next;
                 })
             .join();
     if (step.open() != cutOff) {
@@ -176,7 +182,7 @@ public final class NearbyFeature implements Feature {
 
   /** Takes notices until the next look is due, or a new hub makes it due. */
   private void listen(Neighbours neighbours, Broadcasts network) throws IOException {
-    long end = monoMillis() + Neighbours.LOOK_MILLIS;
+    long end = monoMillis() + (quiet ? NETWORKS_MILLIS : Neighbours.LOOK_MILLIS);
     for (long now = monoMillis(); now < end; now = monoMillis()) {
       Optional<Broadcasts.Heard> datagram = network.receive((int) (end - now));
       if (datagram.isPresent() && take(datagram.get(), neighbours)) {

@@ -109,6 +109,7 @@ public final class Neighbours {
   private final SortedMap<Author, Hub> hubs = new TreeMap<>();
   private final SortedMap<Author, Long> metMillis = new TreeMap<>();
   private long linksUp;
+  private long watchedEventMono;
 
   /**
    * Creates the decisions of a node that has just started.
@@ -127,6 +128,19 @@ public final class Neighbours {
     this.metered = metered;
     this.naming = naming;
     carried.forEach(member -> metMillis.put(member, nowMillis));
+  }
+
+  /** Whether no step can be due unless a hub is heard or contact is lost. */
+  public boolean isQuiet(long nowMillis) {
+    return contact.isSteady(nowMillis) && hubs.isEmpty() && metMillis.isEmpty() && linksUp == 0;
+  }
+
+  /** Notes the moment at which a quiet node loses contact, between its rare looks. */
+  public void watch(SwarmNode node, long nowMillis) {
+    if (isQuiet(nowMillis) && node.now().monoMillis() != watchedEventMono) {
+      watchedEventMono = node.now().monoMillis();
+      contact.update(node, nowMillis);
+    }
   }
 
   /** Takes a notice that another member has signed; returns whether its hub is new. */

@@ -99,4 +99,32 @@ class NeighboursTest {
 
     assertThat(begun(80_000)).hasSize(1);
   }
+
+  @Test
+  @Shows("N-7")
+  void aQuietVanCountsFromTheLossOfContactAndNotFromItsNextLook() {
+    long steady = Contact.REGAINED_MILLIS;
+    assertThat(begun(0)).isEmpty();
+    assertThat(neighbours.isQuiet(steady - 1)).isFalse();
+    neighbours.watch(van.core(), steady);
+    assertThat(neighbours.isQuiet(steady)).isTrue();
+
+    swarm.run(1_000);
+    van.cut(uplink);
+    swarm.run(1_000);
+    long lost = steady + 2_000;
+    neighbours.watch(van.core(), lost);
+
+    assertThat(neighbours.isQuiet(lost)).isFalse();
+    assertThat(neighbours.look(van.core(), false, lost + Contact.LOST_MILLIS - 1).open()).isFalse();
+    assertThat(neighbours.look(van.core(), false, lost + Contact.LOST_MILLIS).open()).isTrue();
+  }
+
+  @Test
+  void aVanThatHearsAHubIsNotQuiet() {
+    assertThat(begun(0)).isEmpty();
+    hear(stations.get(0), "eth0", 1, 0, false, Contact.REGAINED_MILLIS);
+
+    assertThat(neighbours.isQuiet(Contact.REGAINED_MILLIS)).isFalse();
+  }
 }

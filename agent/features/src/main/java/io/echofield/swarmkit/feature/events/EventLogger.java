@@ -3,6 +3,13 @@ package io.echofield.swarmkit.feature.events;
 import io.echofield.swarmkit.api.node.AgentApi;
 import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.api.problem.FleetHistory;
+import io.echofield.swarmkit.core.health.HealthBoard;
+import io.echofield.swarmkit.core.health.PeerState;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.driver.AfterCommitHook;
+import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +37,9 @@ final class EventLogger {
 
   private static final int SKIPS_MAX = 4;
 
+  /** Longest time without a look. */
+  static final long STILL_MILLIS = 15_000;
+
   /** What this feature adds to {@code overview}. */
   record Repairs(Counts repairs) {
     record Counts(long begun, long helped, long failed, long rehearsed) {}
@@ -36,15 +47,22 @@ final class EventLogger {
 
   // fixed
   private final AgentApi api;
+  private final NodeDriver driver;
   private final CausesFile causes;
   private final EventFiles files;
-  private final RepairEventFinder repairs;
+  private final RepairEventFinder repairs = new RepairEventFinder();
   private final String node;
   private final OverviewDiff difference = new OverviewDiff();
 
   /** The events, oldest first; guarded by this object's monitor. */
   private final Deque<FleetEvent> kept = new ArrayDeque<>();
 
+  private volatile Optional<Now> newestEvent = Optional.empty();
+
+  /** The node's newest event and the links' states at the last look, if it left nothing to do. */
+  private List<Object> stillAfter = List.of();
+
+  private long lookedMillis;
   private long last;
   private int states;
   private int skipped;
@@ -57,7 +75,8 @@ final class EventLogger {
     this.causes = causes;
     this.node = context.name().text();
     this.files = new EventFiles(folder);
-    this.repairs = new RepairEventFinder(context.driver());
+    this.driver = context.driver();
+    driver.addHook(AfterCommitHook.following((core, now) -> newestEvent = Optional.of(core.now())));
   }
 
   /** Records what has changed; the first call also reads the earlier events. One thread. */
@@ -89,6 +108,13 @@ final class EventLogger {
 
   private void look() {
     try {
+      api.endKnownProblems();
+      long wallMillis = System.currentTimeMillis();
+      List<Object> inputs =
+          List.of(newestEvent, driver.links().stream().map(link -> link.status().state()).toList());
+      if (inputs.equals(stillAfter) && Math.abs(wallMillis - lookedMillis) < STILL_MILLIS) {
+        return;
+      }
       Optional<FleetHistory.Kept> changed = api.glance();
       changed.ifPresent(causes::write);
       states = changed.map(now -> now.spells().size()).orElse(states);
@@ -100,11 +126,25 @@ final class EventLogger {
         undescribed = overview.isEmpty();
         overview.ifPresent(now -> found.addAll(difference.next(now, System.currentTimeMillis())));
       }
-      found.addAll(repairs.next());
+      Function<SwarmNode, Boolean> rest =
+          core -> {
+            found.addAll(repairs.next(core));
+            return repairs.isCurrent(core) && staysAsItIs(core.board(), wallMillis);
+          };
+      stillAfter = driver.query(rest).join() && !undescribed ? inputs : List.of();
+      lookedMillis = wallMillis;
       add(found);
     } catch (RuntimeException e) {
       // The store is down or the node has stopped: the next poll finds the events.
     }
+  }
+
+  /** Whether silence alone will change no peer's state before the next look is due anyway. */
+  static boolean staysAsItIs(HealthBoard board, long wallMillis) {
+    List<PeerState> later =
+        board.views(wallMillis + STILL_MILLIS).stream().map(PeerView::state).toList();
+    return later.stream().allMatch(PeerState::isThere)
+        || later.equals(board.views(wallMillis).stream().map(PeerView::state).toList());
   }
 
   private void add(List<FleetEvent> found) {

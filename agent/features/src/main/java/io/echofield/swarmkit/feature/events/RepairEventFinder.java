@@ -7,12 +7,11 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.driver.NodeDriver;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds events about rules of all machines in new entries of the ledger. One thread. */
+/** Finds events about rules of all machines in new entries of the ledger. The node's thread. */
 final class RepairEventFinder {
   /** The state of a repair whose action only reported what it would do. */
   static final String REHEARSED = "open";
@@ -22,19 +21,14 @@ final class RepairEventFinder {
 
   private static final int ENTRIES_MAX = 500;
 
-  private final NodeDriver driver;
   private long cursor = -1;
 
-  RepairEventFinder(NodeDriver driver) {
-    this.driver = driver;
+  /** Whether no backlog is left. */
+  boolean isCurrent(SwarmNode node) {
+    return cursor >= node.ledger().arrivals();
   }
 
   /** Returns the events since the last call; of a long backlog only a part. */
-  List<FleetEvent> next() {
-    return driver.query(this::next).join();
-  }
-
-  /** Returns the events since the last call, on the node's thread. */
   List<FleetEvent> next(SwarmNode node) {
     List<FleetEvent> found = new ArrayList<>();
     if (cursor < 0) {

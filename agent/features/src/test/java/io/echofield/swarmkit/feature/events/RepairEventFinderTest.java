@@ -48,14 +48,16 @@ class RepairEventFinderTest {
           }
         };
     van.start();
-    RepairEventFinder repairs = new RepairEventFinder(null);
+    RepairEventFinder repairs = new RepairEventFinder();
     assertThat(repairs.next(van.core())).isEmpty();
     swarm.run(1_200_000);
+    assertThat(repairs.isCurrent(van.core())).isFalse();
     assertThat(repairs.next(van.core()))
         .extracting(FleetEvent::text)
         .containsExactly(
             "van has a problem: web is down. It tries restart.",
             "van repaired itself: web is up. It used restart.");
+    assertThat(repairs.isCurrent(van.core())).isTrue();
   }
 
   @Test
@@ -68,7 +70,7 @@ class RepairEventFinderTest {
                 "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("restart"))));
     van.asks = true;
     van.start();
-    RepairEventFinder repairs = new RepairEventFinder(null);
+    RepairEventFinder repairs = new RepairEventFinder();
     assertThat(repairs.next(van.core())).isEmpty();
     van.machine = () -> Findings.of(List.of(new Reading("web_up", 0, HealthState.CRITICAL)));
     swarm.run(300_000);
@@ -94,7 +96,7 @@ class RepairEventFinderTest {
     van.profile = Optional.of(new NodeProfile(new TreeMap<>(), mode, "", List.of(), false));
     van.tells = simulated;
     van.start();
-    RepairEventFinder repairs = new RepairEventFinder(null);
+    RepairEventFinder repairs = new RepairEventFinder();
     assertThat(repairs.next(van.core())).isEmpty();
     van.machine = () -> Findings.of(List.of(new Reading("web_up", 0, HealthState.CRITICAL)));
     swarm.run(300_000);
