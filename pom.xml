@@ -59,7 +59,6 @@
     <slf4j.version>2.0.17</slf4j.version>
     <logback.version>1.6.8</logback.version>
     <hivemq.version>2025.5</hivemq.version>
-    <bouncycastle.version>1.87</bouncycastle.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <commons-io.version>2.22.0</commons-io.version>
     <jna.version>5.18.1</jna.version>
@@ -291,16 +290,6 @@
         <groupId>com.hivemq</groupId>
         <artifactId>hivemq-community-edition-embedded</artifactId>
         <version>${hivemq.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.bouncycastle</groupId>
-        <artifactId>bcpkix-jdk18on</artifactId>
-        <version>${bouncycastle.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.bouncycastle</groupId>
-        <artifactId>bcprov-jdk18on</artifactId>
-        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
