@@ -41,6 +41,14 @@ public final class ApiServer implements AutoCloseable {
   /** This header of an answer holds the exit code. */
   static final String EXIT_HEADER = "Echofield-Exit";
 
+  /**
+   * The argument whose characters are bytes (ISO 8859-1). It travels as the body, and the other
+   * arguments in {@link #ARGUMENTS_HEADER}: Base64 in JSON would take many times its size in heap.
+   */
+  public static final String RAW = "raw";
+
+  static final String ARGUMENTS_HEADER = "Echofield-Arguments";
+
   static final String PATH = "/v1/";
 
   /**
@@ -162,7 +170,7 @@ public final class ApiServer implements AutoCloseable {
     } else if (stream != null) {
       stream.handle(exchange, ignored(call, body, exchange.getRequestURI()));
     } else {
-      ApiAnswer answer = call(call, body, exchange.getRequestURI());
+      ApiAnswer answer = call(call, body, exchange);
       answer(exchange, answer.isError() ? 400 : 200, answer);
     }
   }
@@ -175,9 +183,14 @@ public final class ApiServer implements AutoCloseable {
     }
   }
 
-  private ApiAnswer call(String call, byte[] body, URI uri) {
+  private ApiAnswer call(String call, byte[] body, HttpExchange exchange) {
     try {
-      Map<String, Object> arguments = CallBody.arguments(body, uri);
+      String header = exchange.getRequestHeaders().getFirst(ARGUMENTS_HEADER);
+      byte[] json = header == null ? body : header.getBytes(StandardCharsets.ISO_8859_1);
+      Map<String, Object> arguments = CallBody.arguments(json, exchange.getRequestURI());
+      if (header != null) {
+        arguments.put(RAW, new String(body, StandardCharsets.ISO_8859_1));
+      }
       return CallThreads.work(() -> calls.call(call, arguments));
     } catch (CallRefusal e) {
       return e.answer();

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.api.call;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
@@ -13,6 +15,7 @@ import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 
@@ -38,7 +41,7 @@ public final class HttpAgentCalls implements AgentCalls {
   public ApiAnswer call(String call, Map<String, Object> arguments) {
     HttpURLConnection connection;
     try {
-      connection = send(call, JSON.std.asBytes(arguments));
+      connection = send(call, new LinkedHashMap<>(arguments));
     } catch (ConnectException e) {
       return ApiAnswer.error(
           Exit.UNAVAILABLE, "no agent answers on " + place, "see why: echofield doctor");
@@ -72,7 +75,7 @@ public final class HttpAgentCalls implements AgentCalls {
   }
 
   /** Sends a whole request: from here on the agent may carry it out. */
-  private HttpURLConnection send(String call, byte[] body) throws IOException {
+  private HttpURLConnection send(String call, Map<String, Object> arguments) throws IOException {
     URI uri = URI.create("http://" + place + ApiServer.PATH + call);
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();
     connection.setConnectTimeout(timeoutMillis);
@@ -80,6 +83,12 @@ public final class HttpAgentCalls implements AgentCalls {
     connection.setRequestMethod("POST");
     connection.setRequestProperty("Authorization", "Bearer " + token);
     connection.setRequestProperty("Content-Type", "application/json");
+    Object raw = arguments.remove(ApiServer.RAW);
+    byte[] body = JSON.std.asBytes(arguments);
+    if (raw != null) {
+      connection.setRequestProperty(ApiServer.ARGUMENTS_HEADER, new String(body, ISO_8859_1));
+      body = raw.toString().getBytes(ISO_8859_1);
+    }
     connection.setDoOutput(true);
     connection.setFixedLengthStreamingMode(body.length);
     try (OutputStream out = connection.getOutputStream()) {

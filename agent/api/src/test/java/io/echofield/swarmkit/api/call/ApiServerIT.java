@@ -12,9 +12,11 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -72,6 +74,32 @@ class ApiServerIT {
         AgentCalls calls =
             new HttpAgentCalls(host, server.port(), TOKEN, TIMEOUT_MILLIS, any -> false)) {
       assertThat(calls.call("status", Map.of()).document()).containsEntry("verb", "status");
+    }
+  }
+
+  @Test
+  void rawBytesArriveUnchangedBesideTheOtherArguments() throws IOException {
+    byte[] bytes = new byte[100_000];
+    new Random(1).nextBytes(bytes);
+    Map<String, Object> sent =
+        Map.of(
+            "offset", 7, "id", "a", ApiServer.RAW, new String(bytes, StandardCharsets.ISO_8859_1));
+    AgentCalls echo =
+        new AgentCalls() {
+          @Override
+          public ApiAnswer call(String call, Map<String, Object> arguments) {
+            return new ApiAnswer(Exit.OK, arguments);
+          }
+
+          @Override
+          public void close() {
+            // has nothing of its own
+          }
+        };
+    try (ApiServer server = ApiServer.start(HOST, 0, echo, TOKEN);
+        AgentCalls calls =
+            new HttpAgentCalls(HOST, server.port(), TOKEN, TIMEOUT_MILLIS, any -> false)) {
+      assertThat(calls.call("file.upload", sent).document()).isEqualTo(sent);
     }
   }
 

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Lookup;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.call.ApiServer;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -20,6 +21,7 @@ import io.echofield.swarmkit.wire.TransferMessage;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
@@ -41,6 +43,8 @@ record FileCalls(FeatureContext node, TransferParts parts) {
     if (!arguments.text("id").matches("[0-9a-f-]{8,36}")) {
       throw new IllegalArgumentException("`id` must be a UUID");
     }
+    String raw = arguments.optionalText(ApiServer.RAW).orElse("");
+    byte[] decoded = Base64.getDecoder().decode(arguments.optionalText("bytes").orElse(""));
     Optional<Bytes> file =
         parts
             .spool()
@@ -48,13 +52,12 @@ record FileCalls(FeatureContext node, TransferParts parts) {
                 arguments.text("id"),
                 arguments.number("size", 0, 0, TransferMessage.FILE_BYTES_MAX),
                 arguments.number("offset", 0, 0, TransferMessage.FILE_BYTES_MAX),
-                Bytes.copyOf(
-                    Base64.getDecoder().decode(arguments.optionalText("bytes").orElse(""))),
+                Bytes.copyOf(raw.isEmpty() ? decoded : raw.getBytes(StandardCharsets.ISO_8859_1)),
                 parts.runner().neededFiles());
     if (file.isPresent() || arguments.number("offset", 0, 0, Long.MAX_VALUE) == 0) {
       parts.runner().wake(); // so that the copy is deleted if no task follows
     }
-    return Documents.of("file.upload").with("file", file.map(Bytes::hex));
+    return Documents.of("file.upload").with("file", file.map(Bytes::hex)).with("takes_raw", true);
   }
 
   Row read(Arguments arguments) throws IOException {

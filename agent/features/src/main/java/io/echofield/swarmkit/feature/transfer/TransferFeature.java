@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.feature.transfer;
 
+import static io.echofield.swarmkit.api.call.ApiServer.RAW;
+
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
@@ -86,9 +88,10 @@ final class TransferFeature implements Feature, TransferProgress {
     Argument offset = Argument.number("offset");
     CallSignature check =
         CallSignature.of("file.check", Argument.text("action"), Argument.texts("params"));
+    Argument size = Argument.number("size");
     CallSignature upload =
         CallSignature.of(
-            "file.upload", id, Argument.number("size"), offset, Argument.file("bytes"));
+            "file.upload", id, size, offset, Argument.file("bytes"), Argument.file(RAW));
     return List.of(
         Call.of(check.forMachines(), given -> new TransferCheck(node, parts()).answer(given)),
         Call.of(upload.changing("store the file"), given -> fileCalls().upload(given)),

@@ -169,8 +169,8 @@ final class FileTransfer implements Benchmark {
       double unused = pair.taskSeconds(); // both have finished their start
       Map<Metric, Long> before = pair.cpuNanos();
       long start = System.nanoTime();
-      String task = pair.put(file);
-      pair.await(task, file);
+      swarm.type(pair.base, "file", "put", "" + file, "--on", VAN, "--to", "" + pair.maps);
+      pair.awaitPut(file);
       Map<Metric, Long> after = pair.cpuNanos();
       List<Measurement> all = new ArrayList<>(speed(List.of(file), pair.maps, start, pair.cable));
       for (Metric cpu : List.of(SENDER, RECEIVER, BROKER)) {
@@ -359,7 +359,10 @@ final class FileTransfer implements Benchmark {
       }
     }
 
-    /** Makes the calls of {@code file put}, and returns the task's ID. */
+    /**
+     * Makes calls like those of {@code file put}, without a process for each file; returns the
+     * task's ID.
+     */
     String put(Path file) throws IOException {
       long size = Files.size(file);
       String upload = UUID.randomUUID().toString();
@@ -396,8 +399,11 @@ final class FileTransfer implements Benchmark {
           .text("id");
     }
 
-    /** Waits for a put. It asks the base rarely, because each answer adds to the CPU time. */
-    void await(String task, Path file) throws IOException, InterruptedException {
+    /**
+     * Waits for the newest put. It asks the base rarely, because each answer adds to the CPU time.
+     */
+    void awaitPut(Path file) throws IOException, InterruptedException {
+      String task = base.ask("file.list", Map.of()).docs("transfers").get(0).text("id");
       Path copy = maps.resolve(file.getFileName());
       AtomicInteger looks = new AtomicInteger();
       Wait.until(

@@ -1,5 +1,8 @@
 package io.echofield.swarmkit.tools.cli.transfer;
 
+import static io.echofield.swarmkit.api.call.ApiServer.RAW;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
@@ -78,7 +81,8 @@ import picocli.CommandLine.Parameters;
 public final class FilePutCommand extends Subcommand {
   static final AgentRequirement EFFORT = new AgentRequirement(Duration.ofMinutes(2), false, true);
 
-  private static final int CALL_BYTES = 512 * 1_024;
+  /** Larger calls overflow the agent's young generation, and then cause full collections. */
+  private static final int CALL_BYTES = 64 * 1_024;
 
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "a file on this machine")
   private List<String> typedFiles;
@@ -257,17 +261,19 @@ public final class FilePutCommand extends Subcommand {
       InputStream in = Channels.newInputStream(channel);
       long size = channel.size();
       String mode = Texts.format("%03o", modeOf(file));
+      String form = "bytes"; // earlier releases take only Base64
       for (long offset = 0; ; offset += CALL_BYTES) {
         byte[] bytes = new byte[(int) Math.min(CALL_BYTES, size - offset)];
         if (in.readNBytes(bytes, 0, bytes.length) < bytes.length) {
           throw new IOException("it changed while it was read");
         }
-        String text = Base64.getEncoder().encodeToString(bytes);
+        String text =
+            new String(form.equals(RAW) ? bytes : Base64.getEncoder().encode(bytes), ISO_8859_1);
         AnswerFields stored =
             AnswerPrinter.check(
                 agent.call(
-                    "file.upload",
-                    Map.of("id", id, "size", size, "offset", offset, "bytes", text)));
+                    "file.upload", Map.of("id", id, "size", size, "offset", offset, form, text)));
+        form = stored.has("takes_raw") ? RAW : form;
         line.at("copying", offset, size);
         if (stored.has("file")) {
           Map<String, String> put = new TreeMap<>(paid ? Map.of(Transfer.PAID, "true") : Map.of());
