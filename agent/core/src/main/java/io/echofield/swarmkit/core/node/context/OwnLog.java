@@ -144,7 +144,16 @@ public final class OwnLog {
    * @throws IllegalArgumentException if the body breaks a limit
    */
   public void check(Body body) {
-    codec.compose(new Draft(id(), lastSeq + 1, 0, Bytes.EMPTY, clock.last(), body), signer);
+    Draft draft = new Draft(id(), lastSeq + 1, 0, Bytes.EMPTY, clock.last(), body);
+    codec.compose(draft, new BlankSigner(signer.author(), signer.publicKey()));
+  }
+
+  /** Gives an entry its full size without the cost of a signature. */
+  private record BlankSigner(Author author, Bytes publicKey) implements Signer {
+    @Override
+    public Bytes sign(Bytes message) {
+      return publicKey.concat(publicKey);
+    }
   }
 
   /**
