@@ -18,8 +18,11 @@ import java.util.function.LongSupplier;
  * that needs a table builds it without a lock, so no other waits.
  */
 final class PointTables {
-  /** Points whose tables are kept, 2 MB; the least recently used is dropped and computed again. */
-  static final int POINTS_MAX = 256;
+  /**
+   * Points whose tables are kept: 8 kB each, in at most an eighth of the heap. The least recently
+   * used is dropped, and computing it again takes as long as five checks.
+   */
+  static final int POINTS_MAX = (int) Math.min(2_048, Runtime.getRuntime().maxMemory() / 8 / 8_192);
 
   /** The base point and four authors, 2.5 MB; further busy points use their narrow tables. */
   static final int WIDE_MAX = 5;
