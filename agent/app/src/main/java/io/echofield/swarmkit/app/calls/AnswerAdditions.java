@@ -27,9 +27,9 @@ final class AnswerAdditions {
   static void add(NodeHost agent, AgentNode node, Record core, Row document) {
     ofAgent(node, core).ifPresent(document::with);
     document.putAll(node.features().additions(core));
-    if (agent.isOneOfSeveral()) {
-      commands(core, " -n " + agent.name()).ifPresent(document::with);
-    }
+    commands(core, " -n " + agent.name())
+        .filter(any -> agent.isOneOfSeveral())
+        .ifPresent(document::with);
   }
 
   private static Optional<Record> ofAgent(AgentNode node, Record core) {
