@@ -29,6 +29,12 @@ final class AlertConditionFinder {
   /** The alert that a machine is back may be sent just after it has left again. */
   private static final long CROSSING_MILLIS = 2 * 60_000;
 
+  /** A broken connection shows as offline within this time. */
+  private static final long NOTICED_MILLIS = 45_000;
+
+  /** The longest pause between beacons while nothing changes, with default settings. */
+  private static final long CALM_MILLIS_MAX = 170_000;
+
   private final AlertIndex alertIndex;
   private final LastLinks links;
   private final IncidentSettings settings;
@@ -239,6 +245,9 @@ final class AlertConditionFinder {
         view.via().isPresent() && !view.fed()
             ? view.peer().map(peer -> rhythms.get(peer.author()).patienceMillis()).orElse(0L)
             : maybeRadio ? FAR_MILLIS : 0;
-    return Math.max(usualMillis, least);
+    // A calm machine was there until its connection broke, minutes after its last beacon.
+    long heard = view.peer().map(Peer::heardWallMillis).orElse(view.sinceWallMillis());
+    long calm = view.via().isEmpty() ? view.sinceWallMillis() - heard - NOTICED_MILLIS : 0;
+    return Math.max(usualMillis, least) + Math.max(0, Math.min(calm, CALM_MILLIS_MAX));
   }
 }

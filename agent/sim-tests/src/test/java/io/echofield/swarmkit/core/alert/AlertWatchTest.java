@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Capability;
@@ -38,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -149,6 +151,27 @@ class AlertWatchTest {
     mast.start();
     run(5);
     assertThat(told).hasSize(2).last().isEqualTo("BACK SILENT  [mast] []");
+  }
+
+  @Test
+  void theSilenceOfACalmMachineCountsFromWhenItsConnectionBroke() {
+    start(9);
+    far.wills = true;
+    VirtualNode hut = distant.get(0);
+    LongSupplier quietMillis =
+        () ->
+            base.wallMillis()
+                - base.core().board().peer(hut.author()).orElseThrow().heardWallMillis();
+    assertThat(swarm.runUntil(() -> quietMillis.getAsLong() > 150_000, 20 * MINUTE))
+        .isNotNegative();
+
+    long session = hut.core().session();
+    hut.crash();
+    far.will(new NodeId(base.core().nameOf(hut.author())), session);
+    run(9);
+    assertThat(told).isEmpty();
+    run(2);
+    assertThat(told).containsExactly("BEGUN SILENT  [hut-1] []");
   }
 
   @Test

@@ -307,7 +307,7 @@ public final class VirtualCell {
   }
 
   /** Announces that a node's connection broke, whether true or not. */
-  void will(NodeId node, long session) {
+  public void will(NodeId node, long session) {
     if (wills) {
       for (VirtualNode other : connected()) {
         if (!other.id().equals(node) && !deaf(other)) {

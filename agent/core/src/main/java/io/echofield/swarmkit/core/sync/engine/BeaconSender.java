@@ -245,6 +245,17 @@ final class BeaconSender implements MessageSender {
     }
   }
 
+  /**
+   * Ends a long pause after the complete beacon of a peer that is not calm: it has reconnected or
+   * is in trouble, and must know who is there.
+   */
+  void expected(Message.Beacon peers, long nowMono) {
+    long soon = Math.max(times.quickMillis(), peers.manner().nextSeconds() * SECOND_MILLIS);
+    if (link.limits.medium() == Medium.LAN && periodicMono > nowMono + soon) {
+      periodicMono = nowMono + link.context.random().nextLong(times.quickMillis());
+    }
+  }
+
   private long spreadMillis() {
     return link.spreadMillis(LARGE_GROUP_WAITS * link.backoffMaxMillis());
   }
@@ -275,7 +286,7 @@ final class BeaconSender implements MessageSender {
             && !link.heads.talking(nowMono);
     // Nodes of earlier releases expect the next message after six usual pauses, of which they know
     // the last three.
-    quick = earlyMono() <= nowMono ? QUICK : Math.max(0, quick - 1);
+    quick = earlyMono() <= nowMono || isRestless() ? QUICK : Math.max(0, quick - 1);
     stateSentMono = stateDueMono == NEVER ? stateSentMono : nowMono;
     stateDueMono = NEVER;
     long pause = quick > 0 ? times.quickMillis() : times.pauseMillis();
@@ -291,6 +302,13 @@ final class BeaconSender implements MessageSender {
             : nowMono + times.repairMillis(vain) + LARGE_GROUP_WAITS * link.staggerMillis();
     long jitter = link.context.random().nextLong(Math.max(1, pause / JITTER_PARTS));
     periodicMono = radio ? NEVER : nowMono + pause - jitter;
+  }
+
+  /** Whether a peer differs, or others depend on this node for far nodes or the feed. */
+  private boolean isRestless() {
+    boolean reports = complete.filter(last -> !last.far().isEmpty()).isPresent();
+    return link.limits.medium() == Medium.LAN
+        && (repairMono != NEVER || reports || link.feeder.feed().isPresent());
   }
 
   /** Draws new waits for beacons that only compare digests; returns whether none is due then. */

@@ -57,8 +57,12 @@ record BeaconTimes(LinkSession link) {
     return link.context.settings();
   }
 
-  /** Returns the pause until the next periodic beacon. */
+  /** Returns the pause until the next periodic beacon while nothing changes. */
   long pauseMillis() {
+    return pauseMillis(true);
+  }
+
+  private long pauseMillis(boolean calm) {
     long usual = settings().beaconMillis();
     return switch (link.limits.medium()) {
       case METERED -> Math.max(usual, Math.min(meteredMillis(), staleMillis()));
@@ -67,7 +71,8 @@ record BeaconTimes(LinkSession link) {
               usual,
               settings().healthMaxAgeMillis(),
               link.groupSize() + 1,
-              link.peers.anyEarlier());
+              link.peers.anyEarlier(),
+              calm);
       case FOLDER, RADIO -> usual;
     };
   }
@@ -82,7 +87,7 @@ record BeaconTimes(LinkSession link) {
   /** Returns the pause after an early beacon: nobody takes a node for gone within a minute. */
   long quickMillis() {
     boolean quick = link.limits.metered() && !link.isFeed();
-    return quick ? Math.min(pauseMillis(), QUICK_MILLIS) : pauseMillis();
+    return quick ? Math.min(pauseMillis(), QUICK_MILLIS) : pauseMillis(false);
   }
 
   /** Returns how long a complete beacon suffices. */

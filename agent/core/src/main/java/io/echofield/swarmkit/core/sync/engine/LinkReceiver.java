@@ -67,6 +67,9 @@ public final class LinkReceiver {
     if (news && !(apart && !equal)) {
       link.beacon.heard(equal, nowMono);
     }
+    if (news && beacon.health().isPresent()) {
+      link.beacon.expected(beacon, nowMono);
+    }
     if (news && equal) {
       link.listening.agreed(sender, beacon.manner().feeding().reads(), nowMono);
     } else if (news && beacon.digests().live().count() >= context.ledger().live().count()) {

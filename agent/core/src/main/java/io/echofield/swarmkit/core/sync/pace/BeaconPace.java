@@ -16,6 +16,15 @@ public final class BeaconPace {
    */
   private static final double EARLIER_PAUSES = 3.6;
 
+  /** The pause is this many times as long while nothing changes. */
+  private static final int CALM_TIMES = 5;
+
+  /** But at most this many intervals. */
+  private static final int CALM_INTERVALS_MAX = 17;
+
+  /** And this share of the maximum age, so that every second beacon is a complete one. */
+  private static final double CALM_AGES_MAX = 17 / 90.0;
+
   /** Beacons within the age at which a member counts as silent. */
   private static final int SIGNS_A_MAX_AGE = 3;
 
@@ -28,9 +37,15 @@ public final class BeaconPace {
    * @param maxAgeMillis age at which a member counts as silent
    * @param members number of nodes on the link, with this one
    * @param earlier whether a node of an earlier release is among them
+   * @param calm whether the node's last beacons had no news
    */
-  public static long millis(long usualMillis, long maxAgeMillis, int members, boolean earlier) {
-    long pause = Math.min(members * MEMBER_MILLIS, maxAgeMillis / SIGNS_A_MAX_AGE);
+  public static long millis(
+      long usualMillis, long maxAgeMillis, int members, boolean earlier, boolean calm) {
+    long shared = members * MEMBER_MILLIS;
+    long calmMax =
+        Math.min(CALM_INTERVALS_MAX * usualMillis, Math.round(CALM_AGES_MAX * maxAgeMillis));
+    long longer = calm && members > 1 ? Math.min(CALM_TIMES * shared, calmMax) : 0;
+    long pause = Math.min(Math.max(shared, longer), maxAgeMillis / SIGNS_A_MAX_AGE);
     long longest = earlier ? (long) (EARLIER_PAUSES * usualMillis) : Long.MAX_VALUE;
     return Math.max(usualMillis, Math.min(pause, longest));
   }
