@@ -12,6 +12,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.ledger.LogState;
+import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.Proofs;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
@@ -38,6 +39,9 @@ final class LedgerWriter {
 
   /** Pause before new own entries are signed, so that a burst needs only one head signature. */
   static final long SIGN_PAUSE_MILLIS = 100;
+
+  /** The same after a run began in a busy group: most end by then, and need one signature. */
+  private static final long START_SIGN_PAUSE_MILLIS = 5_000;
 
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -274,7 +278,10 @@ final class LedgerWriter {
     node.ledger
         .mergeOwn(entry)
         .ifPresent(merged -> added(merged, Optional.empty(), Optional.empty(), false));
-    signDueMono = Math.min(signDueMono, node.now.monoMillis() + SIGN_PAUSE_MILLIS);
+    long mono = node.now.monoMillis();
+    boolean starts = entry.body() instanceof Body.Life life && life.phase() == Phase.RUNNING;
+    long pause = starts && node.engine.isBusy(mono) ? START_SIGN_PAUSE_MILLIS : SIGN_PAUSE_MILLIS;
+    signDueMono = Math.min(signDueMono, mono + pause);
   }
 
   /**

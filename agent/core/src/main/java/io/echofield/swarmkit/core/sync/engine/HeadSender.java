@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.sync.engine;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.ledger.HeadSig;
@@ -47,6 +48,11 @@ public final class HeadSender implements MessageSender {
   // while the process lives: the changes of logs when a reachable peer held the same
   private long agreedChanges = NOTHING;
   private long briefedChanges = NOTHING;
+  // whether this node brings entries of others here, which only its own HEAD shows to later readers
+  private boolean forwards;
+  // why peers may depend on the next HEAD to learn that their entries have arrived here
+  private boolean owesReceipt;
+  private boolean agreedSinceLast;
 
   HeadSender(LinkSession link) {
     this.link = link;
@@ -132,6 +138,7 @@ public final class HeadSender implements MessageSender {
 
   /** Publishes a HEAD soon: a peer waits for the sign that its claim has arrived here. */
   void receipt(long nowMono) {
+    owesReceipt = true;
     now(Math.max(nowMono, lastMono + RECEIPT_MILLIS));
   }
 
@@ -172,6 +179,12 @@ public final class HeadSender implements MessageSender {
   void agreed() {
     agreedChanges = link.context.heads().changes();
     briefedChanges = NOTHING;
+    agreedSinceLast = true;
+  }
+
+  /** Notes a task, or a step of one, that did not come over this link. */
+  void forwards(Author author) {
+    forwards |= !author.equals(link.context.self());
   }
 
   /** Drops a HEAD that any member could send if another one has reported as much. */
@@ -235,6 +248,8 @@ public final class HeadSender implements MessageSender {
     Message.Heads heads = new Message.Heads(items, stamp, Bytes.EMPTY, Bytes.EMPTY, partial);
     link.send(Channel.HEAD, 0, new Message.Head(heads, signatures), nowMono);
     reportedChanges = link.context.heads().changes();
+    owesReceipt = false;
+    agreedSinceLast = false;
     lastMono = nowMono;
     dueMono = NEVER;
     prompted = false;
@@ -246,7 +261,15 @@ public final class HeadSender implements MessageSender {
    */
   private List<LogState> chosen() {
     List<LogState> news = mayBeBrief() ? newsSinceAgreed() : List.of();
-    return news.isEmpty() ? link.context.heads().newest(logsMax()) : news;
+    return news.isEmpty() ? link.context.heads().newest(ownSuffices() ? 1 : logsMax()) : news;
+  }
+
+  /**
+   * Returns whether to list only the own log (X-58): in a large group every author lists its own,
+   * and equal beacons confirm the entries.
+   */
+  private boolean ownSuffices() {
+    return !link.small() && !namesAll() && !forwards && !owesReceipt && agreedSinceLast;
   }
 
   /**

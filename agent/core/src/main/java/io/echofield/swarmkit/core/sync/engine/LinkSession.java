@@ -45,8 +45,8 @@ public final class LinkSession {
   /** The time in which they are counted, in longest random waits. */
   private static final long CROWDING_WAITS = 4;
 
-  /** New entries that make a group busy: more than a few tasks cause. */
-  private static final int BUSY_ENTRIES = 24;
+  /** New entries that make a group busy: as many as the first frame of a large order has. */
+  private static final int BUSY_ENTRIES = 16;
 
   /** The time in which they are counted, in longest random waits. */
   private static final long BUSY_WAITS = 2;

@@ -101,6 +101,10 @@ final class Outbox implements MessageSender {
         link.isFeed() || link.limits.onAir()
             ? NEVER
             : nowMono + (link.limits.radio() ? REPLAY_DELAY_MILLIS : MEETING_MILLIS);
+    if (!link.small() && backlog() <= SLICE_ENTRIES) {
+      // All members lack what was lost with the connection, and each of them would request it.
+      sent = cursor;
+    }
     pausedUntilMono = nowMono;
     pauseMillis = REFUSED_PAUSE_MILLIS;
     burstBytesMax = link.limits.burstBytes();

@@ -222,7 +222,13 @@ public final class SyncEngine {
   public void merged(StoredEntry stored, Optional<LinkName> from, long nowMono) {
     Entry entry = stored.entry();
     context.heads().changed(entry.log());
-    from.map(links::get).ifPresent(link -> link.learned(stored.arrival(), nowMono));
+    for (LinkSession link : links.values()) {
+      if (from.filter(link.name::equals).isPresent()) {
+        link.learned(stored.arrival(), nowMono);
+      } else if (entry.body() instanceof Body.Create || entry.body() instanceof Body.Life) {
+        link.head.forwards(entry.author());
+      }
+    }
     links
         .feeds()
         .filter(feed -> feed.peers.isOnly(entry.log().author()))
@@ -376,6 +382,11 @@ public final class SyncEngine {
       }
     }
     return wake;
+  }
+
+  /** Returns whether a large group on some link is in a burst of entries. */
+  public boolean isBusy(long nowMono) {
+    return links.up().anyMatch(link -> link.isBusy(nowMono));
   }
 
   /** Notes how many frames have arrived behind the event at hand. */

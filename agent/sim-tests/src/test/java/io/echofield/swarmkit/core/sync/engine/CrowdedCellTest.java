@@ -4,9 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.core.sync.Frame;
+import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.pace.RepairBackoff;
 import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
@@ -16,6 +21,7 @@ import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -291,5 +297,78 @@ class CrowdedCellTest {
     swarm.run(2 * MINUTE_MILLIS);
     cell.frames.clear();
     return swarm;
+  }
+
+  @Test
+  @Shows({"X-30", "X-58"})
+  void anOrderForAllCostsEachMemberOneSignatureAndAShortHead() {
+    VirtualSwarm swarm = cell();
+    swarm.nodes().forEach(node -> node.remedyMillis = 1_000);
+    swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
+    swarm.run(4 * MINUTE_MILLIS);
+    swarm.cell(0).frames.clear();
+    Map<Channel, Integer> bytes = new EnumMap<>(Channel.class);
+    swarm.watch(
+        new SwarmWatcher() {
+          @Override
+          public void sent(
+              VirtualNode node, VirtualCell cell, Channel channel, int slot, Bytes frame) {
+            bytes.merge(channel, frame.size(), Integer::sum);
+          }
+        });
+
+    swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
+    swarm.run(MINUTE_MILLIS);
+
+    assertThat(swarm.converged()).isTrue();
+    assertThat(swarm.nodes()).allMatch(node -> node.core().pendingEntries() == 0);
+    // Each task is created, begun, ended and signed.
+    assertThat(frames(swarm, Channel.DELTA)).isLessThan(NODES * 9L / 2);
+    assertThat(bytes.get(Channel.HEAD)).isLessThan(NODES * 300);
+  }
+
+  @ParameterizedTest(name = "forwards: {0}")
+  @CsvSource({"false, 1", "true, 16"})
+  @Shows("X-58")
+  void aHeadListsOtherLogsOnlyIfItsNodeBringsTheirEntries(boolean forwards, int logs) {
+    VirtualSwarm swarm = cell();
+    swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
+    VirtualNode away = swarm.node(2);
+    away.cut(swarm.cell(0));
+    TaskId task = away.add(swarm.node(3), "wait").orElseThrow();
+    swarm.run(2 * MINUTE_MILLIS);
+    VirtualNode node = swarm.node(1);
+    if (forwards) {
+      node.importEntries(
+          away.core().ledger().reader().live(task.key()).stream().map(StoredEntry::entry).toList());
+      swarm.run(2 * MINUTE_MILLIS);
+    }
+
+    node.add(swarm.node(3), "wait");
+    swarm.run(400);
+
+    Bytes head = swarm.cell(0).retainedOf(node).get(Channel.HEAD);
+    assertThat(((Decoded.Accepted<Frame>) swarm.decode(head)).value().message())
+        .isInstanceOfSatisfying(
+            Message.Head.class, sent -> assertThat(sent.heads().items()).hasSize(logs));
+  }
+
+  @Test
+  @Shows("X-59")
+  void nobodyRequestsWhatAMemberLostWithItsConnection() {
+    VirtualSwarm swarm = cell();
+    swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
+    swarm.run(2 * MINUTE_MILLIS);
+    VirtualNode moved = swarm.node(1);
+    moved.cut(swarm.cell(0));
+    moved.add(swarm.node(2), "wait");
+    swarm.run(1_000);
+    swarm.cell(0).frames.clear();
+
+    moved.heal(swarm.cell(0));
+    swarm.run(MINUTE_MILLIS);
+
+    assertThat(swarm.converged()).isTrue();
+    assertThat(frames(swarm, Channel.SYNC)).isZero();
   }
 }
