@@ -54,6 +54,9 @@ final class CommitLoop {
   /** A step takes no further item after this time. Those that it took share one fsync. */
   private static final long ITEMS_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(10);
 
+  /** During a burst in a large group, the frames of this time share one step and one fsync. */
+  private static final long GATHER_MILLIS = 100;
+
   // fixed
   private final StoreGuard store;
   private final ContinuityStore keeper;
@@ -148,6 +151,11 @@ final class CommitLoop {
     long core = Math.min(wakeMono, companionMono);
     long wake = Math.min(store.isDown() ? Long.MAX_VALUE : core, store.retryMono());
     return Math.min(SLEEP_MILLIS_MAX, wake - mono());
+  }
+
+  /** Returns for how long further frames may gather before the next step, in milliseconds. */
+  long gatherMillis() {
+    return node.isInBurst() ? GATHER_MILLIS : 0;
   }
 
   /**

@@ -40,6 +40,7 @@ final class Inbox {
   private long number;
   private int frames;
   private long frameBytes;
+  private boolean gathering;
 
   void put(Item item) {
     add(others, item, false, 0);
@@ -62,7 +63,9 @@ final class Inbox {
 
   private synchronized void add(Deque<Waiting> queue, Item item, boolean frame, int bytes) {
     queue.addLast(new Waiting(number++, item, frame, bytes));
-    notifyAll();
+    if (isWanted()) {
+      notifyAll();
+    }
   }
 
   synchronized int frames() {
@@ -76,15 +79,29 @@ final class Inbox {
   /**
    * Waits until there is an item, or the time has passed. An interrupt ends the wait and is ignored
    * otherwise: it can only be a library's mistake, which must not cost an item.
+   *
+   * @param gatherMillis how long to wait even if a few new items of links arrive
    */
-  synchronized void await(long millis) {
+  synchronized void await(long millis, long gatherMillis) {
+    gathering = gatherMillis > 0 && isEmpty();
+    long first = gathering ? Math.min(millis, gatherMillis) : 0;
+    waitForItem(first);
+    gathering = false;
+    waitForItem(millis - first);
+  }
+
+  private boolean isWanted() {
+    return gathering ? !others.isEmpty() || frameBytes > PATIENCE_BYTES : !isEmpty();
+  }
+
+  private void waitForItem(long millis) {
     long left = TimeUnit.MILLISECONDS.toNanos(millis);
     long end = System.nanoTime() + left;
     try {
       if (Thread.interrupted()) {
         throw new InterruptedException();
       }
-      while (isEmpty() && left > 0) {
+      while (!isWanted() && left > 0) {
         TimeUnit.NANOSECONDS.timedWait(this, left);
         left = end - System.nanoTime();
       }

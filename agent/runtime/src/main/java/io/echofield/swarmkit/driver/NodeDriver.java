@@ -306,7 +306,7 @@ public final class NodeDriver {
     try {
       while (!stopping) {
         watchdog.works(false);
-        inbox.await(loop.waitMillis());
+        inbox.await(loop.waitMillis(), loop.gatherMillis());
         watchdog.works(true);
         timer.begin();
         loop.step();

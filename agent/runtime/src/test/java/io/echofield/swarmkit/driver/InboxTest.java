@@ -2,11 +2,15 @@ package io.echofield.swarmkit.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class InboxTest {
+  private static final long HOUR_MILLIS = 3_600_000;
+
   private final Inbox inbox = new Inbox();
   private final List<String> done = new ArrayList<>();
 
@@ -51,6 +55,31 @@ class InboxTest {
     assertThat(inbox.offerFrame(item("refused"), bytes)).isFalse();
     assertThat(inbox.take()).isPresent();
     assertThat(inbox.offerFrame(item("frame"), bytes)).isTrue();
+  }
+
+  @Test
+  void framesGatherUntilACallComes() throws InterruptedException {
+    Thread node = new Thread(() -> inbox.await(HOUR_MILLIS, HOUR_MILLIS));
+    node.start();
+    Awaitility.await().until(() -> node.getState() == Thread.State.TIMED_WAITING);
+
+    assertThat(inbox.offerFrame(item("frame"), 200)).isTrue();
+    Awaitility.await().during(Duration.ofMillis(200)).until(node::isAlive);
+    inbox.put(item("call"));
+
+    node.join();
+    assertThat(all()).containsExactly("frame", "call");
+  }
+
+  @Test
+  void aFrameEndsTheWaitAfterTheTimeForGathering() throws InterruptedException {
+    Thread node = new Thread(() -> inbox.await(HOUR_MILLIS, 1));
+    node.start();
+
+    assertThat(inbox.offerFrame(item("frame"), 200)).isTrue();
+
+    node.join();
+    assertThat(all()).containsExactly("frame");
   }
 
   private Inbox.Item item(String name) {

@@ -215,6 +215,11 @@ public final class SwarmNode {
     node.engine.unreadFrames(frames);
   }
 
+  /** {@link SyncEngine#isBusy}. */
+  public boolean isInBurst() {
+    return node.engine.isBusy(node.now.monoMillis());
+  }
+
   /** Call when the writes of all outcomes so far are durable and visible to the reader. */
   public void committed(Now now) {
     node.ledger.settled();
