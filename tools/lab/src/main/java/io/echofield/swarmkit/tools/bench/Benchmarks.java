@@ -18,6 +18,7 @@ public final class Benchmarks {
           new RadioIdle(),
           new RadioTasks(),
           new EncryptionCost(),
+          new SignatureKeys(),
           new HealRounds(),
           new Suppression(),
           new DurableAppend(),

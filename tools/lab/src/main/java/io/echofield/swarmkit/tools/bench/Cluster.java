@@ -2,7 +2,9 @@ package io.echofield.swarmkit.tools.bench;
 
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
+import io.echofield.swarmkit.core.sync.pace.RepairBackoff;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.NatsCluster;
 import io.echofield.swarmkit.tools.field.SerfAgent;
 import io.echofield.swarmkit.tools.measure.BenchParameter;
@@ -32,6 +34,10 @@ final class Cluster implements Benchmark {
   private static final Metric ORDER = new Metric("an order for all", "s", LOWER);
   private static final Metric ORDER_CPU =
       new Metric("CPU time of a node for that order", "ms", LOWER);
+  private static final Metric ORDER_BYTES =
+      new Metric("frames that a node receives for it", "kB", LOWER);
+  private static final Metric FAILOVER_CPU =
+      new Metric("CPU time of a node with the server killed", "ms", LOWER);
   private static final Metric FAILOVER =
       new Metric("an order for all, a server killed", "s", LOWER);
   private static final Metric ANSWERED =
@@ -49,6 +55,9 @@ final class Cluster implements Benchmark {
 
   /** Serf repeats itself every 30 s, and nodes announce themselves for 40 s after a new peer. */
   private static final int SHORT_SECONDS_MAX = 60;
+
+  /** The last HEAD for an order comes after ten random waits, and the last tail this much later. */
+  private static final long TAIL_MILLIS = 12_000;
 
   private static final Path INTERFACES = Path.of("/proc/net/dev");
 
@@ -69,7 +78,7 @@ final class Cluster implements Benchmark {
   }
 
   @Override
-  public Plan prepare(Values values, Path folder) throws InterruptedException {
+  public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
     int seconds = values.getInt(SECONDS);
     boolean serf = SerfAgent.isHere();
     List<Trial> trials = new ArrayList<>();
@@ -77,7 +86,9 @@ final class Cluster implements Benchmark {
       List<String> names =
           IntStream.range(0, size).mapToObj(i -> Texts.format("n%03d", i)).toList();
       String workload = size + " agents";
-      trials.add(new Trial(workload, Trial.OURS, where -> ours(where, names, seconds)));
+      for (Build build : Build.all()) {
+        trials.add(new Trial(workload, build.side(), where -> ours(where, build, names, seconds)));
+      }
       if (serf) {
         trials.add(new Trial(workload, SerfFleet.SIDE, where -> serf(where, names, seconds)));
       }
@@ -85,28 +96,80 @@ final class Cluster implements Benchmark {
     return new Plan(0, trials, List.of(), Map.of(), serf ? Map.of() : SerfFleet.MISSING, List.of());
   }
 
-  private static List<Measurement> ours(Path folder, List<String> names, int seconds)
+  private static List<Measurement> ours(Path folder, Build build, List<String> names, int seconds)
       throws IOException, InterruptedException {
+    long afterMillis =
+        Math.min(3_000L * seconds, 10 * RepairBackoff.longestMillis(names.size()) + TAIL_MILLIS);
     try (NatsCluster cluster = NatsCluster.prepare(Files.createDirectory(folder.resolve("nats")));
         ClusterAgents agents = new ClusterAgents(folder)) {
-      agents.start(names, cluster);
-      TimeUnit.SECONDS.sleep(Math.min(seconds, SHORT_SECONDS_MAX));
+      agents.start(build, names, cluster);
+      double unused = agents.orderAll(() -> {}); // loads and compiles the code
+      Thread.sleep(Math.max(afterMillis, 1_000L * Math.min(seconds, SHORT_SECONDS_MAX)));
+      boolean unusedEqual = agents.awaitEqual();
       long bytes = cluster.clientBytes();
       long servers = cluster.cpuNanos();
-      long own = agents.cpuNanos();
-      TimeUnit.SECONDS.sleep(seconds);
+      Use idle = Use.of(agents, () -> TimeUnit.SECONDS.sleep(seconds));
       double minutes = seconds / 60.0;
+      int size = names.size();
       List<Measurement> all = new ArrayList<>();
-      all.add(
-          new Measurement(TRAFFIC, (cluster.clientBytes() - bytes) / 1e3 / minutes / names.size()));
-      all.add(new Measurement(CPU, (agents.cpuNanos() - own) / 1e6 / minutes / names.size()));
+      all.add(new Measurement(TRAFFIC, (cluster.clientBytes() - bytes) / 1e3 / minutes / size));
+      all.add(new Measurement(CPU, idle.cpuNanos() / 1e6 / minutes / size));
       all.add(new Measurement(SERVERS, (cluster.cpuNanos() - servers) / 1e6 / minutes));
-      own = agents.cpuNanos();
-      all.add(new Measurement(ORDER, agents.orderAll(() -> {})));
-      all.add(new Measurement(ORDER_CPU, (agents.cpuNanos() - own) / 1e6 / names.size()));
-      all.add(new Measurement(FAILOVER, agents.orderAll(() -> cluster.kill(1))));
+      Use order = order(agents, () -> {}, ORDER, all, afterMillis).beyond(idle);
+      all.add(new Measurement(ORDER_CPU, order.cpuNanos() / 1e6 / size));
+      all.add(new Measurement(ORDER_BYTES, order.bytes() / 1e3 / size));
+      Use failover = order(agents, () -> cluster.kill(1), FAILOVER, all, afterMillis).beyond(idle);
+      all.add(new Measurement(FAILOVER_CPU, failover.cpuNanos() / 1e6 / size));
       cluster.killAll(); // or each agent would read the last will of each that stops
       return all;
+    }
+  }
+
+  /** Adds the time of an order to a list, and returns what it used, also for its late messages. */
+  private static Use order(
+      ClusterAgents agents,
+      Runnable meanwhile,
+      Metric time,
+      List<Measurement> all,
+      long afterMillis)
+      throws IOException, InterruptedException {
+    long nanos = System.nanoTime();
+    long cpuNanos = agents.cpuNanos();
+    Use use =
+        Use.of(
+            agents,
+            () -> {
+              all.add(new Measurement(time, agents.orderAll(meanwhile)));
+              Thread.sleep(afterMillis);
+            });
+    // Comparing the ledgers costs CPU time, which counts only if they still differed.
+    return agents.awaitEqual()
+        ? use
+        : new Use(System.nanoTime() - nanos, agents.cpuNanos() - cpuNanos, use.bytes());
+  }
+
+  private interface Period {
+    void pass() throws IOException, InterruptedException;
+  }
+
+  /** The CPU time and the received bytes of all agents within a time. */
+  private record Use(long nanos, long cpuNanos, long bytes) {
+    static Use of(ClusterAgents agents, Period period) throws IOException, InterruptedException {
+      long bytes = agents.receivedBytes();
+      long nanos = System.nanoTime();
+      long cpuNanos = agents.cpuNanos();
+      period.pass();
+      return new Use(
+          System.nanoTime() - nanos, agents.cpuNanos() - cpuNanos, agents.receivedBytes() - bytes);
+    }
+
+    /** Leaves out what idle agents use in the same time. */
+    Use beyond(Use idle) {
+      double times = (double) nanos / idle.nanos;
+      return new Use(
+          nanos,
+          Math.max(0, cpuNanos - Math.round(times * idle.cpuNanos)),
+          Math.max(0, bytes - Math.round(times * idle.bytes)));
     }
   }
 

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
+import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.FieldSwarm;
 import io.echofield.swarmkit.tools.field.NatsCluster;
 import io.echofield.swarmkit.tools.field.Wait;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Whole agents, spread over the servers of a cluster. The first is the operator; each has the
@@ -30,19 +32,18 @@ final class ClusterAgents implements AutoCloseable {
   private static final long WAIT_MILLIS_MAX = 1_800_000;
   private static final int RETRIES_MAX = 10;
 
+  /** The operator is asked again after this part of the time so far; each answer costs CPU time. */
+  private static final int LOOKS_A_TIME = 10;
+
   /**
    * A JVM starts one thread at a time, and waits until it has had a CPU. With many more agents in a
    * process, their health checks and connections time out in that queue.
    */
   private static final int AGENTS_IN_A_PROCESS = 50;
 
-  /**
-   * All agents share one machine, whose load is not that of any of them. Without the optimising
-   * compiler, 150 of them fill two cores.
-   */
+  /** All agents share one machine, whose load is not that of any of them. */
   private static final List<String> JVM_FLAGS =
       List.of(
-          "-XX:TieredStopAtLevel=4",
           "-XX:+UseTransparentHugePages",
           "-Xms1g",
           "-Xmx2g",
@@ -55,6 +56,9 @@ final class ClusterAgents implements AutoCloseable {
    * Serf for a dead peer.
    */
   static final int USUAL_TIMES_AGENTS_MAX = 100;
+
+  /** Without it, 150 agents fill two cores. */
+  private static final String OPTIMISING_COMPILER = "-XX:TieredStopAtLevel=4";
 
   private static final String FEW_CHECKS = "health: {interval: 10m}\n";
 
@@ -75,13 +79,14 @@ final class ClusterAgents implements AutoCloseable {
    *
    * @param names in alphabetical order
    */
-  void start(List<String> names, NatsCluster cluster) throws IOException, InterruptedException {
+  void start(Build build, List<String> names, NatsCluster cluster)
+      throws IOException, InterruptedException {
     FieldSwarm swarm = FieldSwarm.make(folder, names);
     List<String> flags = new ArrayList<>(JVM_FLAGS);
     String settings = "";
     if (names.size() > USUAL_TIMES_AGENTS_MAX) {
       settings = FEW_CHECKS;
-      flags.add(LONG_KEEP_ALIVE);
+      flags.addAll(List.of(LONG_KEEP_ALIVE, OPTIMISING_COMPILER));
     }
     cluster.startAll();
     for (int first = 0; first < names.size(); first += AGENTS_IN_A_PROCESS) {
@@ -90,7 +95,7 @@ final class ClusterAgents implements AutoCloseable {
         arguments.add(configure(names.get(i), swarm.dataDir(names.get(i)), settings).toString());
         arguments.add(cluster.link(i % NatsCluster.SERVERS + 1));
       }
-      processes.add(MeasuredJvm.runWith(flags, ClusterChild.class, arguments));
+      processes.add(MeasuredJvm.runWith(build, flags, ClusterChild.class, arguments));
     }
     agents.addAll(swarm.calls().values());
     if (agents.size() != names.size()) {
@@ -136,10 +141,8 @@ final class ClusterAgents implements AutoCloseable {
 
   /**
    * Orders the script on all agents, and returns the seconds until the operator has all results.
-   * Returns when every agent has them.
    *
    * @param meanwhile runs as soon as the order is given, or an agent has run it
-   * @throws IOException unless each agent ran it once
    */
   double orderAll(Runnable meanwhile) throws IOException, InterruptedException {
     Files.writeString(runsFile(), "");
@@ -154,14 +157,14 @@ final class ClusterAgents implements AutoCloseable {
     Map<String, Object> group = Map.of("id", new AnswerFields(added.document()).text("id"));
     // The file first: asking the operator all the time would slow it down.
     Wait.until("all agents have run the order", WAIT_MILLIS_MAX, () -> runs() >= agents.size());
-    Wait.until("the operator has all results", WAIT_MILLIS_MAX, () -> done(group) == agents.size());
-    double seconds = (System.nanoTime() - start) / 1e9;
-    awaitEqual();
-    int runs = runs();
-    if (runs != agents.size()) {
-      throw new IOException(agents.size() + " agents ran the order " + runs + " times");
+    while (done(group) < agents.size()) {
+      long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
+      if (millis > WAIT_MILLIS_MAX) {
+        throw new IOException("the operator does not get all results");
+      }
+      Thread.sleep(millis / LOOKS_A_TIME);
     }
-    return seconds;
+    return (System.nanoTime() - start) / 1e9;
   }
 
   /** Repeats the same request after a timeout: the operator waits for a CPU like all others. */
@@ -187,18 +190,41 @@ final class ClusterAgents implements AutoCloseable {
         .docs("machines").stream().filter(machine -> machine.text("status").equals("done")).count();
   }
 
-  /** Waits until all agents have the operator's entries. */
-  private void awaitEqual() throws IOException, InterruptedException {
+  /**
+   * Waits until all agents have the operator's entries.
+   *
+   * @return whether they had them already
+   * @throws IOException unless each agent ran the last order once
+   */
+  boolean awaitEqual() throws IOException, InterruptedException {
+    boolean equal = true;
     for (AgentCalls agent : agents) {
-      Wait.until(
-          "the ledgers are equal",
-          WAIT_MILLIS_MAX,
-          () -> {
-            ApiAnswer own = agent.call("ledger.heads", Map.of());
-            return !own.isError()
-                && own.document().equals(operator().call("ledger.heads", Map.of()).document());
-          });
+      if (!isEqual(agent)) {
+        equal = false;
+        Wait.until("the ledgers are equal", WAIT_MILLIS_MAX, () -> isEqual(agent));
+      }
     }
+    if (runs() != agents.size()) {
+      throw new IOException(agents.size() + " agents ran the order " + runs() + " times");
+    }
+    return equal;
+  }
+
+  private boolean isEqual(AgentCalls agent) {
+    ApiAnswer own = agent.call("ledger.heads", Map.of());
+    return !own.isError()
+        && own.document().equals(operator().call("ledger.heads", Map.of()).document());
+  }
+
+  /** Returns the bytes of the frames that all agents have received so far. */
+  long receivedBytes() {
+    return agents.stream()
+        .flatMap(
+            agent ->
+                new AnswerFields(agent.call("link.list", Map.of()).document())
+                    .docs("links").stream())
+        .mapToLong(link -> link.number("received_bytes"))
+        .sum();
   }
 
   /** Returns the CPU time so far of all agents. */

@@ -1,7 +1,10 @@
 package io.echofield.swarmkit.tools.bench;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.tools.field.Build;
+import io.echofield.swarmkit.tools.measure.Trial;
 import java.io.BufferedReader;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -47,24 +50,40 @@ final class MeasuredJvm implements AutoCloseable {
    */
   static MeasuredJvm runBy(List<String> starter, Class<?> main, String... arguments)
       throws IOException, InterruptedException {
-    return start(starter, List.of(), main, List.of(arguments));
+    return start(starter, List.of(), ownClassPath(), main, List.of(arguments));
   }
 
-  /** As {@link #run}, with JVM flags that override those of an agent. */
-  static MeasuredJvm runWith(List<String> flags, Class<?> main, List<String> arguments)
+  /**
+   * As {@link #run}, with JVM flags that override those of an agent, and with the classes of a
+   * build. Those that it lacks come from this one.
+   */
+  static MeasuredJvm runWith(Build build, List<String> flags, Class<?> main, List<String> arguments)
       throws IOException, InterruptedException {
-    return start(List.of(), flags, main, arguments);
+    Path lib = build.launcher().toRealPath().resolve("../../lib").normalize();
+    String classPath =
+        build.side().equals(Trial.OURS)
+            ? ownClassPath()
+            : String.join(File.pathSeparator, lib + "/*", lib + "/lab/*", ownClassPath());
+    return start(List.of(), flags, classPath, main, arguments);
+  }
+
+  private static String ownClassPath() {
+    return System.getProperty("java.class.path");
   }
 
   private static MeasuredJvm start(
-      List<String> starter, List<String> moreFlags, Class<?> main, List<String> arguments)
+      List<String> starter,
+      List<String> moreFlags,
+      String classPath,
+      Class<?> main,
+      List<String> arguments)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(starter);
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(flags());
     command.addAll(moreFlags);
     command.add("-Dechofield.home=" + System.getProperty("echofield.home", ""));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+    command.addAll(List.of("-cp", classPath, main.getName()));
     command.addAll(arguments);
     ProcessBuilder builder = new ProcessBuilder(command);
     Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
