@@ -182,6 +182,11 @@ public final class HeadSender implements MessageSender {
     agreedSinceLast = true;
   }
 
+  /** Notes a new claim, whose author takes any HEAD that lists it for a receipt. */
+  void claimed() {
+    owesReceipt = true;
+  }
+
   /** Notes a task, or a step of one, that did not come over this link. */
   void forwards(Author author) {
     forwards |= !author.equals(link.context.self());

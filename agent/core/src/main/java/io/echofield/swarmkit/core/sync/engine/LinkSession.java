@@ -238,6 +238,7 @@ public final class LinkSession {
   /** Notes a new claim: its author waits for reports, so they are not delayed for a while. */
   void claimed(long nowMono) {
     claimMono = nowMono;
+    head.claimed();
   }
 
   /**
