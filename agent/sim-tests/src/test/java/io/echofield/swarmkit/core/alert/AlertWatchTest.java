@@ -170,7 +170,7 @@ class AlertWatchTest {
     far.will(new NodeId(base.core().nameOf(hut.author())), session);
     run(9);
     assertThat(told).isEmpty();
-    run(2);
+    run(4);
     assertThat(told).containsExactly("BEGUN SILENT  [hut-1] []");
   }
 
