@@ -91,7 +91,7 @@ class ManualExamplesTest {
     Settings before = machine.settings(installed());
 
     SettingsResult.Loaded after =
-        machine.file(installed() + example.yaml()).loaded(AgentFlags.none());
+        machine.file(installed() + withFiles(example.yaml())).loaded(AgentFlags.none());
 
     assertThat(after.settings()).isNotEqualTo(before);
     ScheduleCheck schedules = ScheduleCheck.withScripts(after.settings());
@@ -159,6 +159,15 @@ class ManualExamplesTest {
     return find(INSTALLED, read(PACKAGE + "echofield/postinst"))
         .get(0)
         .replace("/var/lib", folder.toString());
+  }
+
+  /** Creates the files that the page asks its reader to copy, and returns the example with them. */
+  private String withFiles(String yaml) throws IOException {
+    Path etc = Files.createDirectories(folder.resolve("copied"));
+    for (String file : find(READ, yaml)) {
+      Files.writeString(etc.resolve(Path.of(file).getFileName()), "https://example.org/secret\n");
+    }
+    return yaml.replace("_file: /etc/echofield", "_file: " + etc);
   }
 
   private static List<Example> examples() throws IOException {
