@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.tools.field.Build;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,7 @@ class HeadlineFiguresTest {
           section(RESULTS, row.get(3).replace("`", ""))
               .lines()
               .filter(line -> line.startsWith("| " + RECORDED.get(row.get(0)) + " |"))
+              .filter(line -> !cells(line).get(2).equals(Build.EARLIER))
               .map(line -> String.join(" ", cells(line).subList(2, 4)))
               .toList();
       assertThat(("echofield " + row.get(1) + ", " + row.get(2)).toLowerCase(Locale.ROOT))
