@@ -104,7 +104,7 @@ public final class ConfigCheckCommand extends Subcommand {
       throw new Failure(
           Exit.USAGE,
           "--shared needs a file",
-          "for example: echofield config check --shared fleet.yaml");
+          "for example: echofield config check --shared vans.yaml");
     } else if (shared || (file != null && !wouldStart && hasScripts())) {
       return checkShared();
     }
