@@ -2,14 +2,14 @@ package io.echofield.swarmkit.tools.bench;
 
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
-import io.echofield.swarmkit.machine.network.FreePort;
+import io.echofield.swarmkit.tools.field.Build;
+import io.echofield.swarmkit.tools.field.CountedDisk;
 import io.echofield.swarmkit.tools.field.FieldBroker;
 import io.echofield.swarmkit.tools.field.FieldNode;
-import io.echofield.swarmkit.tools.field.FieldSwarm;
 import io.echofield.swarmkit.tools.field.MeasuredProgram;
 import io.echofield.swarmkit.tools.field.MonitAgent;
 import io.echofield.swarmkit.tools.field.SerfAgent;
-import io.echofield.swarmkit.tools.field.Wait;
+import io.echofield.swarmkit.tools.field.TutorialSwarm;
 import io.echofield.swarmkit.tools.measure.BenchParameter;
 import io.echofield.swarmkit.tools.measure.BenchTarget;
 import io.echofield.swarmkit.tools.measure.Benchmark;
@@ -20,27 +20,63 @@ import io.echofield.swarmkit.tools.measure.Series;
 import io.echofield.swarmkit.tools.measure.Trial;
 import io.echofield.swarmkit.tools.measure.Values;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Measures RAM and CPU time of idle programs with default settings, all at the same time. */
+/**
+ * Measures RAM, CPU time and disk writes of an idle base and its vans, set up as in the tutorial.
+ * All builds and baselines run at the same time.
+ */
 final class Footprint implements Benchmark {
   private static final Metric RAM = new Metric("RAM", "MB", LOWER);
   private static final Metric CPU = new Metric("CPU time", "s a minute", LOWER);
+  private static final Metric COMPILING = new Metric("of that compiling", "s a minute", LOWER);
+  private static final Metric WRITTEN = new Metric("written to disk", "MB a day", LOWER);
+  private static final Metric FLUSHES = new Metric("flushes", "a day", LOWER);
 
   private static final String NODE = "idle node";
   private static final String WITH_BROKER = "idle node with its broker";
-  private static final double GOAL_MEGABYTES = 64;
+  private static final String AGENT = "the base's agent";
+  private static final String BROKER = "the base's broker";
+  private static final String DISK_WRITES = "disk writes";
+  private static final List<String> VANS = List.of("van-1", "van-2");
+
+  private static final double NODE_GOAL_MEGABYTES = 88;
+  private static final double WITH_BROKER_GOAL_MEGABYTES = 215;
   private static final int HEALTH_SECONDS = 30;
 
-  private static final BenchParameter SECONDS =
-      new BenchParameter("seconds", "seconds of warming up, and as many measured", 120, 1, 3_600);
+  /** A node relaxes when it has had contact for two minutes. */
+  private static final BenchParameter WARM_UP =
+      new BenchParameter("warm-up", "seconds before the first round", 130, 0, 86_400);
 
-  private record Side(String workload, String name, MeasuredProgram program) {}
+  /** Three rounds cover what a node does every 10 minutes exactly once. */
+  private static final BenchParameter SECONDS =
+      new BenchParameter("seconds", "seconds of a round", 200, 1, 3_600);
+
+  /** Reads a number of a process or a device. */
+  private interface Counter {
+    long read() throws IOException;
+  }
+
+  /** Measures something in each round. */
+  private interface Meter {
+    /** Begins a round; the result ends it. */
+    Reading begin() throws IOException;
+  }
+
+  private interface Reading {
+    Measurement end() throws IOException;
+  }
+
+  private record Side(String workload, String name, List<Meter> meters) {}
 
   @Override
   public String name() {
@@ -49,50 +85,185 @@ final class Footprint implements Benchmark {
 
   @Override
   public String measures() {
-    return "RAM and CPU time of an idle node with an MQTT link and a peer, and of one that runs the"
-        + " embedded broker, beside Monit, Serf and mosquitto.";
+    return "RAM, CPU time and disk writes of an idle node, and of its base with the embedded broker,"
+        + " set up as in the tutorial, beside Monit, Serf and mosquitto.";
   }
 
   @Override
   public List<BenchParameter> parameters() {
-    return List.of(SECONDS);
+    return List.of(WARM_UP, SECONDS);
   }
 
   @Override
   public Plan prepare(Values values, Path folder) throws IOException, InterruptedException {
-    FieldSwarm swarm = FieldSwarm.make(folder, List.of("base", "van"));
-    String address = "127.0.0.1:" + FreePort.find();
-    List<Side> sides = new ArrayList<>();
-    Map<String, String> missing = new TreeMap<>();
-    FieldNode base = swarm.start("base", List.of("--broker", address));
-    FieldNode van = swarm.start("van", List.of("--link", "mqtt://" + address + "?swarm=true"));
-    sides.add(new Side(NODE, Trial.OURS, van));
-    if (MonitAgent.isHere()) {
-      sides.add(new Side(NODE, MonitAgent.PROGRAM, MonitAgent.start(folder, HEALTH_SECONDS)));
-    } else {
-      missing.putAll(MonitAgent.MISSING);
+    try (Scene scene = new Scene(folder)) {
+      for (Build build : Build.all()) {
+        scene.addSwarm(build);
+      }
+      scene.addBaselines();
+      TimeUnit.SECONDS.sleep(values.getInt(WARM_UP));
+      return scene.plan(values.getInt(SECONDS));
     }
-    List<AutoCloseable> helpers = new ArrayList<>();
-    if (SerfAgent.isHere()) {
-      SerfFleet serf = new SerfFleet(folder);
-      helpers.add(serf);
-      serf.startAll(List.of("base", "van"));
-      sides.add(new Side(NODE, SerfFleet.SIDE, serf.agents().get(1)));
-    } else {
-      missing.putAll(SerfFleet.MISSING);
+  }
+
+  /** Everything that runs. Closing ends it, unless a plan has taken it over. */
+  private static final class Scene implements AutoCloseable {
+    private final Path folder;
+    private final List<Side> sides = new ArrayList<>();
+    private final Map<String, String> missing = new TreeMap<>();
+
+    /** Newest first, so that vans end before their base, and agents before their disks. */
+    private final Deque<Runnable> endings = new ArrayDeque<>();
+
+    Scene(Path folder) {
+      this.folder = folder;
     }
-    sides.add(new Side(WITH_BROKER, Trial.OURS, base));
-    if (FieldBroker.hasMosquitto()) {
-      sides.add(new Side(WITH_BROKER, "mosquitto", FieldBroker.mosquitto(folder)));
-    } else {
-      missing.put("mosquitto", "cannot be started; install it: apt-get install mosquitto");
+
+    void addSwarm(Build build) throws IOException, InterruptedException {
+      Path own = Files.createTempDirectory(folder, "swarm");
+      build.awaitClassArchive(own);
+      // Before the first start: a node would take moved files for a restored backup.
+      List<Meter> vanDisk = disk(own.resolve(VANS.get(0)));
+      List<Meter> baseDisk = disk(own.resolve(TutorialSwarm.BASE));
+      TutorialSwarm swarm = TutorialSwarm.make(own, build, VANS, List.of("nearby"));
+      List<Meter> brokerDisk = disk(swarm.dataDir(TutorialSwarm.BASE).resolve("broker"));
+      FieldNode base = running(swarm.startBase());
+      FieldNode van = running(swarm.startVan(VANS.get(0), swarm.port()));
+      FieldNode other = running(swarm.startVan(VANS.get(1), swarm.port()));
+      TutorialSwarm.awaitContact(base, van);
+      TutorialSwarm.awaitContact(base, other);
+
+      List<Meter> ofVan = new ArrayList<>(costs(van::residentBytes, van::cpuNanos));
+      if (build.side().equals(Trial.OURS)) {
+        ofVan.add(time(COMPILING, van::compilerNanos));
+      }
+      add(NODE, build, ofVan, vanDisk);
+      Counter both = () -> base.cpuNanos() + base.brokerCpuNanos();
+      add(WITH_BROKER, build, costs(base::residentBytes, both), List.of());
+      Counter agent = () -> base.residentBytes() - base.brokerResidentBytes();
+      add(AGENT, build, costs(agent, base::cpuNanos), baseDisk);
+      add(BROKER, build, costs(base::brokerResidentBytes, base::brokerCpuNanos), brokerDisk);
     }
-    sides.forEach(side -> helpers.add(side.program()));
-    Wait.until("van reaches base", Fleet.KNOWN_MILLIS_MAX, () -> van.reaches("base"));
-    int seconds = values.getInt(SECONDS);
-    TimeUnit.SECONDS.sleep(seconds);
-    BenchTarget small = BenchTarget.number(GOAL_MEGABYTES, new Series(NODE, Trial.OURS, RAM));
-    return new Plan(0, trials(sides, seconds), List.of(small), Map.of(), missing, helpers);
+
+    private void add(String workload, Build build, List<Meter> costs, List<Meter> disk) {
+      List<Meter> all = new ArrayList<>(costs);
+      all.addAll(disk);
+      sides.add(new Side(workload, build.side(), all));
+    }
+
+    /** Moves a folder to a device of its own and returns its meters; none if that is impossible. */
+    private List<Meter> disk(Path place) throws InterruptedException {
+      try {
+        CountedDisk disk = CountedDisk.of(place, folder);
+        endings.push(disk::close);
+        CountedDisk.Writes unused = disk.writes();
+        return List.of(
+            new Daily(WRITTEN, () -> disk.writes().bytes(), 1e6),
+            new Daily(FLUSHES, () -> disk.writes().flushes(), 1));
+      } catch (IOException e) {
+        missing.put(DISK_WRITES, "needs root, loop devices and mkfs.ext4: " + e.getMessage());
+        return List.of();
+      }
+    }
+
+    void addBaselines() throws IOException, InterruptedException {
+      if (MonitAgent.isHere()) {
+        MonitAgent monit = running(MonitAgent.start(folder, HEALTH_SECONDS));
+        sides.add(new Side(NODE, MonitAgent.PROGRAM, costs(monit::residentBytes, monit::cpuNanos)));
+      } else {
+        missing.putAll(MonitAgent.MISSING);
+      }
+      if (SerfAgent.isHere()) {
+        SerfFleet fleet = new SerfFleet(folder);
+        endings.push(fleet::close);
+        fleet.startAll(List.of(TutorialSwarm.BASE, VANS.get(0), VANS.get(1)));
+        SerfAgent van = fleet.agents().get(1);
+        sides.add(new Side(NODE, SerfFleet.SIDE, costs(van::residentBytes, van::cpuNanos)));
+      } else {
+        missing.putAll(SerfFleet.MISSING);
+      }
+      if (FieldBroker.hasMosquitto()) {
+        // It has no clients, so its CPU time would say nothing.
+        FieldBroker broker = running(FieldBroker.mosquitto(folder));
+        sides.add(new Side(WITH_BROKER, "mosquitto", List.of(ram(broker::residentBytes))));
+      } else {
+        missing.put("mosquitto", "cannot be started; install it: apt-get install mosquitto");
+      }
+    }
+
+    private <T extends MeasuredProgram> T running(T program) {
+      endings.push(program::close);
+      return program;
+    }
+
+    Plan plan(int seconds) {
+      List<BenchTarget> targets = new ArrayList<>();
+      targets.add(BenchTarget.number(NODE_GOAL_MEGABYTES, new Series(NODE, Trial.OURS, RAM)));
+      targets.add(
+          BenchTarget.number(WITH_BROKER_GOAL_MEGABYTES, new Series(WITH_BROKER, Trial.OURS, RAM)));
+      if (!missing.containsKey(SerfFleet.SIDE)) {
+        Series serf = new Series(NODE, SerfFleet.SIDE, CPU);
+        targets.add(BenchTarget.times(1, new Series(NODE, Trial.OURS, CPU), serf));
+      }
+      List<AutoCloseable> helpers = new ArrayList<>();
+      endings.forEach(ending -> helpers.add(ending::run));
+      endings.clear();
+      return new Plan(0, trials(sides, seconds), targets, Map.of(), missing, helpers);
+    }
+
+    @Override
+    public void close() {
+      endings.forEach(Runnable::run);
+    }
+  }
+
+  private static List<Meter> costs(Counter residentBytes, Counter cpuNanos) {
+    return List.of(ram(residentBytes), time(CPU, cpuNanos));
+  }
+
+  private static Meter ram(Counter bytes) {
+    Reading atTheEnd = () -> new Measurement(RAM, bytes.read() / IdleNodes.MEGABYTE);
+    return () -> atTheEnd;
+  }
+
+  private static Meter time(Metric metric, Counter nanos) {
+    return () -> {
+      Start start = Start.of(nanos);
+      return () -> new Measurement(metric, start.growthIn(TimeUnit.MINUTES) / 1e9);
+    };
+  }
+
+  /** A counter's value at some time. */
+  private record Start(Counter counter, long value, long nanos) {
+    static Start of(Counter counter) throws IOException {
+      return new Start(counter, counter.read(), System.nanoTime());
+    }
+
+    /** Returns how much the counter has grown since then, scaled to one unit of time. */
+    double growthIn(TimeUnit unit) throws IOException {
+      return (double) (counter.read() - value) * unit.toNanos(1) / (System.nanoTime() - nanos);
+    }
+  }
+
+  /** Counts over all rounds: their median would miss what a node writes only in one of them. */
+  private static final class Daily implements Meter {
+    private final Metric metric;
+    private final Counter counter;
+    private final double unit;
+    private Optional<Start> first = Optional.empty();
+
+    Daily(Metric metric, Counter counter, double unit) {
+      this.metric = metric;
+      this.counter = counter;
+      this.unit = unit;
+    }
+
+    @Override
+    public Reading begin() throws IOException {
+      Start start = first.isPresent() ? first.get() : Start.of(counter);
+      first = Optional.of(start);
+      return () -> Measurement.ofAllRounds(metric, start.growthIn(TimeUnit.DAYS) / unit);
+    }
   }
 
   /** The first trial of each round measures all sides. */
@@ -116,20 +287,22 @@ final class Footprint implements Benchmark {
 
   private static List<List<Measurement>> measure(List<Side> sides, int seconds)
       throws IOException, InterruptedException {
-    List<Long> before = new ArrayList<>();
+    List<List<Reading>> begun = new ArrayList<>();
     for (Side side : sides) {
-      before.add(side.program().cpuNanos());
+      List<Reading> readings = new ArrayList<>();
+      for (Meter meter : side.meters()) {
+        readings.add(meter.begin());
+      }
+      begun.add(readings);
     }
     TimeUnit.SECONDS.sleep(seconds);
     List<List<Measurement>> all = new ArrayList<>();
-    for (Side side : sides) {
-      Measurement ram = new Measurement(RAM, side.program().residentBytes() / IdleNodes.MEGABYTE);
-      long nanos = side.program().cpuNanos() - before.get(all.size());
-      // The CPU time of the embedded broker's process is not in that of its agent.
-      all.add(
-          side.workload().equals(NODE)
-              ? List.of(ram, new Measurement(CPU, nanos / 1e9 * 60 / seconds))
-              : List.of(ram));
+    for (List<Reading> readings : begun) {
+      List<Measurement> ofSide = new ArrayList<>();
+      for (Reading reading : readings) {
+        ofSide.add(reading.end());
+      }
+      all.add(ofSide);
     }
     return all;
   }

@@ -2,9 +2,12 @@ package io.echofield.swarmkit.tools.field;
 
 import io.echofield.swarmkit.tools.measure.Trial;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A distribution whose agents are measured.
@@ -16,6 +19,9 @@ public record Build(String side, Path launcher) {
   public static final String EARLIER_VARIABLE = "ECHOFIELD_EARLIER";
 
   public static final String EARLIER = "earlier build";
+
+  private static final int ARCHIVE_LOOKS_MAX = 100;
+  private static final long ARCHIVE_LOOK_SECONDS = 5;
 
   /** Returns the running distribution. */
   public static Build own() throws IOException {
@@ -34,5 +40,28 @@ public record Build(String side, Path launcher) {
           EARLIER_VARIABLE + " must name a folder with bin/echofield, such as tools/target/dist");
     }
     return List.of(own(), new Build(EARLIER, launcher));
+  }
+
+  /**
+   * Waits until its agents start with their class archive, as those of an installed package do. The
+   * first start makes the archive in the background.
+   *
+   * @param home of the agents; gets the archive if the distribution is read-only
+   */
+  public void awaitClassArchive(Path home) throws IOException, InterruptedException {
+    List<String> command = List.of(launcher.toString(), "agent", "run");
+    Map<String, String> onlyFlags =
+        Map.of(
+            "HOME", home.toString(), "ECHOFIELD_JAVA_OPTS", "-XX:+PrintCommandLineFlags --dry-run");
+    for (int look = 0; look < ARCHIVE_LOOKS_MAX; look++) {
+      Process java = FieldProcess.builder(command, home, onlyFlags).start();
+      String flags = new String(java.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+      if (java.waitFor() == 0 && flags.contains("/node.jsa")) {
+        return;
+      }
+      TimeUnit.SECONDS.sleep(ARCHIVE_LOOK_SECONDS);
+    }
+    throw new IOException(
+        "no class archive for nodes was made; try: ECHOFIELD_CLASS_ARCHIVE=now " + launcher);
   }
 }

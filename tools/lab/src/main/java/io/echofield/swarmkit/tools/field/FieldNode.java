@@ -193,6 +193,16 @@ public final class FieldNode implements MeasuredProgram {
     return process.cpuNanosOfChildren();
   }
 
+  /** CPU time so far of the JVM's running compiler threads. */
+  public long compilerNanos() throws IOException {
+    return process.threadNanos("C1 Compiler");
+  }
+
+  /** Current resident memory in bytes of its embedded broker's process. */
+  public long brokerResidentBytes() throws IOException {
+    return process.residentBytesOfChildren();
+  }
+
   /** Returns how many file descriptors it has open. */
   public int descriptors() throws IOException {
     try (Stream<Path> all = Files.list(Path.of("/proc/" + process.pid() + "/fd"))) {

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.machine.network.FreePort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,6 +37,12 @@ public final class TutorialSwarm {
    */
   public static TutorialSwarm make(Path folder, Build build, List<String> vans)
       throws IOException, InterruptedException {
+    return make(folder, build, vans, List.of());
+  }
+
+  /** As {@link #make(Path, Build, List)}; the vans also accept these words of {@code --accept}. */
+  public static TutorialSwarm make(Path folder, Build build, List<String> vans, List<String> more)
+      throws IOException, InterruptedException {
     TutorialSwarm made =
         new TutorialSwarm(new FieldSwarm(Files.createDirectories(folder), build), FreePort.find());
     made.configure(BASE);
@@ -43,7 +50,7 @@ public final class TutorialSwarm {
       made.type(
           base, "swarm", "create", "North Sea", "--encrypt", "--yes", "--port", "" + made.port);
       for (String van : vans) {
-        made.join(base, van);
+        made.join(base, van, more);
       }
     }
     return made;
@@ -54,9 +61,12 @@ public final class TutorialSwarm {
         configuration(name), "node_id: %s\ndata_dir: '%s'\n".formatted(name, dataDir(name)));
   }
 
-  private void join(FieldNode base, String name) throws IOException, InterruptedException {
+  private void join(FieldNode base, String name, List<String> more)
+      throws IOException, InterruptedException {
     String code = swarm.folder().resolve(name + ".code").toString();
-    String consent = "orders,scripts,files=" + Files.createDirectory(files(name));
+    List<String> accepted = new ArrayList<>(more);
+    accepted.addAll(List.of("orders", "scripts", "files=" + Files.createDirectory(files(name))));
+    String consent = String.join(",", accepted);
     configure(name);
     try (FieldNode van = start(name)) {
       type(base, "swarm", "invite", name, "--file", code);

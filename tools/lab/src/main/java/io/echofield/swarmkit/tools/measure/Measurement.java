@@ -1,4 +1,18 @@
 package io.echofield.swarmkit.tools.measure;
 
-/** One number of one trial. */
-public record Measurement(Metric metric, double value) {}
+/**
+ * One number of one trial.
+ *
+ * @param coversEarlierRounds whether it replaces the numbers of the rounds before
+ */
+public record Measurement(Metric metric, double value, boolean coversEarlierRounds) {
+  /** A number of this round alone. */
+  public Measurement(Metric metric, double value) {
+    this(metric, value, false);
+  }
+
+  /** Returns a number that was measured over all rounds so far. */
+  public static Measurement ofAllRounds(Metric metric, double value) {
+    return new Measurement(metric, value, true);
+  }
+}

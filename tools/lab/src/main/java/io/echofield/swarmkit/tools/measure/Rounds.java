@@ -58,7 +58,11 @@ public final class Rounds {
           for (Measurement reading : take(trial, folder.resolve("trial"), where)) {
             Series series = new Series(trial.workload(), trial.side(), reading.metric());
             if (i >= 0) {
-              numbers.computeIfAbsent(series, s -> new ArrayList<>()).add(reading.value());
+              List<Double> ofSeries = numbers.computeIfAbsent(series, s -> new ArrayList<>());
+              if (reading.coversEarlierRounds()) {
+                ofSeries.clear();
+              }
+              ofSeries.add(reading.value());
             }
           }
         }

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +30,14 @@ class RoundsTest {
     assertThat(measured.samples().get(new Series("w", "peer", RATE)).values())
         .containsExactly(4.0, 6.0, 8.0);
     assertThat(said).contains("toy, round 1 of 3: w, peer: rate 4 entries/s");
+  }
+
+  @Test
+  void aNumberOfAllRoundsReplacesThoseBeforeIt() throws Exception {
+    Toy toy = new Toy(this::read, value -> Measurement.ofAllRounds(RATE, value));
+
+    assertThat(run(toy, 3).samples().get(new Series("w", "peer", RATE)).values())
+        .containsExactly(8.0);
   }
 
   @Test
@@ -88,7 +97,11 @@ class RoundsTest {
     double read(String side, Path folder) throws IOException;
   }
 
-  private record Toy(Reader reader) implements Benchmark {
+  private record Toy(Reader reader, DoubleFunction<Measurement> kind) implements Benchmark {
+    Toy(Reader reader) {
+      this(reader, value -> new Measurement(RATE, value));
+    }
+
     @Override
     public String name() {
       return "toy";
@@ -112,8 +125,7 @@ class RoundsTest {
     }
 
     private Trial trial(String side) {
-      return new Trial(
-          "w", side, folder -> List.of(new Measurement(RATE, reader.read(side, folder))));
+      return new Trial("w", side, folder -> List.of(kind.apply(reader.read(side, folder))));
     }
   }
 }

@@ -1,0 +1,89 @@
+package io.echofield.swarmkit.tools.field;
+
+import io.echofield.swarmkit.machine.FolderRemoval;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A folder on a block device of its own, of which the kernel counts the writes. They include those
+ * of the file system: an ext4 with {@code noatime}, as on Raspberry Pi OS. Needs root.
+ */
+public final class CountedDisk implements AutoCloseable {
+  /** The image is sparse, so only what is written takes room. */
+  private static final long BYTES = 2L << 30;
+
+  /** Otherwise the kernel would fill the file system's tables while writes are counted. */
+  private static final String AT_ONCE = "lazy_itable_init=0,lazy_journal_init=0";
+
+  // Source: the kernel's Documentation/block/stat.rst; flushes are counted since Linux 5.5.
+  private static final int SECTORS_FIELD = 6;
+  private static final int FLUSHES_FIELD = 15;
+  private static final int SECTOR_BYTES = 512;
+
+  private final Path folder;
+  private boolean mounted = true;
+
+  /** What a device has been asked to do so far. */
+  public record Writes(long bytes, long flushes) {}
+
+  private CountedDisk(Path folder) {
+    this.folder = folder;
+  }
+
+  /**
+   * Moves a folder to a new device; creates it if it does not exist.
+   *
+   * @param scratch for the device's image; on another file system than the folder will be
+   * @throws IOException if this user or machine cannot mount one
+   */
+  public static CountedDisk of(Path folder, Path scratch) throws IOException, InterruptedException {
+    Path own = Files.createTempDirectory(scratch, "disk");
+    Path image = own.resolve("image");
+    try (RandomAccessFile file = new RandomAccessFile(image.toFile(), "rw")) {
+      file.setLength(BYTES);
+    }
+    String content = Files.createDirectories(folder).toString();
+    run("mkfs.ext4", "-q", "-F", "-E", AT_ONCE, "-d", content, image.toString());
+    run("mount", "-t", "ext4", "-o", "loop,noatime", image.toString(), content);
+    CountedDisk disk = new CountedDisk(folder);
+    Runtime.getRuntime().addShutdownHook(new Thread(disk::close));
+    FolderRemoval.remove(folder.resolve("lost+found"));
+    return disk;
+  }
+
+  public Writes writes() throws IOException {
+    Path device = Path.of(Files.getFileStore(folder).name()).getFileName();
+    String[] fields =
+        Files.readString(Path.of("/sys/block").resolve(device).resolve("stat"))
+            .strip()
+            .split("\\s+", -1);
+    if (fields.length <= FLUSHES_FIELD) {
+      throw new IOException("this kernel counts no flushes; Linux 5.5 and newer do");
+    }
+    return new Writes(
+        Long.parseLong(fields[SECTORS_FIELD]) * SECTOR_BYTES,
+        Long.parseLong(fields[FLUSHES_FIELD]));
+  }
+
+  private static void run(String... words) throws IOException, InterruptedException {
+    String unused = NetworkNamespace.run(List.of(words), "");
+  }
+
+  /** Unmounts it, even if files are open. */
+  @Override
+  public synchronized void close() {
+    try {
+      if (mounted) {
+        mounted = false;
+        run("umount", "-l", folder.toString());
+      }
+    } catch (IOException e) {
+      System.err.println("cannot unmount " + folder + ": " + e.getMessage());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}
