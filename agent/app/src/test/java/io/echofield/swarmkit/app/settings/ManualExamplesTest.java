@@ -18,13 +18,18 @@ import io.echofield.swarmkit.testing.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -165,9 +170,25 @@ class ManualExamplesTest {
   private String withFiles(String yaml) throws IOException {
     Path etc = Files.createDirectories(folder.resolve("copied"));
     for (String file : find(READ, yaml)) {
-      Files.writeString(etc.resolve(Path.of(file).getFileName()), "https://example.org/secret\n");
+      String content = file.endsWith(".pem") ? certificate() : "secret";
+      Files.writeString(etc.resolve(Path.of(file).getFileName()), content);
     }
     return yaml.replace("_file: /etc/echofield", "_file: " + etc);
+  }
+
+  /** Returns any certificate that the JDK trusts, as PEM. */
+  private static String certificate() throws IOException {
+    try {
+      TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+      trust.init((KeyStore) null);
+      byte[] bytes =
+          ((X509TrustManager) trust.getTrustManagers()[0]).getAcceptedIssuers()[0].getEncoded();
+      return "-----BEGIN CERTIFICATE-----\n"
+          + Base64.getMimeEncoder().encodeToString(bytes)
+          + "\n-----END CERTIFICATE-----\n";
+    } catch (GeneralSecurityException e) {
+      throw new IOException(e);
+    }
   }
 
   private static List<Example> examples() throws IOException {
