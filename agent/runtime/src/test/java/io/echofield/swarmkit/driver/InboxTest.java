@@ -2,10 +2,10 @@ package io.echofield.swarmkit.driver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class InboxTest {
@@ -61,10 +61,10 @@ class InboxTest {
   void framesGatherUntilACallComes() throws InterruptedException {
     Thread node = new Thread(() -> inbox.await(HOUR_MILLIS, HOUR_MILLIS));
     node.start();
-    Awaitility.await().until(() -> node.getState() == Thread.State.TIMED_WAITING);
+    Waits.await().until(() -> node.getState() == Thread.State.TIMED_WAITING);
 
     assertThat(inbox.offerFrame(item("frame"), 200)).isTrue();
-    Awaitility.await().during(Duration.ofMillis(200)).until(node::isAlive);
+    Waits.await().during(Duration.ofMillis(200)).until(node::isAlive);
     inbox.put(item("call"));
 
     node.join();
