@@ -125,7 +125,9 @@ final class Footprint implements Benchmark {
       // Before the first start: a node would take moved files for a restored backup.
       List<Meter> vanDisk = disk(own.resolve(VANS.get(0)));
       List<Meter> baseDisk = disk(own.resolve(TutorialSwarm.BASE));
-      TutorialSwarm swarm = TutorialSwarm.make(own, build, VANS, List.of("nearby"));
+      // An earlier build may not know this consent.
+      List<String> consent = build.side().equals(Trial.OURS) ? List.of("nearby") : List.of();
+      TutorialSwarm swarm = TutorialSwarm.make(own, build, VANS, consent);
       List<Meter> brokerDisk = disk(swarm.dataDir(TutorialSwarm.BASE).resolve("broker"));
       FieldNode base = running(swarm.startBase());
       FieldNode van = running(swarm.startVan(VANS.get(0), swarm.port()));
