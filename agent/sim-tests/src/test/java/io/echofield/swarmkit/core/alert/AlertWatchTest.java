@@ -11,7 +11,6 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Capability;
@@ -165,9 +164,7 @@ class AlertWatchTest {
     assertThat(swarm.runUntil(() -> quietMillis.getAsLong() > 150_000, 20 * MINUTE))
         .isNotNegative();
 
-    long session = hut.core().session();
     hut.crash();
-    far.will(new NodeId(base.core().nameOf(hut.author())), session);
     run(9);
     assertThat(told).isEmpty();
     run(4);

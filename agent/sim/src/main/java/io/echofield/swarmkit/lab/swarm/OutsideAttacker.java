@@ -177,7 +177,7 @@ public final class OutsideAttacker implements SwarmWatcher {
   public void will(VirtualCell cell) {
     VirtualNode victim = anyNode();
     long session = victim.running() ? victim.core().session() : 1;
-    cell.will(victim.id(), Math.max(1, session + random.nextInt(-1, 2)));
+    cell.will(victim, Math.max(1, session + random.nextInt(-1, 2)));
   }
 
   private Entry forged(LogId log, VirtualNode victim) {

@@ -307,10 +307,10 @@ public final class VirtualCell {
   }
 
   /** Announces that a node's connection broke, whether true or not. */
-  public void will(NodeId node, long session) {
+  public void will(VirtualNode node, long session) {
     if (wills) {
       for (VirtualNode other : connected()) {
-        if (!other.id().equals(node) && !deaf(other)) {
+        if (!other.id().equals(node.id()) && !deaf(other)) {
           swarm.plan(1, () -> other.links().vanished(this, node, session));
         }
       }

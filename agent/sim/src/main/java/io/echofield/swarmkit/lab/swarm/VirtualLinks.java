@@ -165,12 +165,16 @@ final class VirtualLinks {
     event(cell, now -> new Event.LinkRefused(now, cell.name()));
   }
 
-  /** The broker reports that a peer's process died. */
-  void vanished(VirtualCell cell, NodeId peer, long session) {
+  /** The broker reports that a peer's process died. A member has the name of the roster. */
+  void vanished(VirtualCell cell, VirtualNode peer, long session) {
     if (listening.containsKey(cell)) {
       return; // a metered link does not read the documents for people
     }
-    event(cell, now -> new Event.PeerVanished(now, cell.name(), peer, session));
+    event(
+        cell,
+        now ->
+            new Event.PeerVanished(
+                now, cell.name(), new NodeId(node.core().nameOf(peer.author())), session));
   }
 
   /** A gateway's document about another node arrives. */

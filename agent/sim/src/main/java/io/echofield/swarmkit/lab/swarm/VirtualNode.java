@@ -205,7 +205,7 @@ public final class VirtualNode implements Comparable<VirtualNode> {
     long session = running() ? core().session() : 0;
     List<VirtualCell> noticing = cells.stream().filter(cell -> cell.connected(this)).toList();
     stop();
-    noticing.forEach(cell -> cell.will(id, session));
+    noticing.forEach(cell -> cell.will(this, session));
   }
 
   /** Sends a shutdown notice and stops. The process must not be suspended. */

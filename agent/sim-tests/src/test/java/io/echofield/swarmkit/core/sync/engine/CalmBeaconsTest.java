@@ -2,7 +2,6 @@ package io.echofield.swarmkit.core.sync.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
@@ -45,10 +44,7 @@ class CalmBeaconsTest {
 
   @Test
   void aKilledNodeIsNoticedImmediately() {
-    VirtualNode killed = swarm.node(1);
-    long session = killed.core().session();
-    killed.crash();
-    cell.will(new NodeId(swarm.node(0).core().nameOf(killed.author())), session);
+    swarm.node(1).crash();
     swarm.run(1_000);
 
     assertThat(present(swarm.node(0))).isEqualTo(NODES - 2);
