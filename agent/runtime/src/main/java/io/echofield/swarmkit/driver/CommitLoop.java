@@ -155,7 +155,7 @@ final class CommitLoop {
 
   /** Returns for how long further frames may gather before the next step, in milliseconds. */
   long gatherMillis() {
-    return node.isInBurst() ? GATHER_MILLIS : 0;
+    return node.isBusy() ? GATHER_MILLIS : 0;
   }
 
   /**

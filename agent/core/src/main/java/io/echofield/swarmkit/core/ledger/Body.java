@@ -27,6 +27,11 @@ public sealed interface Body {
     return true;
   }
 
+  /** Returns whether it creates a task, or is a step of its run. */
+  default boolean isOfTask() {
+    return this instanceof Create || this instanceof Life;
+  }
+
   /** One method for each kind. */
   interface Visitor<R> {
     R create(Create create);

@@ -140,7 +140,8 @@ final class LedgerWriter {
     node.ledger.expect(carried.entries());
     carried.entries().forEach(entry -> merge(entry, Optional.empty(), Optional.empty(), true));
     carried.proofs().forEach(sig -> admit(sig, Optional.empty()));
-    if (carried.entries().stream().anyMatch(LedgerWriter::isOfTask) || !carried.heads().isEmpty()) {
+    if (carried.entries().stream().map(Entry::body).anyMatch(Body::isOfTask)
+        || !carried.heads().isEmpty()) {
       runner.claims().backlog().carried(carried.heads());
     }
     if (!carried.maker().equals(node.self)) { // a node's own file confirms nothing
@@ -162,16 +163,12 @@ final class LedgerWriter {
     for (Entry entry : imported.entries()) {
       Optional<Ledger.Merged> merged = node.ledger.merge(entry);
       merged.ifPresent(added -> added(added, Optional.empty(), Optional.empty(), false));
-      if (merged.isPresent() && isOfTask(entry)) {
+      if (merged.isPresent() && entry.body().isOfTask()) {
         merged.get().task().ifPresent(key -> runner.merged(key, entry, Optional.empty(), true));
         runner.claims().backlog().imported();
       }
     }
     imported.proofs().forEach(sig -> admit(sig, Optional.empty()));
-  }
-
-  private static boolean isOfTask(Entry entry) {
-    return entry.body() instanceof Body.Create || entry.body() instanceof Body.Life;
   }
 
   /**

@@ -216,7 +216,7 @@ public final class SwarmNode {
   }
 
   /** {@link SyncEngine#isBusy}. */
-  public boolean isInBurst() {
+  public boolean isBusy() {
     return node.engine.isBusy(node.now.monoMillis());
   }
 

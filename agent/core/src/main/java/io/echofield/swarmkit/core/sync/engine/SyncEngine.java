@@ -225,7 +225,7 @@ public final class SyncEngine {
     for (LinkSession link : links.values()) {
       if (from.filter(link.name::equals).isPresent()) {
         link.learned(stored.arrival(), nowMono);
-      } else if (entry.body() instanceof Body.Create || entry.body() instanceof Body.Life) {
+      } else if (entry.body().isOfTask()) {
         link.head.forwards(entry.author());
       }
     }
