@@ -387,6 +387,8 @@ if systemctl reload echofield 2>/dev/null; then fail 'a file with an error was r
 cp /tmp/orders.yaml /etc/echofield/service.yaml
 systemctl reload echofield || fail "the reload failed: $(journalctl -u echofield -n 10)"
 [[ $(systemctl show -P MainPID echofield) == "$agent" ]] || fail 'a reload ended the agent'
+await test -d /srv/swarm/swarm/station
+[[ $(stat -c %A /srv/swarm/swarm) == drwxrw* ]] || fail "the group cannot add its nodes: $(ls -l /srv/swarm)"
 as ada echofield agent run -n base --sync-path /srv/swarm --sync-interval 1s >/tmp/base.log 2>&1 &
 base() { as ada echofield "$@" -n base; }
 await grep -q 'base is running' /tmp/base.log

@@ -24,6 +24,7 @@ public final class SharedPermissions {
 
   // Bits of a mode, see inode(7).
   private static final int PASSED_ON = 03777; // all but setuid
+  private static final int SETGID = 02000;
   private static final int OWNER_ALL = 0700;
   private static final int GROUP_ALL = 0070;
   private static final int OTHERS_ALL = 0007;
@@ -64,8 +65,8 @@ public final class SharedPermissions {
       }
       int before = (Integer) own.get(MODE) & PASSED_ON;
       int after = rights.applyAsInt(before, given);
-      if (after != before) {
-        set(made, MODE, after);
+      if (after != before && !set(made, MODE, after)) {
+        set(made, MODE, after & ~SETGID); // the service may not set that bit, nor keep it
       }
     } catch (UnsupportedOperationException | IllegalArgumentException e) {
       // not a Unix
