@@ -31,6 +31,7 @@ import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.shared.RolloutRemarks;
 import io.echofield.swarmkit.feature.shared.SharedText;
+import io.echofield.swarmkit.machine.service.ManagedUnits;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.PrecautionPolicy;
 import io.echofield.swarmkit.remedy.RemedyMode;
@@ -377,7 +378,12 @@ public final class SharedLayers {
           Optional.of(fixed.get("service"))
               .filter(
                   name -> !OwnServices.acceptsAll(own) && !OwnServices.names(own).contains(name))
-              .map(name -> "it restarts " + name + "; " + need("repairs=" + name));
+              .map(
+                  name ->
+                      "it restarts "
+                          + name
+                          + "; "
+                          + ManagedUnits.danger(name, "").orElseGet(() -> need("repairs=" + name)));
       case CleanDirectoryHandler.NAME -> consent("deletes files");
       case PowerHandler.REBOOT, PowerHandler.POWEROFF ->
           (fixed.isEmpty() ? Optional.<String>empty() : consent("runs a program"))
@@ -491,7 +497,10 @@ public final class SharedLayers {
     List<Action> others =
         changes.stream().filter(one -> !OwnServices.isAcceptedRepair(one, own)).toList();
     if (others.stream().allMatch(OwnServices::isPlainRestart)) {
-      others.forEach(restart -> needs.add("repairs=" + restart.fixed().get("service")));
+      others.stream()
+          .map(restart -> restart.fixed().get("service"))
+          .filter(service -> ManagedUnits.danger(service, "").isEmpty())
+          .forEach(service -> needs.add("repairs=" + service));
     }
     return !changes.isEmpty() && others.isEmpty();
   }

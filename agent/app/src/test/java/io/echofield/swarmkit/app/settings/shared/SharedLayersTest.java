@@ -204,6 +204,7 @@ class SharedLayersTest {
         "accept: {repairs: '*'} | [{restart: gpsd}, clean-own-temp] | dry-run | ''",
         "{accept: {repairs: '*'}, keep: [remediation]} | {restart: gpsd} | '' | ''",
         "accept: {repairs: web} | [{restart: gpsd}, {restart: db}] | '' | repairs=db repairs=gpsd",
+        "accept: {repairs: web} | {restart: debug-shell} | '' | ''",
         "health: {checks: {service: {gpsd: running}}} | {restart: gpsd} | dry-run | repairs=gpsd"
       })
   void aRuleForANewServiceActsWithTheConsentForAllOrNamesWhatItNeeds(
