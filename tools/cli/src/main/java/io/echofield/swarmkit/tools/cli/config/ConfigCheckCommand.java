@@ -61,8 +61,8 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "echofield config check [FILE] [--now|--shared|--would-start] [-o json]",
     description = {
       "Lists every fault in a configuration file, with line and column.",
-      "If the file is valid, it explains what each rule does, whether it is true now,",
-      "and which files it would delete. Changes nothing."
+      "For a machine's own file, it also explains what each rule does, whether it is",
+      "true now, and which files it would delete. Changes nothing."
     },
     footerHeading = "%nExit code 78 when something is wrong.%n%nExamples%n",
     footer = {
