@@ -140,7 +140,7 @@ final class TrafficChild {
   private void start(Build build) throws IOException, InterruptedException {
     List<String> members = new ArrayList<>(ordinary);
     members.add(METERED);
-    FieldSwarm swarm = FieldSwarm.make(folder, members).by(build);
+    FieldSwarm swarm = FieldSwarm.make(folder, members).by(build).steady();
     broker = WiredBroker.start(folder, List.of(METERED, QUIET), ordinary);
     broker.startQuietClient(QUIET);
     for (String name : ordinary) {

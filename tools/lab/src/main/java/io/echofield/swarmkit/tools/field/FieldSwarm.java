@@ -125,6 +125,11 @@ public final class FieldSwarm {
             "-XX:TieredStopAtLevel=4 -Xms1g -Xmx1g -Xmn512m -XX:ReservedCodeCacheSize=128m"));
   }
 
+  /** Returns the same members, whose health does not change with the machine's load. */
+  public FieldSwarm steady() {
+    return new FieldSwarm(folder, build, Map.of("ECHOFIELD_JAVA_OPTS", "-Dechofield.fixed-load=0"));
+  }
+
   /** Deletes a member's data folder except its keys. The member must be stopped. */
   public void forget(String name) throws IOException {
     Path keys = keys(name);
