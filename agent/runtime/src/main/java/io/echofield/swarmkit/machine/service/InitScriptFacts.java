@@ -38,8 +38,11 @@ record InitScriptFacts(
       Pattern.compile(
           "(?m)^\\s*(?:(?:export|readonly|local)\\s+)?([A-Za-z_]\\w*)="
               + "(\"[^\"\\n]*\"|'[^'\\n]*'|[^\\s;#]*)");
+
+  /** The length of a default is limited, or each open brace would search its whole line. */
   private static final Pattern USE =
-      Pattern.compile("\\$(?:([A-Za-z_]\\w*)|\\{([A-Za-z_]\\w*)(?::?-([^}\\n]*))?\\})");
+      Pattern.compile("\\$(?:([A-Za-z_]\\w*)|\\{([A-Za-z_]\\w*)(?::?-([^}\\n]{0,255}+))?\\})");
+
   private static final Pattern RUN_OPTION =
       Pattern.compile(
           "(?:\\s-x\\s*|\\s--exec[= ]\\s*|\\s--startas[= ]\\s*|\\s-a\\s*)[\"']?(/[^\\s\"';]+)");

@@ -228,6 +228,12 @@ class InitScriptFactsTest {
         .isEqualTo(isAsked);
   }
 
+  @Test
+  void aVariableThatIsNotSetHasItsDefault() {
+    assertThat(InitScriptFacts.read("app", "DAEMON=${BIN:-/usr/sbin/app}\n").program())
+        .hasValue("/usr/sbin/app");
+  }
+
   private static boolean leavesPidFile(String script) {
     return InitScriptFacts.read("app", "PIDFILE=/run/app.pid\n" + script).leavesPidFile();
   }
