@@ -21,7 +21,7 @@ public final class Turns {
 
   private final SortedMap<Author, Announced> others = new TreeMap<>();
 
-  /** Takes a report that another node sent just now. */
+  /** Takes a report that another node sent at this time. */
   public void heard(Author author, HealthReport report, long mono) {
     Turn turn = Turn.of(report);
     if (turn == Turn.NONE) {

@@ -58,9 +58,9 @@ final class DisruptionGuard {
     this.node = node;
   }
 
-  /** Takes a report that another node sent just now. */
-  void heard(Author author, HealthReport report, Now now) {
-    turns.heard(author, report, now.monoMillis());
+  /** Takes a report that another node sent at this time. */
+  void heard(Author author, HealthReport report, long sentMono) {
+    turns.heard(author, report, sentMono);
   }
 
   /** Call with each event. {@code up}: whether any link is up. */

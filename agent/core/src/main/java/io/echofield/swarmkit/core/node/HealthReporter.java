@@ -30,6 +30,9 @@ import java.util.TreeMap;
  * none could be recorded; rules whose conditions still hold start theirs afterwards.
  */
 final class HealthReporter {
+  /** An older report says too little about its sender's clock. */
+  private static final long FRESH_SECONDS = 5;
+
   /** Longest time until the next cycle while an action's effect is checked. */
   private static final long VERIFY_LOOK_MILLIS = 2_000;
 
@@ -111,10 +114,12 @@ final class HealthReporter {
     current(node.now).ifPresent(own -> node.board.agreed(author, own));
   }
 
-  /** Takes a health report that a peer sent just now. */
-  void heard(Author author, HealthReport theirs) {
-    repairs.guard().heard(author, theirs, node.now);
-    clocks.heard(author, theirs, node.now);
+  /** Takes a peer's health report. One that a feed has held back still tells whose turn it is. */
+  void heard(Author author, HealthReport theirs, long ageSeconds) {
+    repairs.guard().heard(author, theirs, node.now.monoMillis() - 1_000 * ageSeconds);
+    if (ageSeconds < FRESH_SECONDS) {
+      clocks.heard(author, theirs, node.now);
+    }
   }
 
   private HealthReport fresh(HealthReport old) {

@@ -31,8 +31,6 @@ import java.util.Optional;
  * peers resend them.
  */
 final class MessageHandler {
-  /** The feed passes news on within a second or two. */
-  private static final long FRESH_SECONDS = 5;
 
   /** Entries that one event takes: some milliseconds. A frame may have thousands. */
   static final int SLICE_ENTRIES = 64;
@@ -140,7 +138,7 @@ final class MessageHandler {
           liveBeacon(sender, beacon);
         } else if (newer && node.engine.reach().isMetered(received.link())) {
           // This node did not listen when it was sent.
-          beacon.health().ifPresent(report -> reporter.heard(sender, report));
+          beacon.health().ifPresent(report -> reporter.heard(sender, report, 0));
         }
         // A reader that was cut off has missed reports, even if its own link stayed up.
         if ((beacon.manner().feeding() == Feeding.BEGINS || (returns && newer)) && live) {
@@ -177,8 +175,10 @@ final class MessageHandler {
         peers.reportedBy(member, beacon, other, goodbye, received.retained(), fed);
         far.reportedBy(received.link(), other, node.now);
         writer.runner().claims().distances().reported(claimLink(), member, beacon, other);
-        if (fed && other.ageSeconds() < FRESH_SECONDS) {
-          other.health().ifPresent(report -> reporter.heard(other.author(), report));
+        if (fed) {
+          other
+              .health()
+              .ifPresent(report -> reporter.heard(other.author(), report, other.ageSeconds()));
         }
       }
     }
@@ -194,7 +194,7 @@ final class MessageHandler {
     private void liveBeacon(Author sender, Message.Beacon beacon) {
       writer.runner().claims().heard(claimLink(), sender, beacon);
       gateway.heard(received.link(), sender, node.now.monoMillis());
-      beacon.health().ifPresent(report -> reporter.heard(sender, report));
+      beacon.health().ifPresent(report -> reporter.heard(sender, report, 0));
       if (!beacon.leases().isEmpty() && signed(sender)) {
         writer.runner().claims().renewed(sender, beacon.leases(), node.now);
       }

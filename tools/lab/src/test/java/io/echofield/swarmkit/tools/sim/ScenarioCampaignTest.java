@@ -17,6 +17,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScenarioCampaignTest {
   private static final long FIRST = Sizes.firstSeed();
 
+  /** In this seed the feed has used up its allowance for news, and reports a turn late. */
+  @Test
+  void aMeteredNodeWaitsForATurnThatItsFeedReportsLate() {
+    assertThat(HealingSchedule.run(120_676_266).violations()).isEmpty();
+  }
+
   @Test
   @Shortened
   void aFleetRepairsOneNodeAtATimeAndNotWhileMostAreUnhealthy() throws Exception {
