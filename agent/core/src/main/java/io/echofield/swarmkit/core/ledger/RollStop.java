@@ -20,6 +20,7 @@ public record RollStop(int number, String cause) {
   public enum Cause {
     FAILED("it failed on ", ""),
     EXPIRED("it expired before the turn of ", ""),
+    SILENT("", " fell silent"),
     UNTRIED("", " would run an untried text of the script");
 
     private final String before;

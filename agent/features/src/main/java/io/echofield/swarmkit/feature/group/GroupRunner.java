@@ -163,6 +163,11 @@ final class GroupRunner implements AutoCloseable {
                     .with("group", group.key().brief())
                     .with("retry", group.plan().isExpired() ? "" : group.key().brief())
                     .with("action", group.plan().action().text())
+                    .with(
+                        "upgrade",
+                        group.plan().isUpgrade() && RollStop.Cause.SILENT.is(cause)
+                            ? "upgrade"
+                            : "")
                     .with("cause", cause));
   }
 
@@ -173,7 +178,7 @@ final class GroupRunner implements AutoCloseable {
     if (group.isOver()) {
       forget(group.key());
       return;
-    } else if ((notes.stop().isPresent() && !group.read().isDone())
+    } else if ((notes.stop().isPresent() && stands(notes.stop().get(), group.read()))
         || !client.ask(node -> node.ledger().mayWrite(node.self()))) {
       watched.missing.clear();
       watched.last = Optional.empty();
@@ -217,6 +222,12 @@ final class GroupRunner implements AutoCloseable {
       writer.add(group, roll.next());
     }
     group.readNotes();
+  }
+
+  /** Whether a stop needs no new look. A failure replaces a silence, which it often explains. */
+  private static boolean stands(String stop, Roll roll) {
+    return !roll.isDone()
+        && (!RollStop.Cause.SILENT.is(stop) || roll.in(GroupMember.State.FAILED).isEmpty());
   }
 
   /** Returns why the group must stop now; empty if it need not. */
@@ -284,7 +295,7 @@ final class GroupRunner implements AutoCloseable {
     String names =
         MessageCatalog.names(overdue.stream().map(one -> node.nameOf(one.machine())).toList());
     if (overdue.stream().noneMatch(GroupMember::isReachable)) {
-      return Optional.of(names + " fell silent");
+      return Optional.of(RollStop.Cause.SILENT.of(names));
     } else if (group.otherBuild(node, overdue.get(0).index()).isPresent()) {
       return Optional.of(failure(node, group, overdue.get(0)));
     }
@@ -296,7 +307,7 @@ final class GroupRunner implements AutoCloseable {
   }
 
   private void stop(GroupReader group, Roll roll, String cause) {
-    if (group.notes().stop().isPresent()) {
+    if (group.notes().stop().filter(earlier -> stands(earlier, roll)).isPresent()) {
       return;
     }
     String id = group.key().brief();

@@ -232,6 +232,25 @@ class ManyMachinesIT {
   }
 
   @Test
+  void aFailureReplacesASilenceAsTheCauseOfAStop() throws Exception {
+    start("notices: {silent_after: 10s}", "", "", "");
+    Path hold = Files.createFile(fleet.file("van-2", "hold"));
+    Files.createFile(fleet.file("van-2", "full"));
+    String id = fleet.add("task add update-maps --all --batch 1");
+    fleet.awaitStates(id, "done", "running", "waiting");
+    leave("van-1");
+    awaitReason(id, "van-1 fell silent");
+
+    Files.delete(hold);
+    awaitReason(id, "it failed on van-2");
+    assertThat(fleet.runs()).containsExactly(1, 1, 0);
+  }
+
+  private void awaitReason(String id, String reason) {
+    await(PATIENCE).until(() -> fleet.group(id).doc("task").text("reason").equals(reason));
+  }
+
+  @Test
   @Shows("G-1")
   void aCrashBetweenTheTasksIsCompletedAtTheNextStart() throws Exception {
     start("", "", "");
