@@ -6,6 +6,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Capability;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Answers {@code file.check}: what people should know before they add a transfer. */
 record TransferCheck(FeatureContext node, TransferParts parts) {
@@ -35,11 +37,12 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
     MachineChoice choice = MachineChoice.of(arguments);
     MachineChoice.Matched matched = choice.among(core);
     SortedMap<String, String> parameters = arguments.texts("params");
+    String path = parameters.getOrDefault(Transfer.PATH, "");
     List<Author> machines = new ArrayList<>(matched.machines());
     if (choice.isSeveral()
         && machines.size() > 1
         && !choice.names().contains(node.name().text())
-        && parts.folders().accepted(parameters.getOrDefault(Transfer.PATH, "")).isEmpty()) {
+        && parts.folders().accepted(path).isEmpty()) {
       machines.remove(core.self());
     }
     boolean operator =
@@ -50,7 +53,7 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
           "only operators may ask other machines for logs and files",
           "type it on an operator's machine; echofield swarm members lists them");
     }
-    List<Row> rows = machines.stream().map(machine -> machine(machine, core)).toList();
+    List<Row> rows = machines.stream().map(machine -> machine(machine, path, core)).toList();
     Optional<String> same =
         parts.runner().open().stream()
             .filter(one -> one.task().creator().equals(core.self()))
@@ -69,13 +72,25 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
         .withNonEmpty("notice", matched.notice().orElse(""));
   }
 
-  private Row machine(Author machine, SwarmNode core) {
+  /** Returns the folders that a machine has reported, if it is certain that none has this path. */
+  private static Optional<List<String>> otherFolders(Author machine, String path, SwarmNode core) {
+    return core.profile(machine)
+        .flatMap(NodeProfile::consent)
+        .map(told -> told.accepts().stream().filter(word -> word.startsWith("files=")))
+        .map(words -> words.flatMap(word -> Stream.of(word.split("[=,]")).skip(1)).toList())
+        .filter(
+            all ->
+                all.stream().noneMatch(one -> path.startsWith(one + "/") || one.endsWith("...")));
+  }
+
+  private Row machine(Author machine, String path, SwarmNode core) {
     PeerAbilities peer = new PeerAbilities(core, machine);
     Optional<Boolean> isEarlier =
         Optional.of(peer.isFirstRelease()).filter(any -> !peer.version().isEmpty());
     return new Row()
         .with("node", core.nameOf(machine))
         .with("earlier_release", isEarlier)
+        .with("accepts_only", otherFolders(machine, path, core))
         .with("way", nextHop(machine, core, parts.router()));
   }
 

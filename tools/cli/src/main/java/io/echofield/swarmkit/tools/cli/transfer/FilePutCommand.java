@@ -118,6 +118,7 @@ public final class FilePutCommand extends Subcommand {
           check(globals, agent, machines.addTo(request("file.check")), pathOf(files.get(0)));
       List<String> names = checked.docs("machines").stream().map(one -> one.text("node")).toList();
       warnOfEarlierReleases(checked);
+      warnOfMissingConsent(checked);
       if (globals.isDryRun()) {
         return DryRun.say(
             globals, "send " + Texts.size(bytes) + " to each of " + DryRun.counted(names), names);
@@ -199,6 +200,24 @@ public final class FilePutCommand extends Subcommand {
       hint(
           "A private file may not stay private on %s. Version 0.1.0 lets all users read what it stores (mode 644), and creates no folders."
               .formatted(MessageCatalog.names(names)));
+    }
+  }
+
+  /** Only warns, because the owner may accept the folder before the file arrives. */
+  private void warnOfMissingConsent(AnswerFields checked) {
+    List<AnswerFields> lacking =
+        checked.docs("machines").stream().filter(one -> one.has("accepts_only")).toList();
+    if (!lacking.isEmpty()) {
+      String names = MessageCatalog.names(lacking.stream().map(one -> one.text("node")).toList());
+      List<String> others =
+          lacking.stream().flatMap(one -> one.texts("accepts_only").stream()).distinct().toList();
+      hint(
+          "As last reported, the folder is not accepted on "
+              + names
+              + ", so the put will fail there."
+              + (others.isEmpty()
+                  ? ""
+                  : " Accepted folders: " + MessageCatalog.names(others) + "."));
     }
   }
 

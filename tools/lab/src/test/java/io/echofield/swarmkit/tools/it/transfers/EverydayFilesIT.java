@@ -129,9 +129,12 @@ class EverydayFilesIT {
     assertThat(fleet.type("logs van no-such-unit.service").err()).doesNotContain("config accept");
 
     for (String on : List.of("van", "v*")) {
-      assertThat(fleet.type("file put " + odd + " --on " + on + " --to /opt/x --wait").exit())
-          .isEqualTo(Exit.FAILED);
+      Lab.Result refused = fleet.type("file put " + odd + " --on " + on + " --to /opt/x --wait");
+      assertThat(refused.exit()).isEqualTo(Exit.FAILED);
+      assertThat(refused.err()).contains("not accepted on van", there.toString());
     }
+    assertThat(ok("file put " + odd + " --on van --to " + deep + " --dry-run").err())
+        .doesNotContain("not accepted");
     assertThat(fleet.ask("status", Map.of()).docs("problems"))
         .as("the operator has read these refusals")
         .noneMatch(problem -> problem.text("code").equals("task-failed") && !problem.has("known"));
