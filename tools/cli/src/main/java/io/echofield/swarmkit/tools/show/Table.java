@@ -24,7 +24,7 @@ public final class Table {
   /** Shortening never makes a column narrower than this. */
   private static final int CUT_MIN = 8;
 
-  /** Wrapped text gets at least this width; it begins left of its column if that is narrower. */
+  /** Wrapped text gets at least this width; it stands below its row if its column is narrower. */
   private static final int WRAPPED_MIN = 16;
 
   private final List<String> headings = new ArrayList<>();
@@ -136,9 +136,16 @@ public final class Table {
     }
     int last = row.size() - 1;
     String others = line(row.subList(0, last), widths);
+    if (lastColumn(widths) + WRAPPED_MIN > colours.columns() && !line.equals(others)) {
+      String indent = Paragraph.INDENT;
+      return new Lines()
+          .painted(others)
+          .all(Paragraph.broken(indent, indent, row.get(last).painted(), colours.columns()))
+          .list();
+    }
     String gap = " ".repeat(Math.max(0, lastColumn(widths) - Colours.width(others)));
     int longest = Stream.of(row.get(last).plain().split(" ")).mapToInt(Columns::of).max().orElse(0);
-    int indent = Math.min(lastColumn(widths), colours.columns() - Math.max(longest, WRAPPED_MIN));
+    int indent = Math.min(lastColumn(widths), colours.columns() - longest);
     String below = " ".repeat(Math.max(Paragraph.INDENT.length(), indent));
     return Paragraph.broken(others + gap, below, row.get(last).painted(), colours.columns());
   }

@@ -61,8 +61,14 @@ class TableTest {
         .containsExactly(
             "ID            ACTION     ON",
             "0123456789ab  restart..  van-2",
-            "              no such service",
-            "              here");
+            "  no such service here");
+  }
+
+  @Test
+  void aTextDoesNotBeginInAColumnThatIsTooNarrowForIt() {
+    Table table = new Table(new Colours(false, 30), "ID", "NODE", "REMARK");
+    table.row("0123456789ab", "north-ridge", "It waits for van-1");
+    assertThat(table.lines()).endsWith("0123456789ab  north-ridge", "  It waits for van-1");
   }
 
   @Test
