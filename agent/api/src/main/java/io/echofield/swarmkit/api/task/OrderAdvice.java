@@ -111,7 +111,9 @@ final class OrderAdvice {
       return Optional.of(
           Found.wrong(
               name + " does not accept upgrades",
-              "on " + name + ", type sudo echofield config accept upgrades=KEY"));
+              "on "
+                  + name
+                  + ", type sudo echofield config accept upgrades=KEY, as tools/package --sign prints it"));
     }
     String typed = service == null ? "NAME" : service;
     String next =
