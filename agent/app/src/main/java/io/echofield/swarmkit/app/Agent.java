@@ -513,9 +513,4 @@ public final class Agent implements NodeHost, AutoCloseable {
   public boolean isOneOfSeveral() {
     return registration.filter(AgentRegistration::isOneOfSeveral).isPresent();
   }
-
-  /** Returns the HTTP server for commands and browsers; empty if this is no running agent. */
-  public Optional<HttpServers> httpServers() {
-    return servers;
-  }
 }

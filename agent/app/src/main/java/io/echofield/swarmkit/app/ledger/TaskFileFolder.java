@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * <p>Every file begins with a table that has the position, length and CRC-32 of each of its parts.
  * Any thread.
  */
-final class TaskFileFolder implements TaskFiles {
+record TaskFileFolder(Path memoryFile, Path folder) implements TaskFiles {
   private static final Logger LOG = LoggerFactory.getLogger(TaskFileFolder.class);
   private static final int TABLE_ROW_BYTES = 3 * Integer.BYTES;
 
@@ -39,17 +39,11 @@ final class TaskFileFolder implements TaskFiles {
   private static final long READ_BYTES_MAX =
       Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 3);
 
-  private final Path memory;
-  private final Path folder;
-
-  TaskFileFolder(Path memory, Path folder) {
-    this.memory = memory;
-    this.folder = folder;
-  }
-
   @Override
   public Optional<ByteBuffer> memory() {
-    return Files.exists(memory) ? read(memory, 0, 1).map(parts -> parts.get(0)) : Optional.empty();
+    return Files.exists(memoryFile)
+        ? read(memoryFile, 0, 1).map(parts -> parts.get(0))
+        : Optional.empty();
   }
 
   @Override
@@ -84,9 +78,9 @@ final class TaskFileFolder implements TaskFiles {
         force(path(file));
       }
     }
-    try (AtomicFile draft = AtomicFile.beside(memory)) {
+    try (AtomicFile draft = AtomicFile.beside(memoryFile)) {
       write(draft.path(), List.of(content));
-      draft.commitCache(memory);
+      draft.commitCache(memoryFile);
     }
   }
 
@@ -100,7 +94,7 @@ final class TaskFileFolder implements TaskFiles {
   }
 
   private void requireRoom() throws IOException {
-    if (memory.toAbsolutePath().getParent().toFile().getUsableSpace() < FREE_BYTES_MIN) {
+    if (memoryFile.toAbsolutePath().getParent().toFile().getUsableSpace() < FREE_BYTES_MIN) {
       throw new IOException("the disk is nearly full");
     }
   }

@@ -17,16 +17,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Answers calls about carried media, and starts a synchronisation immediately. */
-final class SyncCalls {
-  private final FeatureContext node;
-  private final InboxStore store;
-  private final Inboxes inboxes;
-
-  SyncCalls(FeatureContext node, InboxStore store, Inboxes inboxes) {
-    this.node = node;
-    this.store = store;
-    this.inboxes = inboxes;
-  }
+record SyncCalls(FeatureContext node, InboxStore store, Inboxes inboxes) {
 
   /**
    * Stores a folder where USB sticks are mounted, and watches it from now on. A folder that is
