@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import java.time.Instant;
@@ -15,7 +16,6 @@ import java.util.stream.Stream;
 
 /** Shows the settings that operators share. */
 public final class SharedFormatter {
-  private static final int NAMES_MAX = 12;
   private static final String NODE = "node=";
   private static final String STOP = Paragraph.INDENT + "echofield config share --stop ";
   private static final String NOBODY = "No member is known to have this label.";
@@ -35,7 +35,7 @@ public final class SharedFormatter {
     }
     boolean done = answer.has("id");
     List<String> nodes = answer.texts("nodes");
-    String whom = whom(answer) + (nodes.isEmpty() ? "" : ": " + names(nodes)) + ".";
+    String whom = whom(answer) + (nodes.isEmpty() ? "" : ": " + MessageCatalog.names(nodes)) + ".";
     if (answer.flag("stop")) {
       lines.paragraph((done ? "Stopped" : "Would stop") + " sharing settings for " + whom);
     } else {
@@ -75,7 +75,7 @@ public final class SharedFormatter {
     Lines lines = new Lines();
     lines.paragraph(
         "Earlier settings for "
-            + names(Stream.concat(groups.stream(), machines.stream()).toList())
+            + MessageCatalog.names(Stream.concat(groups.stream(), machines.stream()).toList())
             + " stay in force, and win where both have the same check, rule, script or schedule. To end them:");
     groups.forEach(label -> lines.add(STOP + "--label " + ShellWord.of(label)));
     return lines.labelled(STOP + "--on ", String.join(",", machines)).list();
@@ -83,11 +83,6 @@ public final class SharedFormatter {
 
   private static String whom(AnswerFields settings) {
     return settings.text("label").isEmpty() ? "all" : settings.text("label");
-  }
-
-  private static String names(List<String> names) {
-    return String.join(", ", names.subList(0, Math.min(NAMES_MAX, names.size())))
-        + (names.size() > NAMES_MAX ? " and " + (names.size() - NAMES_MAX) + " more" : "");
   }
 
   /** Returns the lines for {@code config shared}. */
@@ -117,7 +112,8 @@ public final class SharedFormatter {
                 lacking
                     .computeIfAbsent(node.texts("needs"), any -> new TreeSet<>())
                     .add(node.text("node")));
-    lacking.forEach((words, nodes) -> lines.all(needs(names(List.copyOf(nodes)), words)));
+    lacking.forEach(
+        (words, nodes) -> lines.all(needs(MessageCatalog.names(List.copyOf(nodes)), words)));
     for (AnswerFields ignored : answer.docs("ignored")) {
       String why =
           ignored.text("why").equals("no-operator")
@@ -182,7 +178,7 @@ public final class SharedFormatter {
     if (!passive.isEmpty() && settings.number("rules") > 0) {
       lines.paragraph(
           "Rules repair nothing on "
-              + names(passive)
+              + MessageCatalog.names(passive)
               + " until remediation.mode in the machine's own file is auto or approve."
               + " To allow only restarts, type there: sudo echofield config accept repairs=SERVICE");
     }

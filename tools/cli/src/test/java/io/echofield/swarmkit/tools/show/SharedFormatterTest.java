@@ -18,7 +18,8 @@ class SharedFormatterTest {
         new AnswerFields(Map.of("id", "1", "nodes", List.of("van-1"), "stronger", labels));
 
     assertThat(SharedFormatter.share(answer, PLAIN))
-        .anyMatch(line -> line.startsWith("Earlier settings for site=far north, van-1, van-2 stay"))
+        .anyMatch(
+            line -> line.startsWith("Earlier settings for site=far north, van-1 and van-2 stay"))
         .contains(
             "  echofield config share --stop --label 'site=far north'",
             "  echofield config share --stop --on van-1,van-2");

@@ -58,6 +58,15 @@ public final class AbsenceCommands {
     }
   }
 
+  /** A command whose only parameter is NODE. */
+  abstract static class OfNode extends OfMachines {
+    @Parameters(
+        paramLabel = "NODE",
+        arity = "0..1",
+        description = "a name from node list; short for --on NODE")
+    String node;
+  }
+
   /** {@code text}: null for the usual time. {@code ending}: how to end it now. */
   private static Instant time(String text, String node, String ending) {
     ZonedDateTime now = ZonedDateTime.now(ZoneId.systemDefault());
@@ -101,13 +110,7 @@ public final class AbsenceCommands {
         "  echofield node away van-2 --until \"fri 18:00\"   or 18:00, tomorrow, 12h, 3d",
         "  echofield node away van-2 --until 2026-12-24    or 2026-12-24T18:00"
       })
-  public static final class Away extends OfMachines {
-    @Parameters(
-        paramLabel = "NODE",
-        arity = "0..1",
-        description = "a name from node list; short for --on NODE")
-    private String node;
-
+  public static final class Away extends OfNode {
     @Option(
         names = "--until",
         paramLabel = "TIME",
@@ -133,13 +136,7 @@ public final class AbsenceCommands {
         "Type it when a machine is back before the time that was given to \"node away\"."
       },
       footer = "  echofield node back van-2")
-  public static final class Back extends OfMachines {
-    @Parameters(
-        paramLabel = "NODE",
-        arity = "0..1",
-        description = "a name from node list; short for --on NODE")
-    private String node;
-
+  public static final class Back extends OfNode {
     @Override
     public Integer call() {
       String unused = named(node);
