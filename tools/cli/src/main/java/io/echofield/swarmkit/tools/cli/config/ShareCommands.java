@@ -17,9 +17,11 @@ import io.echofield.swarmkit.tools.cli.PathArgument;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.SharedFormatter;
+import io.echofield.swarmkit.tools.show.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -125,7 +127,10 @@ public final class ShareCommands {
           throw new Failure(
               Exit.CONFIG,
               script.at().text() + ": there is no file " + path,
-              "paths begin at the folder of " + file);
+              "paths begin at the folder of "
+                  + file
+                  + "; if it is shared already, this prints it: echofield config shared --script "
+                  + script.name());
         }
         scripts.put(
             script.name().text(), text(path, SharedContent.SCRIPTS_BYTES_MAX, "60 kB", tooLong));
@@ -157,7 +162,7 @@ public final class ShareCommands {
   }
 
   @Command(
-      customSynopsis = "echofield config shared [--text] [-o json]",
+      customSynopsis = "echofield config shared [--text | --script NAME] [-o json]",
       description = {
         "Shows the shared settings, and which machines have applied them.",
         "Names the machines that are away, left something out or refused them, and why."
@@ -168,11 +173,31 @@ public final class ShareCommands {
     @Option(names = "--text", description = "print the shared files instead")
     private boolean text;
 
+    @Option(names = "--script", paramLabel = "NAME", description = "print that shared script")
+    private String script;
+
     @Override
     public Integer call() {
       AnswerFormatter page =
-          text ? (doc, colours, now) -> SharedFormatter.texts(doc) : SharedFormatter::shared;
+          script != null
+              ? (doc, colours, now) -> scriptLines(doc)
+              : text ? (doc, colours, now) -> SharedFormatter.texts(doc) : SharedFormatter::shared;
       return request("config.shared").judgedBy(this::judge).print("settings", page);
+    }
+
+    /** Returns the newest shared script of that name. */
+    private List<String> scriptLines(AnswerFields answer) {
+      return answer.docs("settings").stream()
+          .filter(settings -> settings.doc("scripts").has(script))
+          .max(Comparator.comparingLong(settings -> settings.number("number")))
+          .map(settings -> settings.doc("scripts").text(script))
+          .map(found -> found.lines().map(Table::printableOutput).toList())
+          .orElseThrow(
+              () ->
+                  new Failure(
+                      Exit.USAGE,
+                      "no script " + script + " is shared",
+                      "see: echofield config shared --text"));
     }
 
     private ApiAnswer judge(ApiAnswer answer) {
@@ -180,7 +205,9 @@ public final class ShareCommands {
           AnswerFields.of(answer).docs("settings").stream()
               .flatMap(settings -> settings.docs("nodes").stream())
               .anyMatch(node -> node.text("state").equals("refused"));
-      return refused && !text ? new ApiAnswer(Exit.DEGRADED, answer.document()) : answer;
+      return refused && !text && script == null
+          ? new ApiAnswer(Exit.DEGRADED, answer.document())
+          : answer;
     }
   }
 }

@@ -167,6 +167,9 @@ class ConfigShareIT extends InLab {
     awaitState(node, "applied");
     assertThat(type("task", "add", "sync-data", "--wait").out()).isEqualTo("caught\n".repeat(3));
     assertThat(type("config", "shared", "--text").out()).contains("[sync-data]");
+    assertThat(type("config", "shared", "--script", "sync-data").out())
+        .isEqualTo(Files.readString(Path.of(file).resolveSibling("sync_data")).strip() + "\n");
+    assertThat(type("config", "shared", "--script", "sync").exit()).isEqualTo(Exit.USAGE);
   }
 
   private static List<String> states(Lab.Node node) {
