@@ -80,7 +80,7 @@ record AlertCalls(
     boolean nobody = rows.isEmpty() && senders.nearest().isEmpty();
     AlertFields.Destinations notices =
         new AlertFields.Destinations(
-            AlertReport.text(rows, senders.nearest()),
+            AlertReport.text(rows, senders),
             Documents.unlessEmpty(nobody ? "echofield notices" : ""),
             rows.stream().map(row -> row.get("to").toString()).toList(),
             AlertReport.waiting(rows));

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.alerts;
 
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.node.Senders;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.Texts;
 import java.util.List;
@@ -20,16 +21,17 @@ public final class AlertReport {
    * @param rows those of {@link AlertDispatcher#rows}
    * @param senders other nodes that send alerts for this node's swarm
    */
-  public static String text(List<Map<String, Object>> rows, List<String> senders) {
+  public static String text(List<Map<String, Object>> rows, Senders senders) {
     if (!rows.isEmpty()) {
       long waiting = waiting(rows);
       return "notices go to "
           + Texts.joined(rows.stream().map(row -> String.valueOf(row.get("to"))).toList())
           + (waiting == 0 ? "" : ", " + waiting + (waiting == 1 ? " waits" : " wait"));
     }
-    return senders.isEmpty()
+    String absent = senders.speakers().isEmpty() ? " (not reachable)" : "";
+    return senders.nearest().isEmpty()
         ? "notices go to nobody"
-        : "notices are sent by " + Texts.joined(senders);
+        : "notices are sent by " + Texts.joined(senders.nearest()) + absent;
   }
 
   /** Returns the length of the longest queue of any destination. */

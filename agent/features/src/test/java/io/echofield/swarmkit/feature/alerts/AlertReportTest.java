@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.node.Senders;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -18,13 +19,19 @@ class AlertReportTest {
   @Test
   void oneLineSaysWhereNoticesGo() {
     Map<String, Object> late = row("mail at m.example.org", 2, "busy", false, false);
-    assertThat(AlertReport.text(List.of(GOOD), List.of("mast")))
+    assertThat(AlertReport.text(List.of(GOOD), reachable("mast")))
         .isEqualTo("notices go to ntfy at n.example.org");
-    assertThat(AlertReport.text(List.of(GOOD, late), List.of()))
+    assertThat(AlertReport.text(List.of(GOOD, late), reachable()))
         .isEqualTo("notices go to ntfy at n.example.org and mail at m.example.org, 2 wait");
-    assertThat(AlertReport.text(List.of(), List.of("base", "mast", "ship")))
+    assertThat(AlertReport.text(List.of(), reachable("base", "mast", "ship")))
         .isEqualTo("notices are sent by base, mast and ship");
-    assertThat(AlertReport.text(List.of(), List.of())).isEqualTo("notices go to nobody");
+    assertThat(AlertReport.text(List.of(), reachable())).isEqualTo("notices go to nobody");
+    assertThat(AlertReport.text(List.of(), new Senders(List.of(), List.of("base"))))
+        .isEqualTo("notices are sent by base (not reachable)");
+  }
+
+  private static Senders reachable(String... names) {
+    return new Senders(List.of(names), List.of());
   }
 
   @Test

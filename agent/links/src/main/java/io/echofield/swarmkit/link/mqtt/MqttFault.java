@@ -184,7 +184,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
     if (e instanceof SocketTimeoutException) {
       return passing(
           "no answer from " + address + " in time",
-          "check the network between this node and the broker, and the broker's address");
+          "check that the broker's machine is on, the network to it, and its address");
     }
     if (e instanceof NoRouteToHostException) {
       return passing(

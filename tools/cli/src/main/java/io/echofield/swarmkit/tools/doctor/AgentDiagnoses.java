@@ -30,7 +30,6 @@ public final class AgentDiagnoses {
   private static final String CLOCK = "clock";
   private static final String NEARBY = "nearby";
   private static final String ADDRESS = "address";
-  private static final int NAMES_MAX = 5;
 
   private AgentDiagnoses() {}
 
@@ -202,7 +201,10 @@ public final class AgentDiagnoses {
   }
 
   private static List<String> gone(List<NodeRow> peers) {
-    return peers.stream().filter(NodeRow::isGone).map(NodeRow::node).toList();
+    return peers.stream()
+        .filter(one -> one.isGone() || one.state().equals("suspect"))
+        .map(NodeRow::node)
+        .toList();
   }
 
   private static Diagnosis peers(List<NodeRow> peers, List<LinkRow> links) {
@@ -220,13 +222,11 @@ public final class AgentDiagnoses {
     } else if (gone.isEmpty()) {
       return Diagnosis.ok("peers", Plural.of(peers.size(), "node") + ", all reachable");
     }
-    String names =
-        gone.stream().limit(NAMES_MAX).collect(Collectors.joining(", "))
-            + (gone.size() > NAMES_MAX ? " and " + (gone.size() - NAMES_MAX) + " more" : "");
     return Diagnosis.note(
         "peers",
         Texts.format(
-            "%d of %s not reachable: %s", gone.size(), Plural.of(peers.size(), "node"), names),
+            "%d of %s not reachable: %s",
+            gone.size(), Plural.of(peers.size(), "node"), MessageCatalog.names(gone)),
         "",
         "echofield why node " + gone.get(0));
   }

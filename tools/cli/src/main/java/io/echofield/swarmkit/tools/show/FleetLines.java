@@ -65,7 +65,7 @@ final class FleetLines {
     waiting.forEach(link -> table.row(cells(link, now)));
     int others = links.size() - waiting.size();
     String up =
-        (others == 1 ? "1 link%s is up" : others + " links%s are up")
+        (others == 1 ? "1%s link is up" : others + "%s links are up")
             .formatted(waiting.isEmpty() ? "" : " more");
     return new Lines()
         .all(table.linesOr())

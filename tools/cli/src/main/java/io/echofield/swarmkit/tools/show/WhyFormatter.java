@@ -111,7 +111,7 @@ public final class WhyFormatter {
     if (gone && why.heardThere().isPresent()) {
       lines.add(
           others.isEmpty()
-              ? "No other node is reachable there: see echofield link show " + link
+              ? "No other node is reachable on that link: see echofield link show " + link
               : "Still reachable there: " + MessageCatalog.names(others) + ". So that link works.");
     }
     return lines.labelled("If it is gone for good: ", why.forget().orElse("")).fit(colours);

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.Exit;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WhyCommandsTest {
@@ -42,6 +43,18 @@ class WhyCommandsTest {
     assertThat(JSON.std.mapFrom(agent.out()))
         .containsEntry("schema", "echofield.why.node/1")
         .containsEntry("state", "degraded");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"base, swarm recover FILE", "van, swarm remove van"})
+  void theOnlyAuthorityIsReplacedBeforeItCanBeRemoved(String node, String step) throws IOException {
+    agent.answers("overview", "{\"title\":\"North Sea\"}");
+    agent.answers("health.show", "{\"node\":\"" + node + "\",\"state\":\"offline\"}");
+    agent.answers(
+        "swarm.members",
+        "{\"members\":[{\"node\":\"base\",\"authority\":true},{\"node\":\"van\"}]}");
+    assertThat(agent.run("why", "node", node)).isZero();
+    assertThat(agent.out()).contains("If it is gone for good: echofield " + step);
   }
 
   @Test

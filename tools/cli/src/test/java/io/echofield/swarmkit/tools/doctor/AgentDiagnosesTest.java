@@ -8,9 +8,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class AgentDiagnosesTest {
-  private static Diagnosis peers(List<String> heard) {
+  private static Diagnosis peers(String state, List<String> heard) {
     Map<String, Object> link = Map.of("name", "local", "state", "up", "listeners", heard);
-    Map<String, Object> van = Map.of("node", "van", "state", "ok");
+    Map<String, Object> van = Map.of("node", "van", "state", state);
     Map<String, AnswerFields> answers =
         Map.of(
             "link.list", new AnswerFields(Map.of("links", List.of(link))),
@@ -23,7 +23,12 @@ class AgentDiagnosesTest {
 
   @Test
   void aStoredReportAloneDoesNotMakeAPeerReachable() {
-    assertThat(peers(List.of("van")).verdict()).isEqualTo(Diagnosis.Verdict.OK);
-    assertThat(peers(List.of()).verdict()).isEqualTo(Diagnosis.Verdict.NOTE);
+    assertThat(peers("ok", List.of("van")).verdict()).isEqualTo(Diagnosis.Verdict.OK);
+    assertThat(peers("ok", List.of()).verdict()).isEqualTo(Diagnosis.Verdict.NOTE);
+  }
+
+  @Test
+  void aSuspectPeerIsNotCalledReachable() {
+    assertThat(peers("suspect", List.of("base")).verdict()).isEqualTo(Diagnosis.Verdict.NOTE);
   }
 }

@@ -85,7 +85,7 @@ class PagesTest {
             "",
             "LINK   STATE  SINCE  PENDING  PEERS  REASON",
             "ridge  down   -           11      0  connection refused",
-            "1 link more is up with nothing pending: echofield link list",
+            "1 more link is up with nothing pending: echofield link list",
             "",
             "Needs you",
             "?        a is silent.",

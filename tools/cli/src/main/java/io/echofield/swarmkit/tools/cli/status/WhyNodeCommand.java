@@ -46,10 +46,10 @@ public class WhyNodeCommand extends Subcommand {
       NodeHealth health = show.doing("asking").ask(agent).as(NodeHealth.class);
       AnswerFields overview = command.request("overview").doing("asking").ask(agent);
       boolean closed = overview.as(Overview.Configured.class).title().isPresent();
-      String forget =
-          (closed ? "echofield swarm remove " : "echofield node forget ")
-              + ShellWord.of(node)
-              + AgentChoice.nodeOptions(globals);
+      String removal = (closed ? "swarm remove " : "node forget ") + ShellWord.of(node);
+      String step =
+          closed && isOnlyAuthority(agent, health.node()) ? "swarm recover FILE" : removal;
+      String forget = "echofield " + step + AgentChoice.nodeOptions(globals);
       WhyNode why = combine(node, health, overview.as(Overview.class).nodes(), forget);
       // The problems stay as the agent sent them, also with fields that are unknown here.
       List<Map<String, Object>> problems =
@@ -60,6 +60,16 @@ public class WhyNodeCommand extends Subcommand {
       ApiAnswer answer = Documents.of("why.node", why).with("problems", problems).ok();
       return command.print(answer, "problems", WhyFormatter::node);
     }
+  }
+
+  /** Whether no other member could remove this one. */
+  private static boolean isOnlyAuthority(AgentCalls agent, String name) {
+    List<AnswerFields> members = AnswerFields.of(agent, "swarm.members").docs("members");
+    return members.stream()
+        .filter(one -> one.flag("authority"))
+        .map(one -> one.text("node"))
+        .toList()
+        .equals(List.of(name));
   }
 
   /**
