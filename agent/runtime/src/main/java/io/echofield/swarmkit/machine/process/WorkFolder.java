@@ -66,14 +66,12 @@ record WorkFolder(Path path, boolean own) implements AutoCloseable {
 
   @Override
   public void close() {
-    if (!own) {
-      return;
-    }
     try {
-      FolderRemoval.remove(path);
+      if (own) {
+        FolderRemoval.remove(path);
+      }
     } catch (IOException e) {
       // The rest stays in the system's folder for temporary files, which is cleaned regularly.
-      return;
     }
   }
 }

@@ -18,16 +18,7 @@ import java.util.function.Function;
  * Changes the roster on a running node that has the authority's key, one change after the other.
  * Any thread except the node's.
  */
-public final class RosterWriter {
-  private final NodeDriver driver;
-  private final RosterComposer composer;
-  private final SwarmKeys keys;
-
-  public RosterWriter(NodeDriver driver, RosterComposer composer, SwarmKeys keys) {
-    this.driver = driver;
-    this.composer = composer;
-    this.keys = keys;
-  }
+public record RosterWriter(NodeDriver driver, RosterComposer composer, SwarmKeys keys) {
 
   private record Start(RosterComposer.Base base, RosterChange change) {}
 
