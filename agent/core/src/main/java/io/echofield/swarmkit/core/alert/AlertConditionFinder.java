@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.alert;
 
 import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.DueRepairs;
@@ -241,8 +242,10 @@ final class AlertConditionFinder {
 
   private long patienceMillis(PeerView view) {
     boolean maybeRadio = links.byRadio(view) || (links.anyRadio() && links.of(view).isEmpty());
+    // A gateway only confirms the loss of a machine that this node used to hear itself.
+    boolean isLost = view.state() == PeerState.OFFLINE && links.of(view).isPresent();
     long least =
-        view.via().isPresent() && !view.fed()
+        view.via().isPresent() && !view.fed() && !isLost
             ? view.peer().map(peer -> rhythms.get(peer.author()).patienceMillis()).orElse(0L)
             : maybeRadio ? FAR_MILLIS : 0;
     // A calm machine was there until its connection broke, minutes after its last beacon.

@@ -123,6 +123,29 @@ class AlertWatchTest {
     }
   }
 
+  @Test
+  void aMachineWhoseLossOnlyAGatewayReportsAfterARestartIsMissedAsUsual() {
+    VirtualNode gate = swarm.node("gate", near, far);
+    gate.maxAgeMillis = 15 * MINUTE;
+    gate.start();
+    far.wills = true;
+    run(12);
+    VirtualNode hut = distant.get(0);
+
+    base.crash();
+    base.cut(far);
+    swarm.run(3 * MINUTE);
+    hut.crash();
+    base.start();
+    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
+    watch.recall(Map.of(hut.author(), far.name()));
+    run(15);
+
+    assertThat(base.core().board().view(hut.author(), base.wallMillis()).orElseThrow().via())
+        .hasValue(gate.author());
+    assertThat(told).singleElement().asString().contains("BEGUN", "[hut-1]");
+  }
+
   private String names(List<AlertedMachine> machines) {
     List<Author> ids = machines.stream().map(AlertedMachine::id).toList();
     return swarm.nodes().stream()
