@@ -60,6 +60,10 @@ final class MissingProblems {
     List<PeerView> early = new ArrayList<>();
     List<PeerView> lasting = new ArrayList<>();
     List<PeerView> down = new ArrayList<>();
+    // Until the links are up after a start, an old report says nothing about its machine.
+    boolean connects =
+        broken.isEmpty()
+            && links.stream().anyMatch(link -> link.state() == LinkStatus.State.CONNECTING);
     for (PeerView view : peers) {
       if (view.state().isThere() || presence.isAway(view)) {
         continue;
@@ -68,7 +72,9 @@ final class MissingProblems {
       if (late.isPresent()) {
         Reason reason = ProblemCode.LATE.reason().withTime("until", late.getAsLong());
         found.add(problem(reason, List.of(view)).since(late.getAsLong()));
-      } else if (view.peer().isEmpty() && view.author().isPresent() && isRecent(view, true)) {
+      } else if (view.peer().isEmpty()
+          ? view.author().isPresent() && isRecent(view, true)
+          : connects && isUnwatched(view)) {
         early.add(view);
       } else if (view.state() == PeerState.SUSPECT && isRecent(view, false)) {
         found.add(
@@ -169,10 +175,14 @@ final class MissingProblems {
         .filter(link -> last.stream().distinct().count() == 1)
         .filter(link -> !OwnLinks.has(link.text()))
         .ifPresent(link -> problem.and(Phrase.LAST_LINK.reason().with("link", link.text())));
-    if (snapshot.memory().of(first.author().orElseThrow()).filter(s -> !s.watched()).isPresent()) {
+    if (isUnwatched(first)) {
       problem.and(Phrase.UNWATCHED.reason().with("self", snapshot.self().name()));
     }
     return problem;
+  }
+
+  private boolean isUnwatched(PeerView view) {
+    return view.author().flatMap(snapshot.memory()::of).filter(s -> !s.watched()).isPresent();
   }
 
   private Problem down(LinkStatus link) {

@@ -69,6 +69,7 @@ class ProblemsTest {
   private FleetHistory memory = new FleetHistory();
   private FleetHistory.Kept kept;
   private long ridgeSince;
+  private LinkStatus.State working = LinkStatus.State.UP;
 
   @BeforeEach
   void start() {
@@ -87,7 +88,7 @@ class ProblemsTest {
                     cell.name(),
                     "mqtt",
                     "",
-                    cell.up() ? LinkStatus.State.UP : LinkStatus.State.DOWN,
+                    cell.up() ? working : LinkStatus.State.DOWN,
                     cell.up() ? "" : "connection refused",
                     "",
                     ridgeSince,
@@ -556,6 +557,20 @@ class ProblemsTest {
     assertThat(rows())
         .extracting(row -> row.get("details"))
         .containsExactly(List.of("start-unknown"), List.of("last-link", "unwatched"));
+  }
+
+  @Test
+  void noMachineIsBlamedWhileTheLinksConnectAfterAStart() {
+    base.crash();
+    swarm.run(20 * MINUTE);
+    Stream.of(near, ridge).forEach(base::cut);
+    base.start();
+    ridgeSince = base.wallMillis();
+    working = LinkStatus.State.CONNECTING;
+    memory = new FleetHistory();
+    memory.recall(kept);
+
+    assertThat(rows()).extracting(row -> row.get("code")).containsExactly("not-heard-yet");
   }
 
   @Test

@@ -79,7 +79,8 @@ public final class AgentDiagnoses {
               String next = problem.next().orElse("").replace(": " + command, "");
               return Diagnosis.fix(BROKER, problem.what(), next, command);
             })
-        .orElseGet(() -> Diagnosis.fix(BROKER, state, "see what its log says", "echofield status"));
+        .orElseGet(
+            () -> Diagnosis.fix(BROKER, state, "if it stays so, see why", "echofield status"));
   }
 
   /**
