@@ -158,6 +158,11 @@ class ScenarioCampaignTest {
     assertThat(AlertSchedule.run(seed).violations()).isEmpty();
   }
 
+  @Test
+  void aSuspendedSenderDoesNotCountItsSleepAsAMeteredNodesSilence() {
+    assertThat(AlertSchedule.run(4_200_253).violations()).isEmpty();
+  }
+
   static LongStream meteredSeeds() {
     return LongStream.of(56, 71, 84, 88, 282, 315, 509, 511, 928, 2119)
         .limit(Sizes.of("alarm.metered", 1, 10));

@@ -105,6 +105,9 @@ public final class PeerTracker {
     if (retained && node.board.isForgotten(sender)) {
       return false;
     }
+    Optional<Peer> before = node.board.peer(sender);
+    // A retained beacon may be from before a suspension, which has moved all known times.
+    long known = before.filter(any -> !goodbye).map(Peer::heardWallMillis).orElse(0L);
     Peer news =
         new Peer(
             sender,
@@ -113,11 +116,10 @@ public final class PeerTracker {
             beacon.stamp().session(),
             beacon.stamp().counter(),
             beacon.health(),
-            heardWallMillis(beacon, retained),
+            Math.max(heardWallMillis(beacon, retained), Math.min(known, node.now.wallMillis())),
             goodbye,
             beacon.version(),
             profile);
-    Optional<Peer> before = node.board.peer(sender);
     Optional<Peer> after = node.board.offer(news);
     if (after.isEmpty() && !retained) {
       after = node.board.correct(news, signed, node.now.wallMillis());
