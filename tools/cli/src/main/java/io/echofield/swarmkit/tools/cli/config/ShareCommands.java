@@ -21,7 +21,6 @@ import io.echofield.swarmkit.tools.show.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -185,19 +184,17 @@ public final class ShareCommands {
       return request("config.shared").judgedBy(this::judge).print("settings", page);
     }
 
-    /** Returns the newest shared script of that name. */
+    /** Does not choose between the scripts of settings for different machines. */
     private List<String> scriptLines(AnswerFields answer) {
-      return answer.docs("settings").stream()
-          .filter(settings -> settings.doc("scripts").has(script))
-          .max(Comparator.comparingLong(settings -> settings.number("number")))
-          .map(settings -> settings.doc("scripts").text(script))
-          .map(found -> found.lines().map(Table::printableOutput).toList())
-          .orElseThrow(
-              () ->
-                  new Failure(
-                      Exit.USAGE,
-                      "no script " + script + " is shared",
-                      "see: echofield config shared --text"));
+      Stream<AnswerFields> all = answer.docs("settings").stream().map(one -> one.doc("scripts"));
+      List<String> texts =
+          all.filter(one -> one.has(script)).map(one -> one.text(script)).distinct().toList();
+      if (texts.size() != 1) {
+        String count = texts.isEmpty() ? "no script is" : "different scripts are";
+        throw new Failure(
+            Exit.USAGE, count + " shared as " + script, "see all: echofield config shared -o json");
+      }
+      return texts.get(0).lines().map(Table::printableOutput).toList();
     }
 
     private ApiAnswer judge(ApiAnswer answer) {
