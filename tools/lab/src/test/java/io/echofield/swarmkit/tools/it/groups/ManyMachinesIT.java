@@ -393,7 +393,7 @@ class ManyMachinesIT {
             folder.resolve("checks.yaml"),
             "health: {checks: {memory: {degraded: 98, critical: 99}}}");
     assertThat(fleet.type("config share " + checks + " --on van-1,van-3").out())
-        .contains("2 machines: van-1, van-3");
+        .contains("2 machines: van-1 and van-3");
     assertThat(fleet.ask("task.list", Map.of("action", "swarm-settings-part")).docs("tasks"))
         .hasSize(1);
     await(PATIENCE)
@@ -406,10 +406,10 @@ class ManyMachinesIT {
                     .toList(),
             List.of("van-1 applied", "van-3 applied")::equals);
     assertThat(fleet.type("config share --stop --on van-*").out())
-        .contains("Stopped", "van-1, van-3");
+        .contains("Stopped", "van-1 and van-3");
     assertThat(fleet.type("config share --stop --on van-*").exit()).isEqualTo(Exit.FAILED);
     assertThat(fleet.type("config share " + checks + " --all --label site=north --dry-run").out())
-        .contains("site=north: van-1, van-2");
+        .contains("site=north: van-1 and van-2");
 
     leave("van-2");
     leave("van-3");
