@@ -388,8 +388,10 @@ cp /tmp/orders.yaml /etc/echofield/service.yaml
 systemctl reload echofield || fail "the reload failed: $(journalctl -u echofield -n 10)"
 [[ $(systemctl show -P MainPID echofield) == "$agent" ]] || fail 'a reload ended the agent'
 await test -d /srv/swarm/swarm/station
-[[ $(stat -c %A /srv/swarm/swarm) == drwxrw* ]] || fail "the group cannot add its nodes: $(ls -l /srv/swarm)"
-as ada echofield agent run -n base --sync-path /srv/swarm --sync-interval 1s >/tmp/base.log 2>&1 &
+as ada mkdir /srv/swarm/swarm/ada || fail "the group cannot add its nodes: $(ls -l /srv/swarm)"
+rmdir /srv/swarm/swarm/ada
+# The base lacks the folder, so that the station joins over the broker, which also carries files.
+as ada echofield agent run -n base --sync-interval 1s >/tmp/base.log 2>&1 &
 base() { as ada echofield "$@" -n base; }
 await grep -q 'base is running' /tmp/base.log
 base swarm create 'North Sea' --yes >/dev/null
