@@ -39,11 +39,8 @@ import java.util.SplittableRandom;
 public final class AlertSchedule {
   static final long SILENT_AFTER_MILLIS = 600_000;
 
-  /** How soon a machine counts as gone if its broker says so, or if it announced no long pause. */
+  /** A machine that sends nothing for six beacon intervals counts as gone. */
   private static final long NOTICED_MILLIS = 6 * 15_000 + 10_000;
-
-  /** Otherwise it counts as present for 2.5 times its longest pause. */
-  private static final long UNREPORTED_MILLIS = 17 * 15_000 * 5 / 2;
 
   /**
    * How much later others may notice it if one of them has a metered link: such a node sends
@@ -397,11 +394,9 @@ public final class AlertSchedule {
 
   private void back(Station sender, Station about) {
     long missing = sender.misses.get(about);
-    boolean hasWill = about.cell.wills && about.cell == sender.cell && !about.node.running();
-    long noticed = hasWill ? NOTICED_MILLIS : UNREPORTED_MILLIS;
     if (about != sender
         && missing >= 0
-        && swarm.nowMillis() - missing > noticed + laterMillis(sender, about)
+        && swarm.nowMillis() - missing > NOTICED_MILLIS + laterMillis(sender, about)
         && about.leftMillis <= sender.metMillis.getOrDefault(about, 0L)) {
       violate(sender, "said that " + about.node.id() + " is back");
     }

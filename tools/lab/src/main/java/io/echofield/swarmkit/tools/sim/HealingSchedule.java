@@ -287,10 +287,7 @@ public final class HealingSchedule {
       case 4, 5 -> upstreamDown = false;
       case 6 -> any.node.cut(cell);
       case 7, 8 -> any.node.heal(cell);
-      case 9 -> {
-        any.node.restart();
-        any.connectedMillis = -1;
-      }
+      case 9 -> any.node.restart();
       case 10 -> {
         any.node.clock.skewMillis = CLOCKS.get(random.nextInt(CLOCKS.size()));
         // A node that starts again takes the jump for time in which it did not run.
