@@ -242,7 +242,7 @@ final class AlertConditionFinder {
 
   private long patienceMillis(PeerView view) {
     boolean maybeRadio = links.byRadio(view) || (links.anyRadio() && links.of(view).isEmpty());
-    // A gateway only confirms the loss of a machine that this node used to hear itself.
+    // For a machine with a known link to this node, a gateway only confirms the loss.
     boolean isLost = view.state() == PeerState.OFFLINE && links.of(view).isPresent();
     long least =
         view.via().isPresent() && !view.fed() && !isLost
