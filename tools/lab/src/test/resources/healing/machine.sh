@@ -10,8 +10,8 @@ mount -t tmpfs tmp "$folder"
 mkdir -p "$folder/init.d"
 mount --bind "$folder/init.d" /etc/init.d
 mount -t tmpfs run /run
-# The first process has just started, as in a new container.
-awk '{ $22 = 0; print }' /proc/1/stat >/run/first-process
+# The first process has just started, as in a new container, and the host may have too. Date it a day back.
+awk '{ $22 = -8640000; print }' /proc/1/stat >/run/first-process
 mount --bind /run/first-process /proc/1/stat
 mount -t sysfs sysfs /sys
 ip link set lo up

@@ -7,7 +7,7 @@ here=$(dirname "${BASH_SOURCE[0]}")
 mkdir -p /srv/lab
 
 # It seems to run for a day, so that rules may restart it.
-awk '{ $22 = 0; print }' /proc/1/stat >/run/first-process
+awk '{ $22 = -8640000; print }' /proc/1/stat >/run/first-process
 mount --bind /run/first-process /proc/1/stat
 # One false alarm needs the real number of running programs. The nodes have high limits for the load.
 ! mountpoint -q /proc/loadavg || umount /proc/loadavg

@@ -217,7 +217,8 @@ rm $scripts/nightly
 
 step 'reboot up to the call, and not soon after a start'
 answers reboot-machine 'untried refused: this machine started * min ago; not before 10 min'
-awk '{ $22 = 0; print }' /proc/1/stat >/run/first-process
+# Dates the first process a day back: the host itself may have started minutes ago.
+awk '{ $22 = -8640000; print }' /proc/1/stat >/run/first-process
 mount --bind /run/first-process /proc/1/stat
 answers reboot-machine 'done asked for reboot *'
 [[ -e /run/rebooted ]] || fail 'the program for a reboot did not run'

@@ -5,6 +5,7 @@ fail() {
   echo "failed: $*" >&2
   exit 1
 }
+trap 'echo "failed: line $LINENO ended with $?: $BASH_COMMAND" >&2' ERR
 # Each question starts Java, which takes the machine's time from what is awaited.
 # Gives up after 60 s in which nothing else here had work to do, as Waits does in Java, or after 900 tries.
 await() {

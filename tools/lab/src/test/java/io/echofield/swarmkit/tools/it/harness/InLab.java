@@ -49,8 +49,19 @@ public abstract class InLab {
                 folder.resolve(script).toString(),
                 lab.home().toString(),
                 own.toString()));
-    Lab.Result result = lab.runProgram(command, idleSecondsMax);
-    assertThat(result.exit()).as(result.toString()).isZero();
+    assertAllStepsDone(lab.runProgram(command, idleSecondsMax));
+  }
+
+  /** A failure begins with the step and its reason, because summaries cut long messages. */
+  protected static void assertAllStepsDone(Lab.Result result) {
+    String step = lastLine(result.out(), "step: ");
+    assertThat(result.exit())
+        .as("%s; %s%n%s", step, lastLine(result.err(), "failed: "), result)
+        .isZero();
     assertThat(result.out()).endsWith("step: all done\n");
+  }
+
+  private static String lastLine(String text, String prefix) {
+    return text.lines().filter(line -> line.startsWith(prefix)).reduce("", (first, last) -> last);
   }
 }

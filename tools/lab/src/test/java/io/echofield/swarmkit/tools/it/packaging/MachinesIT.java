@@ -115,9 +115,7 @@ class MachinesIT extends InLab {
     List<String> command = new ArrayList<>(List.of("bash", copy));
     command.addAll(List.of(options));
     command.addAll(List.of(shared.toString(), script, packages.toString()));
-    Lab.Result result = lab.runProgram(Lab.asRoot(command), secondsMax);
-    assertThat(result.exit()).as(result.toString()).isZero();
-    assertThat(result.out()).endsWith("step: all done\n");
+    assertAllStepsDone(lab.runProgram(Lab.asRoot(command), secondsMax));
   }
 
   private static Path make(String name) throws Exception {

@@ -1,7 +1,5 @@
 package io.echofield.swarmkit.tools.it.storage;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.it.harness.InLab;
 import io.echofield.swarmkit.tools.it.harness.Lab;
@@ -33,8 +31,6 @@ class LateDiskIT extends InLab {
                 folder.resolve("disks/steps.sh").toString(),
                 lab.home().toString(),
                 machine.toString()));
-    Lab.Result result = lab.runProgram(command, IDLE_SECONDS_MAX);
-    assertThat(result.exit()).as(result.toString()).isZero();
-    assertThat(result.out()).endsWith("step: all done\n");
+    assertAllStepsDone(lab.runProgram(command, IDLE_SECONDS_MAX));
   }
 }
