@@ -265,7 +265,8 @@ class HostJobsTest {
 
   private static Job remedy(String action) {
     TaskId task = new TaskId(Bytes.copyOf(new byte[TaskId.BYTES]));
-    return new Job.RunRemedy(task, 1, 1, new ActionName(action), new TreeMap<>(), false, false);
+    return new Job.RunRemedy(
+        task, 1, 1, new ActionName(action), new TreeMap<>(), false, false, false, false);
   }
 
   /** Ignores interrupts, like a read from a dead disk. */

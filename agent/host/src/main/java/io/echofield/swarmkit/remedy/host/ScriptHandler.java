@@ -35,11 +35,6 @@ public final class ScriptHandler implements RemediationHandler {
 
   private final Consumer<String> whole;
 
-  /** For a script of which only the result is kept. */
-  public ScriptHandler() {
-    this(output -> {});
-  }
-
   /** {@code whole}: receives the output if the result has only its end. */
   public ScriptHandler(Consumer<String> whole) {
     this.whole = whole;

@@ -176,6 +176,8 @@ final class Planted {
                                   new ActionName("noop"),
                                   new TreeMap<>(),
                                   false,
+                                  false,
+                                  false,
                                   false)));
             }
           }

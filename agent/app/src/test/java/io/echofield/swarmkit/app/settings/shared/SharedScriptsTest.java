@@ -65,7 +65,8 @@ class SharedScriptsTest {
     Action order = OrderRegistry.read(merged).action(MAPS).orElseThrow();
 
     String said =
-        new ScriptHandler().run(order.fixed(), false, System.nanoTime() + Waits.ample().toNanos());
+        new ScriptHandler(output -> {})
+            .run(order.fixed(), false, System.nanoTime() + Waits.ample().toNanos());
 
     List<String> words = List.of(said.split(" "));
     assertThat(words.get(0)).matches("[1-9][0-9]*");

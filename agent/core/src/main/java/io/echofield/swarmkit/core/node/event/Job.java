@@ -42,18 +42,6 @@ public sealed interface Job {
       parameters = Collections.unmodifiableSortedMap(new TreeMap<>(parameters));
     }
 
-    /** Start an action. */
-    public RunRemedy(
-        TaskId task,
-        int gen,
-        int term,
-        ActionName action,
-        SortedMap<String, String> parameters,
-        boolean dryRun,
-        boolean order) {
-      this(task, gen, term, action, parameters, dryRun, order, false, false);
-    }
-
     /** Returns the name that all jobs share which run one after the other. */
     public String lane() {
       return lane(action, order, parallel);
