@@ -27,7 +27,7 @@ public final class MemberPassword {
    *     BrokerCertificate#pinOf}
    */
   public static String of(Signer member, Bytes brokerPin, NodeId node) {
-    return text(member.sign(statement(brokerPin, node)));
+    return member.sign(statement(brokerPin, node)).base64Url();
   }
 
   /**
@@ -47,11 +47,7 @@ public final class MemberPassword {
   }
 
   private static Bytes statement(Bytes brokerPin, NodeId node) {
-    String text = PURPOSE + "\n" + text(brokerPin) + "\n" + node.text();
+    String text = PURPOSE + "\n" + brokerPin.base64Url() + "\n" + node.text();
     return Bytes.copyOf(text.getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static String text(Bytes bytes) {
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes.toArray());
   }
 }

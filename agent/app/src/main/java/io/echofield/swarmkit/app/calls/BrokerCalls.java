@@ -100,7 +100,7 @@ record BrokerCalls(NodeHost agent) {
         .with("addresses", OwnAddresses.all())
         .with("names", List.copyOf(certificate.names()))
         .with("port", port.get())
-        .with("key", OwnAddresses.pinText(certificate.pin()));
+        .with("key", certificate.pin().base64Url());
   }
 
   /** Tests any broker as this node reaches it. */

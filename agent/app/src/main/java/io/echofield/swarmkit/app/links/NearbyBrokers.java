@@ -240,7 +240,7 @@ public final class NearbyBrokers implements AutoCloseable {
               "mqtt://%s?swarm=true",
               places));
     }
-    String pin = OwnAddresses.pinText(claim.pin());
+    String pin = claim.pin().base64Url();
     return Optional.of(
         new Candidate(
             claim.pin().hex(), claim.node(), false, claim.pin(), "mqtts://%s?pin=" + pin, places));

@@ -7,7 +7,6 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
-import java.util.Base64;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -54,13 +53,8 @@ public final class OwnAddresses {
   /** Returns a link to a server of this node for each of {@link #all}, with the server's key. */
   static List<String> links(String scheme, int port, Bytes pin) {
     return all().stream()
-        .map(each -> scheme + "://" + new HostPort(each, port).text() + "?pin=" + pinText(pin))
+        .map(each -> scheme + "://" + new HostPort(each, port).text() + "?pin=" + pin.base64Url())
         .toList();
-  }
-
-  /** Returns the hash of a key as links have it. */
-  public static String pinText(Bytes pin) {
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(pin.toArray());
   }
 
   private static String literal(InetAddress address) {

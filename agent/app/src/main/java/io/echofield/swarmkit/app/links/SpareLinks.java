@@ -91,7 +91,7 @@ final class SpareLinks {
                 mqtt -> LinkModule.pin(mqtt.security()),
                 drop -> Optional.<Bytes>empty(),
                 http -> LinkModule.pin(http.security()))
-            .map(pin -> url.endsWith("=" + OwnAddresses.pinText(pin)))
+            .map(pin -> url.endsWith("=" + pin.base64Url()))
             .orElse(true);
   }
 

@@ -11,7 +11,6 @@ import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.HubAccessControl;
 import io.echofield.swarmkit.app.links.HubAccessControl.Fellows;
 import io.echofield.swarmkit.app.links.LinkModule;
-import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.settings.links.LinkNames;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -147,7 +146,7 @@ final class NeighbourLinks {
     String broker = "mqtts://" + new HostPort(call.host(), hub.brokerPort()).text();
     LinkSetting setting =
         call.broker()
-            ? links.setting(broker + "?pin=" + OwnAddresses.pinText(hub.pin()), call.link())
+            ? links.setting(broker + "?pin=" + hub.pin().base64Url(), call.link())
             : new HttpLinkSetting(
                 call.link(),
                 call.host(),

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.id;
 
 import java.security.MessageDigest;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HexFormat;
 
 /**
@@ -110,6 +111,11 @@ public final class Bytes implements Comparable<Bytes> {
   /** Writes all bytes to {@code target} at {@code offset}. */
   public void copyTo(byte[] target, int offset) {
     System.arraycopy(array, 0, target, offset, array.length);
+  }
+
+  /** Returns the bytes in Base64 for URLs, without padding. */
+  public String base64Url() {
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(array);
   }
 
   public String hex() {

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.core.id;
 
+import java.nio.ByteBuffer;
+
 /**
  * The first 8 bytes of a task ID. Entries refer to a task by its key, and the ledger indexes it.
  *
@@ -18,6 +20,11 @@ public record TaskKey(Bytes bytes) implements Comparable<TaskKey> {
   /** Returns the key of the task that an entry with this ID creates. */
   public static TaskKey of(EntryId create) {
     return new TaskKey(create.bytes().slice(0, BYTES));
+  }
+
+  /** Returns the key whose bytes are those of a number, the most significant first. */
+  public static TaskKey of(long number) {
+    return new TaskKey(Bytes.copyOf(ByteBuffer.allocate(BYTES).putLong(number).array()));
   }
 
   /** Returns the 8 digits that people read and type. */

@@ -67,8 +67,7 @@ public final class FloorNotes {
   }
 
   private static Note note(TaskKey key, Bytes content) {
-    return new Note(
-        key, PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(content.toArray()));
+    return new Note(key, PREFIX + content.base64Url());
   }
 
   /** Whether an entry looks like a head or a part. */

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.ArrayList;
@@ -346,6 +347,10 @@ public final class Ledger implements Trust {
 
   public Optional<TaskView> task(TaskKey key) {
     return view(key, reader.live(key));
+  }
+
+  public boolean isDone(TaskId id) {
+    return task(id.key()).filter(task -> task.status() == TaskStatus.DONE).isPresent();
   }
 
   /** Returns the state of a task whose entries are not in this ledger, but in an archive. */

@@ -65,7 +65,7 @@ final class TaskBucket {
   void forgetAll() {
     keepOnly(row -> rows.flags(row).staysInHeap());
     for (int row = 0; row < rows.size(); row++) {
-      changed.add(TaskRows.taskKey(rows.key(row)));
+      changed.add(TaskKey.of(rows.key(row)));
     }
     hash = Optional.empty();
   }
@@ -119,7 +119,7 @@ final class TaskBucket {
     TaskBucket bucket = new TaskBucket(TaskRows.load(from), new CanonicalTasks(getBytes(from)));
     bucket.hash = Optional.of(Bytes.copyOf(getBytes(from))).filter(value -> !value.isEmpty());
     for (int left = from.getInt(); left > 0; left--) {
-      bucket.changed.add(TaskRows.taskKey(from.getLong()));
+      bucket.changed.add(TaskKey.of(from.getLong()));
     }
     return bucket;
   }

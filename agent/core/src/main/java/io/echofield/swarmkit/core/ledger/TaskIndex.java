@@ -455,7 +455,7 @@ public final class TaskIndex {
       TaskRows rows = buckets.get(i).rows();
       for (int row = 0; row < rows.size() && keys.size() < max; row++) {
         if (rows.unsettled(row)) {
-          TaskKey key = TaskRows.taskKey(rows.key(row));
+          TaskKey key = TaskKey.of(rows.key(row));
           if (after.isEmpty() || key.compareTo(after.get()) > 0) {
             keys.add(key);
           }

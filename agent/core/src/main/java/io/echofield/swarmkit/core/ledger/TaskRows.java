@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.core.ledger;
 
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import java.nio.ByteBuffer;
@@ -86,10 +85,6 @@ final class TaskRows {
   /** Returns the first 8 bytes of the key. */
   long key(int row) {
     return words[row * WORDS];
-  }
-
-  static TaskKey taskKey(long key) {
-    return new TaskKey(Bytes.copyOf(ByteBuffer.allocate(TaskKey.BYTES).putLong(key).array()));
   }
 
   Flags flags(int row) {

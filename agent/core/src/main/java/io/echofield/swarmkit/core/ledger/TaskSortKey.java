@@ -39,7 +39,7 @@ public record TaskSortKey(boolean unsettled, long created, long key, long since)
 
   /** Returns the key of the task at this place. */
   public TaskKey task() {
-    return TaskRows.taskKey(key);
+    return TaskKey.of(key);
   }
 
   /** Returns whether a row certainly comes after this place. Cheaper than {@link #next}. */

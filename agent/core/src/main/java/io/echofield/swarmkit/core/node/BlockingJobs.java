@@ -4,7 +4,6 @@ import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
@@ -179,14 +178,7 @@ public final class BlockingJobs {
     return !task.settled()
         && !RepairNote.isWaiting(task)
         && !task.spec().isExpired(nowMillis)
-        && task.after().stream().allMatch(this::isDone);
-  }
-
-  private boolean isDone(TaskId id) {
-    return node.ledger()
-        .task(id.key())
-        .filter(task -> task.status() == TaskStatus.DONE)
-        .isPresent();
+        && task.after().stream().allMatch(node.ledger()::isDone);
   }
 
   /** Whether a task names the machine, or the machine has reported its labels and action. */

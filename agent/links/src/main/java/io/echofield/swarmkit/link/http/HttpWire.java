@@ -202,7 +202,7 @@ final class HttpWire {
 
   /** Returns a message as the value of {@link #HEADER}. */
   static String toHeader(Content message) {
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes(message).toArray());
+    return bytes(message).base64Url();
   }
 
   /** Reads the message in the value of {@link #HEADER}. */

@@ -84,7 +84,7 @@ public record TxtRecord(NodeId node, Bytes pin, Bytes proof) {
     if (hash.size() != HASH_BYTES) {
       throw new IllegalArgumentException("must have 32 bytes but has " + hash.size());
     }
-    return Base64.getUrlEncoder().withoutPadding().encodeToString(hash.toArray());
+    return hash.base64Url();
   }
 
   private static Bytes bytes(String base64) {

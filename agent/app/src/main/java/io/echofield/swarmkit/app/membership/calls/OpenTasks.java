@@ -5,7 +5,6 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Member;
-import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.node.SwarmNode;
@@ -37,7 +36,7 @@ final class OpenTasks {
     List<TaskView> own = find(node, task -> task.creator().equals(node.self()));
     own.removeIf(
         task ->
-            !task.after().map(id -> ids.contains(id) || isDone(node, id)).orElse(true)
+            !task.after().map(id -> ids.contains(id) || node.ledger().isDone(id)).orElse(true)
                 || !ids.add(task.id()));
     return own;
   }
@@ -90,10 +89,6 @@ final class OpenTasks {
 
   private static String labelOf(NodeId name) {
     return Settings.NODE_LABEL + "=" + name;
-  }
-
-  private static boolean isDone(SwarmNode node, TaskId id) {
-    return node.ledger().task(id.key()).filter(t -> t.status() == TaskStatus.DONE).isPresent();
   }
 
   /** Returns whether a task may move. An exclusive one that may have started must stay. */

@@ -460,7 +460,7 @@ public final class ClaimPlanner {
   public void renewed(Author sender, List<Message.Beacon.Lease> renewals, Now now) {
     for (Message.Beacon.Lease renewal : renewals) {
       watches.computeIfPresent(
-          LeaseTable.key(renewal.task()),
+          TaskKey.of(renewal.task()),
           (key, watch) ->
               watch.term() == renewal.term() && watch.holder().filter(sender::equals).isPresent()
                   ? watch.heard(now.monoMillis())

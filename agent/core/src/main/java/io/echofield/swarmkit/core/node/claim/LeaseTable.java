@@ -1,10 +1,8 @@
 package io.echofield.swarmkit.core.node.claim;
 
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.sync.Message;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -216,10 +214,5 @@ public final class LeaseTable {
   /** Returns the key as a big-endian number, as in a beacon. */
   static long number(TaskKey key) {
     return key.bytes().longAt(0);
-  }
-
-  /** Returns the key that {@link #number} was computed from. */
-  static TaskKey key(long number) {
-    return new TaskKey(Bytes.copyOf(ByteBuffer.allocate(TaskKey.BYTES).putLong(number).array()));
   }
 }

@@ -125,7 +125,7 @@ class LeaseTest {
   @Shows("C-4")
   void aClaimSettlesFromTheTimeASlowDiskFinishedWritingIt() {
     LeaseTable leases = new LeaseTable(MINUTE);
-    TaskKey task = LeaseTable.key(1);
+    TaskKey task = TaskKey.of(1);
     leases.claimed(task, 0, 1, false, false, new Now(0, 0));
     leases.sent(new Now(800, 800));
     leases.sent(new Now(900, 900));
@@ -385,6 +385,6 @@ class LeaseTest {
   void aTaskKeyIsEncodedAsANumber() {
     TaskKey key = new TaskKey(Bytes.ofHex("80000000000000ff"));
     assertThat(LeaseTable.number(key)).isEqualTo(0x80000000000000ffL);
-    assertThat(LeaseTable.key(LeaseTable.number(key))).isEqualTo(key);
+    assertThat(TaskKey.of(LeaseTable.number(key))).isEqualTo(key);
   }
 }
