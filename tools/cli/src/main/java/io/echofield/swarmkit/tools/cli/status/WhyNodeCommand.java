@@ -47,8 +47,8 @@ public class WhyNodeCommand extends Subcommand {
       AnswerFields overview = command.request("overview").doing("asking").ask(agent);
       boolean closed = overview.as(Overview.Configured.class).title().isPresent();
       String removal = (closed ? "swarm remove " : "node forget ") + ShellWord.of(node);
-      String step =
-          closed && isOnlyAuthority(agent, health.node()) ? "swarm recover FILE" : removal;
+      boolean lost = closed && NodeRow.isGone(health.state());
+      String step = lost && isOnlyAuthority(agent, health.node()) ? "swarm recover FILE" : removal;
       String forget = "echofield " + step + AgentChoice.nodeOptions(globals);
       WhyNode why = combine(node, health, overview.as(Overview.class).nodes(), forget);
       // The problems stay as the agent sent them, also with fields that are unknown here.
