@@ -169,6 +169,8 @@ public final class PeerTracker {
       boolean fed) {
     if (retained && node.board.isForgotten(far.author())) {
       return;
+    } else if (far.suspect() && isOld(member, beacon.stamp()) && isOld(far.author(), far.stamp())) {
+      return; // a later beacon overtook this one, and a feed does not repeat that a node is back
     }
     Peer news =
         new Peer(
@@ -190,6 +192,10 @@ public final class PeerTracker {
     if (!retained && !far.suspect()) {
       node.board.heardOf(far.author(), fed);
     }
+  }
+
+  private boolean isOld(Author author, Message.Stamp stamp) {
+    return node.board.peer(author).filter(now -> now.counter() > stamp.counter()).isPresent();
   }
 
   private String name(Author author, String reported) {
