@@ -106,7 +106,9 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
     Optional<Incident> own = own(each, fleet.node().self());
     AlertedMachine first = fleet.machine(alertIndex.first(each.left()));
     if ((own.isPresent() && (!isBack || !own.get().isOver()))
-        || !patience.may(fleet.node(), alert.key(), first, Optional.of(each.reporter()))) {
+        || !patience.may(fleet.node(), alert.key(), first, Optional.of(each.reporter()))
+        // An all-clear that had to wait may no longer be true.
+        || back.stream().anyMatch(machine -> fleet.node().board().isOverdue(machine, now))) {
       return;
     } else if (own.isPresent()) {
       // This node has reported it already.

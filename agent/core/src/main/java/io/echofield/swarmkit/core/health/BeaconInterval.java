@@ -46,6 +46,12 @@ record BeaconInterval(long wallMillis, List<Long> pauses, boolean radio, long pr
     return HealthBoard.patienceMillis(promisedMillis);
   }
 
+  /** Whether the next message should have come, although the peer is not suspect yet. */
+  boolean isOverdue(long quietMillis) {
+    long pause = promisedMillis > 0 ? promisedMillis : Collections.max(pauses);
+    return !radio && quietMillis > Math.max(QUIET_MILLIS_MIN, pause);
+  }
+
   /** Whether a silence of this length is longer than usual. */
   boolean isBrokenBy(long quietMillis) {
     if (promisedMillis > 0) {

@@ -429,6 +429,15 @@ public final class HealthBoard {
     return !peer.hasLeft() && same != null && !judge.isPresent(same, nowWallMillis);
   }
 
+  /** Whether a peer still seems reachable, but its next beacon should have come. */
+  public boolean isOverdue(Author author, long nowWallMillis) {
+    return viewIfThere(author, nowWallMillis)
+        .filter(view -> view.via().isEmpty() && !view.fed() && live.containsKey(author))
+        .flatMap(PeerView::peer)
+        .filter(peer -> live.get(author).isOverdue(nowWallMillis - peer.heardWallMillis()))
+        .isPresent();
+  }
+
   /** Returns all peers in the order of key ids. */
   public List<Peer> peers() {
     return known.values().stream().map(KnownPeer::peer).toList();
