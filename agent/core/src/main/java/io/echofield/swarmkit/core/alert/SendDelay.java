@@ -25,6 +25,9 @@ final class SendDelay {
   /** When each alert was due first. */
   private final SortedMap<String, Long> dueMono = new TreeMap<>();
 
+  /** Until when records of others might not have arrived; a turn begins only after that. */
+  private final SortedMap<String, Long> deafMono = new TreeMap<>();
+
   private final NavigableSet<LinkName> up = new TreeSet<>();
 
   /** When a link came up last. */
@@ -70,11 +73,12 @@ final class SendDelay {
   boolean may(SwarmNode node, String key, AlertedMachine machine, Optional<Author> reporter) {
     long due = dueMono.computeIfAbsent(key, each -> now.monoMillis());
     long wait = order.waitMillis(node, machine, reporter, now.wallMillis());
+    long heard = deafMono.merge(key, node.mayBeDeaf(due) ? now.monoMillis() : due, Math::max);
     boolean alone = !order.hasOthers(node, now.wallMillis());
     boolean first = wait == 0 && now.monoMillis() - due < settleMillis;
     long settle = alone ? 0 : settleMillis;
     boolean may =
-        now.monoMillis() - Math.max(due, startedMono) >= wait
+        now.monoMillis() - Math.max(heard, startedMono) >= wait
             && now.monoMillis() - startedMono >= settle
             && (now.monoMillis() - linkedMono >= settleMillis
                 || now.monoMillis() - due >= SETTLINGS_MAX * settleMillis)
@@ -89,5 +93,6 @@ final class SendDelay {
   /** Forgets an alert that is no longer due. */
   void drop(String key) {
     dueMono.remove(key);
+    deafMono.remove(key);
   }
 }

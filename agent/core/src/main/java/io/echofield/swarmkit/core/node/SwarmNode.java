@@ -417,6 +417,11 @@ public final class SwarmNode {
     return node.settings.links().contains(link);
   }
 
+  /** {@link Reachability#mayBeDeaf}. */
+  public boolean mayBeDeaf(long sinceMono) {
+    return node.engine.reach().mayBeDeaf(sinceMono, node.now.monoMillis());
+  }
+
   /** {@link Reachability#hearsSeldom}. */
   public boolean hearsSeldom() {
     return node.engine.reach().hearsSeldom();

@@ -163,6 +163,22 @@ class ScenarioCampaignTest {
     assertThat(AlertSchedule.run(4_200_253).violations()).isEmpty();
   }
 
+  @Test
+  void anOvertakenBeaconOfAFeedDoesNotUndoAReturn() {
+    assertThat(AlertSchedule.run(4_300_079).violations()).isEmpty();
+  }
+
+  @Test
+  void aSenderWhoseFeedHasEndedUnnoticedRepeatsNoAlert() {
+    assertThat(AlertSchedule.run(4_300_221).violations()).isEmpty();
+  }
+
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {4_200_267, 4_200_321})
+  void aDelayedAllClearIsNotSentForAMachineThatHasDiedMeanwhile(long seed) {
+    assertThat(AlertSchedule.run(seed).violations()).isEmpty();
+  }
+
   static LongStream meteredSeeds() {
     return LongStream.of(56, 71, 84, 88, 282, 315, 509, 511, 928, 2119)
         .limit(Sizes.of("alarm.metered", 1, 10));

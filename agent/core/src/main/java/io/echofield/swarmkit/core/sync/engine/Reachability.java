@@ -75,6 +75,13 @@ public record Reachability(SessionTable links, SyncSettings settings) {
     return links.up().anyMatch(link -> link.listening.unfed());
   }
 
+  /** Returns whether a feed may have ended unnoticed: it has sent no beacon since a time. */
+  public boolean mayBeDeaf(long sinceMono, long nowMono) {
+    return links
+        .up()
+        .anyMatch(l -> l.limits.metered() && !l.listening.heardUpTo(sinceMono, nowMono));
+  }
+
   /** Returns whether this node reads only the feed of any link. */
   public boolean anyFed() {
     return links.values().stream().anyMatch(link -> isFed(link.name));
