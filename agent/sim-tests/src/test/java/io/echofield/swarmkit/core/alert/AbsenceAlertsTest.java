@@ -2,127 +2,31 @@ package io.echofield.swarmkit.core.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.heal.Hold;
-import io.echofield.swarmkit.core.heal.Rule;
-import io.echofield.swarmkit.core.heal.Term;
-import io.echofield.swarmkit.core.health.Comparison;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
-import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Capability;
-import io.echofield.swarmkit.core.ledger.GroupTasks;
-import io.echofield.swarmkit.core.ledger.InternalTasks;
-import io.echofield.swarmkit.core.ledger.Spec;
-import io.echofield.swarmkit.core.node.StalledTask;
-import io.echofield.swarmkit.core.node.SwarmTasks;
 import io.echofield.swarmkit.core.node.event.Command;
-import io.echofield.swarmkit.core.node.event.Reply;
-import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.time.HybridTime;
-import io.echofield.swarmkit.lab.swarm.SizedSwarms;
-import io.echofield.swarmkit.lab.swarm.VirtualCell;
-import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
-import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One node of a virtual swarm can send messages, and tells what people should know. */
+/** Alerts about machines that fall silent, shut down or stay away. */
 @Campaign
-class AlertWatchTest {
-  private static final long SLICE_MILLIS = 10_000;
-  private static final long MINUTE = 60_000;
-
-  private VirtualSwarm swarm;
-  private VirtualCell near;
-  private VirtualCell far;
-  private VirtualNode base;
-  private VirtualNode mast;
-  private final List<VirtualNode> distant = new ArrayList<>();
-  private AlertWatch watch;
-  private final List<String> told = new ArrayList<>();
-
-  private final List<DueAlert> alerts = new ArrayList<>();
-
-  /** When the incident of the last message began. */
-  private long sinceMillis;
-
-  private boolean waitsForBroker;
-
-  /** Whether messages can leave. */
-  private boolean open = true;
-
-  @BeforeEach
-  void start() {
-    start(3);
-  }
-
-  private void start(int huts) {
-    distant.clear();
-    swarm = SizedSwarms.closed(33, Sizes.of("beacons-per-minute", 1, SizedSwarms.BEACONS_MAX));
-    near = swarm.cell("near");
-    far = swarm.cell("far");
-    base = swarm.node("base", near, far);
-    mast = swarm.node("mast", near);
-    for (int hut = 1; hut <= huts; hut++) {
-      distant.add(swarm.node("hut-" + hut, far));
-    }
-    swarm.nodes().forEach(node -> node.maxAgeMillis = 15 * MINUTE);
-    swarm.startAll();
-    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
-    run(12);
-    assertThat(told).isEmpty();
-  }
-
-  /** Lets minutes pass and notes what people are told: stage, kind, link, machines, others. */
-  private void run(long minutes) {
-    for (long passed = 0; passed < minutes * MINUTE; passed += SLICE_MILLIS) {
-      swarm.run(SLICE_MILLIS);
-      AlertPlan plan =
-          watch.look(
-              base.core(),
-              link ->
-                  base.core().links().stream()
-                      .filter(view -> view.name().equals(link))
-                      .noneMatch(LinkView::up),
-              waitsForBroker,
-              OptionalLong.of(0),
-              base.clock.now());
-      plan.records().forEach(this::record);
-      for (DueAlert each : open ? plan.alerts() : List.<DueAlert>of()) {
-        sinceMillis = each.sinceMillis();
-        alerts.add(each);
-        told.add(
-            String.join(
-                " ",
-                each.stage().name(),
-                each.kind().name(),
-                each.kind().isAbsence() ? each.subject() : "",
-                names(each.machines()),
-                names(each.others())));
-        record(each.key(), watch.sent(each, "text"));
-      }
-    }
-  }
-
+class AbsenceAlertsTest extends WatchedSwarm {
   @Test
   void aMachineWhoseLossOnlyAGatewayReportsAfterARestartIsMissedAsUsual() {
     VirtualNode gate = swarm.node("gate", near, far);
@@ -144,22 +48,6 @@ class AlertWatchTest {
     assertThat(base.core().board().view(hut.author(), base.wallMillis()).orElseThrow().via())
         .hasValue(gate.author());
     assertThat(told).singleElement().asString().contains("BEGUN", "[hut-1]");
-  }
-
-  private String names(List<AlertedMachine> machines) {
-    List<Author> ids = machines.stream().map(AlertedMachine::id).toList();
-    return swarm.nodes().stream()
-        .filter(node -> ids.contains(node.author()))
-        .map(node -> node.id().text())
-        .sorted()
-        .toList()
-        .toString();
-  }
-
-  private void record(String key, Command command) {
-    Optional<Reply.Result> reply = base.command(command);
-    assertThat(reply).containsInstanceOf(Reply.Accepted.class);
-    watch.recorded(key);
   }
 
   @Test
@@ -340,37 +228,6 @@ class AlertWatchTest {
     assertThat(told).isEmpty();
   }
 
-  /** Makes these readings of the mast critical, and no others. */
-  private void reads(String... critical) {
-    List<Reading> readings =
-        Stream.of(critical).map(name -> new Reading(name, 0, HealthState.CRITICAL)).toList();
-    mast.machine = () -> Findings.of(readings);
-  }
-
-  private List<String> subjects() {
-    return alerts.stream().map(each -> each.stage() + " " + each.subject()).toList();
-  }
-
-  @Test
-  void eachFaultOfAMachineHasItsOwnAlertAndItsOwnDuration() {
-    reads("camera_up");
-    run(20);
-    reads("camera_up", "pump_up");
-    run(20);
-    reads("pump_up");
-    run(20);
-    reads();
-    run(20);
-
-    assertThat(subjects())
-        .containsExactly("BEGUN camera_up", "BEGUN pump_up", "BACK camera_up", "BACK pump_up");
-    assertThat(alerts.subList(2, 4))
-        .allSatisfy(
-            each ->
-                assertThat(each.untilMillis() - each.sinceMillis())
-                    .isBetween(39 * MINUTE, 41 * MINUTE));
-  }
-
   @Test
   void faultsThatBeginTogetherAreOneAlert() {
     reads("camera_up");
@@ -379,18 +236,6 @@ class AlertWatchTest {
     run(60);
 
     assertThat(subjects()).containsExactly("BEGUN camera_up pump_up");
-  }
-
-  @Test
-  void aReadingThatSharedAnAlertIsNewsWhenItFailsAgain() {
-    reads("camera_up", "pump_up");
-    run(15);
-    reads("camera_up");
-    run(15);
-    reads("camera_up", "pump_up");
-    run(60);
-
-    assertThat(subjects()).containsExactly("BEGUN camera_up pump_up", "BEGUN pump_up");
   }
 
   @Test
@@ -405,164 +250,6 @@ class AlertWatchTest {
 
     assertThat(told)
         .containsExactlyInAnyOrder("BEGUN SHUTDOWN  [mast] []", "BEGUN SILENT  [hut-1] []");
-  }
-
-  @Test
-  void aFaultThatPausesNowAndThenIsOneAlert() {
-    for (int i = 0; i < 30; i++) {
-      reads("pump_up");
-      run(2);
-      reads();
-      run(2);
-    }
-    assertThat(subjects()).containsExactly("BEGUN pump_up");
-    assertThat(alerts.get(0).machines().get(0).flaps()).isTrue();
-
-    run(10);
-    assertThat(subjects()).containsExactly("BEGUN pump_up", "BACK pump_up");
-  }
-
-  @Test
-  void rarePeaksRaiseNoAlert() {
-    for (int i = 0; i < 30; i++) {
-      reads("load_pct");
-      run(1);
-      reads();
-      run(8);
-    }
-
-    assertThat(told).isEmpty();
-  }
-
-  @Test
-  void aFaultThatKeepsReturningGetsItsLastAllClear() {
-    for (int i = 0; i < OpenIncidents.OFTEN; i++) {
-      reads("pump_up");
-      run(15);
-      reads();
-      run(15);
-    }
-    run(60);
-
-    assertThat(subjects()).hasSize(2 * OpenIncidents.OFTEN).last().isEqualTo("BACK pump_up");
-  }
-
-  @Test
-  void anIncidentOfAReleasedSenderCoversOnlyTheFaultsOfItsTime() {
-    reads("camera_up");
-    run(5);
-    List<Author> machines = List.of(mast.author());
-    record(
-        "",
-        AlertTasks.incident("abcd", Kind.CRITICAL, "", "", base.wallMillis(), machines, false, ""));
-    run(5);
-    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
-    run(30);
-    assertThat(told).isEmpty();
-
-    reads("camera_up", "pump_up");
-    run(30);
-    assertThat(subjects()).containsExactly("BEGUN pump_up");
-  }
-
-  private void asksBefore(String action, String reading) {
-    mast.rules =
-        List.of(
-            new Rule(
-                "rule", List.of(Term.down(reading, Hold.USUAL)), List.of(new ActionName(action))));
-    mast.asks = true;
-    mast.restart();
-  }
-
-  @Test
-  void anAlertOffersOnlyTheRepairOfItsOwnFault() {
-    asksBefore("noop", "camera");
-    reads("camera_up");
-    run(20);
-    reads("camera_up", "pump_up");
-    run(20);
-
-    assertThat(subjects()).containsExactly("BEGUN camera_up", "BEGUN pump_up");
-    assertThat(alerts)
-        .extracting(each -> each.machines().get(0).stalled().map(StalledTask::action))
-        .containsExactly(Optional.of("noop"), Optional.empty());
-  }
-
-  private TaskKey group() {
-    return SwarmTasks.accepted(base, new Command.RecordTask(InternalTasks.GROUP, new TreeMap<>()))
-        .key();
-  }
-
-  private TaskKey fails(TaskKey group, VirtualNode machine) {
-    return SwarmTasks.accepted(
-            base,
-            new Command.AddTask(
-                new ActionName("broken"),
-                Optional.of(machine.author()),
-                List.of(),
-                Optional.empty(),
-                Spec.of(Map.of()),
-                false,
-                false,
-                Optional.of(GroupTasks.salt(group, 0))))
-        .key();
-  }
-
-  @Test
-  void aFailedGroupIsOneAlertAlsoIfItsMachinesFailAtDifferentTimes() {
-    TaskKey group = group();
-    List<TaskKey> tasks = new ArrayList<>(List.of(fails(group, mast)));
-    run(3);
-    tasks.add(fails(group, distant.get(0)));
-    run(10);
-    tasks.add(fails(group, distant.get(1)));
-    run(10);
-    assertThat(told).containsExactly("BEGUN STUCK  [hut-1, mast] []");
-
-    tasks.forEach(task -> record("", new Command.CancelTask(task, "")));
-    run(5);
-    TaskKey later = fails(group, distant.get(2));
-    run(10);
-    assertThat(alerts).hasSize(2);
-    assertThat(alerts.get(1).machines().get(0).stalled().map(StalledTask::task)).contains(later);
-  }
-
-  @Test
-  void theAlertOfAStoppedRollStandsForItsFailedTasksIfItIsSent() {
-    watch.sendsStops(true);
-    TaskKey group = group();
-    TaskKey unused = fails(group, mast);
-    record("", new Command.AddNote(group, "stopped 1: it failed on mast"));
-    run(10);
-    assertThat(told).isEmpty();
-
-    watch.sendsStops(false);
-    run(5);
-    assertThat(told).containsExactly("BEGUN STUCK  [mast] []");
-  }
-
-  @Test
-  void aLargeFailedGroupHidesNoEarlierFailure() {
-    base.add(mast, "broken");
-    run(1);
-    TaskKey group = group();
-    List<TaskKey> tasks = Stream.generate(() -> fails(group, mast)).limit(60).toList();
-    run(10);
-    assertThat(StalledTask.all(base.core(), 0)).hasSize(tasks.size() + 1);
-    assertThat(told).hasSize(2);
-  }
-
-  @Test
-  void eachFailedTaskOfAMachineInTroubleHasItsOwnAlert() {
-    reads("pump_up");
-    base.add(mast, "broken");
-    base.add(mast, "broken");
-    run(60);
-
-    assertThat(told)
-        .containsExactly(
-            "BEGUN STUCK  [mast] []", "BEGUN STUCK  [mast] []", "BEGUN CRITICAL  [mast] []");
-    assertThat(alerts.get(2).machines().get(0).stalled()).isEmpty();
   }
 
   @ParameterizedTest
@@ -670,19 +357,6 @@ class AlertWatchTest {
     mast.crash();
     run(15);
     assertThat(told).hasSize(4).last().isEqualTo("BEGUN SILENT  [mast] []");
-  }
-
-  @Test
-  void aKnownReadingIsReportedOnlyIfAnotherOneBecomesCritical() {
-    Reading hot = new Reading("temp_c", 99_000, HealthState.CRITICAL);
-    long until = base.clock.now().wallMillis() + 600 * MINUTE;
-    record("", AlertTasks.known(mast.author(), "temp_c", HealthState.CRITICAL, until, ""));
-    mast.machine = () -> Findings.of(List.of(hot));
-    run(30);
-    assertThat(told).isEmpty();
-    mast.machine = () -> Findings.of(List.of(hot, new Reading("web_up", 0, HealthState.CRITICAL)));
-    run(15);
-    assertThat(told).containsExactly("BEGUN CRITICAL  [mast] []");
   }
 
   @Test
@@ -794,82 +468,6 @@ class AlertWatchTest {
     assertThat(told).containsExactly("BEGUN OFF  [mast] []");
     run(10);
     assertThat(told).hasSize(2).last().isEqualTo("BEGUN LATE  [hut-1] []");
-  }
-
-  @Test
-  void aLastingCriticalStateIsReported() {
-    Reading hot = new Reading("temp_c", 99_000, HealthState.CRITICAL);
-    mast.machine = () -> Findings.of(List.of(hot));
-    run(9);
-    assertThat(told).isEmpty();
-    run(5);
-    assertThat(told).containsExactly("BEGUN CRITICAL  [mast] []");
-    mast.machine = VirtualMachine.WELL;
-    run(5);
-    assertThat(told).hasSize(2).last().isEqualTo("BACK CRITICAL  [mast] []");
-  }
-
-  @Test
-  void aMachineThatTriesAnotherRepairIsNotHealthyYet() {
-    mast.rules =
-        List.of(
-            new Rule(
-                "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("broken"))));
-    mast.restart();
-    mast.machine = () -> Findings.of(List.of(new Reading("web_up", 0, HealthState.CRITICAL)));
-    run(6 * 60);
-    assertThat(mast.executed).hasSizeGreaterThan(2);
-    assertThat(told).containsExactly("BEGUN CRITICAL  [mast] []");
-  }
-
-  @Test
-  void aNodeThatStartsInACriticalStateSaysSinceWhenItKnows() {
-    base.machine = () -> Findings.of(List.of(new Reading("temp_c", 99_000, HealthState.CRITICAL)));
-    swarm.run(2 * MINUTE);
-    watch = new AlertWatch(IncidentSettings.USUAL, List.of());
-    long started = base.clock.now().wallMillis();
-    run(12);
-    assertThat(told).containsExactly("BEGUN CRITICAL  [base] []");
-    assertThat(sinceMillis).isBetween(started, started + MINUTE);
-  }
-
-  @Test
-  void aRepairThatWaitsForApprovalIsReportedOnce() {
-    Findings low = Findings.of(List.of(new Reading("spool_free_pct", 5_000, HealthState.DEGRADED)));
-    mast.rules =
-        List.of(
-            new Rule(
-                "spool",
-                List.of(new Term("spool_free_pct", Comparison.LESS, 10_000, Hold.USUAL)),
-                List.of(new ActionName("noop"))));
-    mast.asks = true;
-    mast.restart();
-    mast.machine = () -> low;
-    run(30);
-    assertThat(told).containsExactly("BEGUN STUCK  [mast] []");
-    mast.machine = VirtualMachine.WELL;
-    run(30);
-    assertThat(told).hasSize(1);
-  }
-
-  @Test
-  void eachActionThatNeedsApprovalIsReportedSeparately() {
-    mast.rules =
-        List.of(
-            new Rule(
-                "spool",
-                List.of(new Term("spool_free_pct", Comparison.LESS, 10_000, Hold.USUAL)),
-                List.of(new ActionName("noop"), new ActionName("restart"))));
-    mast.asks = true;
-    mast.restart();
-    mast.machine =
-        () -> Findings.of(List.of(new Reading("spool_free_pct", 5_000, HealthState.DEGRADED)));
-    run(20);
-    assertThat(told).hasSize(1);
-    TaskKey task = mast.core().healer().episodes().get(0).task().orElseThrow();
-    mast.command(new Command.ApproveTask(task));
-    run(20);
-    assertThat(told).containsExactly("BEGUN STUCK  [mast] []", "BEGUN STUCK  [mast] []");
   }
 
   @Test
