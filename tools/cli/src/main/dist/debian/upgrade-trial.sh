@@ -6,13 +6,18 @@ stop_service() {
   [[ -z $before ]] || systemctl stop echofield.service || true
   as_node rm -f "$report_file"
 }
-start_service() { [[ -z $before ]] || systemctl start --no-block echofield.service || true; }
+
+# Sets $cursor to the place in the journal where this start begins.
+start_service() {
+  [[ -n $before ]] || return 0
+  cursor=$(journalctl --quiet --lines 1 --show-cursor | sed -n '$s/^-- cursor: //p') || true
+  systemctl start --no-block echofield.service || true
+}
 
 # Returns once the new version has worked for long enough. Otherwise sets $reason and returns 1.
-# Sets $run to the ID of its latest start.
 # shellcheck disable=SC2034
 pass_trial() {
-  local service id report last='' defect failures=0 steady=0 unfit=0 total=0
+  local service id run='' report last='' defect failures=0 steady=0 unfit=0 total=0
   while sleep 1; do
     require_version "$new"
     service=$(systemctl show --property ActiveState,SubState,InvocationID,Job,ExecMainStatus echofield.service) || continue
@@ -54,8 +59,8 @@ pass_trial() {
   return 1
 }
 
-# Of a stack trace, the causes say most.
+# Of a stack trace, the causes say most. The ID of the start would not do: journald omits it if the process ends first.
 last_log_lines() {
-  [[ -z $run ]] || journalctl --quiet --all --output cat --lines 400 "_SYSTEMD_INVOCATION_ID=$run" |
+  journalctl --quiet --all --output cat --boot ${cursor:+--cursor "$cursor"} _SYSTEMD_UNIT=echofield.service | tail -n 400 |
     grep -vE '^\s*(at [[:alnum:]_.$/<>@-]+\(|\.\.\. [0-9]+ )' || true
 }
