@@ -210,7 +210,7 @@ class KeyChangeIT {
     return composer.compose(
         new RosterComposer.Base(
             1, members, SwarmKeys.FIRST_VERSION, swarm.credentials().accountKey(), 1, false),
-        RosterChange.remove(new RosterItem.Revoke(old, List.of())),
+        RosterChange.remove(List.of(new RosterItem.Revoke(old, List.of()))),
         NOW);
   }
 

@@ -47,10 +47,6 @@ public record RosterChange(
     return new RosterChange(List.of(member), List.of(), Optional.empty(), false);
   }
 
-  public static RosterChange remove(Revoke revoke) {
-    return remove(List.of(revoke));
-  }
-
   /** Changes the key, also if there is no revoke. */
   public static RosterChange remove(List<Revoke> revokes) {
     return new RosterChange(List.of(), revokes, Optional.empty(), true);

@@ -111,7 +111,7 @@ class SwarmKeysTest {
     assertThat(keys(van).get()).as("the key stays").isEqualTo(FrameKeys.of(first).encrypting());
     change(RosterChange.rotate());
     Bytes second = keys(base).get().current();
-    change(RosterChange.remove(new RosterItem.Revoke(van.author(), List.of())));
+    change(RosterChange.remove(List.of(new RosterItem.Revoke(van.author(), List.of()))));
     change(RosterChange.add(member("late", late)));
 
     ClosedSwarm invited =
@@ -134,7 +134,8 @@ class SwarmKeysTest {
   void removedMembersGetNoKeyAndAddedOnesGetTheCurrentKey() throws Exception {
     RosterComposer composer = composer(5);
     RosterItem.Revoke revoke = new RosterItem.Revoke(van.author(), List.of());
-    List<Entry> second = composer.compose(start(keys(base)), RosterChange.remove(revoke), NOW);
+    List<Entry> second =
+        composer.compose(start(keys(base)), RosterChange.remove(List.of(revoke)), NOW);
     merge(second);
     assertThat(book.version()).isEqualTo(2);
     assertThat(book.revoked()).containsOnlyKeys(van.author());
@@ -172,7 +173,8 @@ class SwarmKeysTest {
   void aChangeThatDoesNotFitTheMembersIsRefused() throws Exception {
     RosterComposer.Base start = start(keys(base));
     RosterItem.Revoke stranger = new RosterItem.Revoke(late.author(), List.of());
-    assertThatThrownBy(() -> composer(5).compose(start, RosterChange.remove(stranger), NOW))
+    assertThatThrownBy(
+            () -> composer(5).compose(start, RosterChange.remove(List.of(stranger)), NOW))
         .isInstanceOf(KeyException.class)
         .hasMessageContaining("no member");
     assertThatThrownBy(() -> composer(5).compose(start, RosterChange.add(member("van", late)), NOW))

@@ -18,12 +18,10 @@ import java.util.Set;
 public final class AgentRunParser {
   private static final Set<Flag> WITHOUT_VALUE = EnumSet.of(Flag.INSECURE, Flag.UNPROTECTED_DATA);
 
-  private AgentFlags flags = AgentFlags.none();
+  AgentFlags flags = AgentFlags.none();
   private boolean verbose;
   private boolean quiet;
   private boolean untilStdinCloses;
-
-  private AgentRunParser() {}
 
   /** Runs a node and returns its exit code; empty if picocli must parse the command. */
   public static Optional<Integer> of(String... arguments) throws IOException, InterruptedException {
@@ -46,14 +44,8 @@ public final class AgentRunParser {
     }
   }
 
-  /** Returns the flags of a plain command; empty if picocli must parse it. */
-  static Optional<AgentFlags> flags(String... words) {
-    AgentRunParser plain = new AgentRunParser();
-    return plain.read(List.of(words)) ? Optional.of(plain.flags) : Optional.empty();
-  }
-
   /** Parses the words and returns whether all of them are plain. */
-  private boolean read(List<String> words) {
+  boolean read(List<String> words) {
     int next = 0;
     while (next < words.size()) {
       String word = words.get(next++);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.app.AgentFlags;
 import io.echofield.swarmkit.tools.cli.AgentOptions;
 import io.echofield.swarmkit.tools.cli.Globals;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +46,7 @@ class AgentRunParserTest {
       })
   void plainCommandsGiveTheSameOptions(String command) {
     String[] words = command.isEmpty() ? new String[0] : command.split(" ");
-    assertThat(AgentRunParser.flags(words)).contains(byLibrary(words));
+    assertThat(flags(words)).contains(byLibrary(words));
   }
 
   @ParameterizedTest
@@ -64,12 +65,18 @@ class AgentRunParserTest {
         "--sinc-path /tmp"
       })
   void otherFormsAreLeftToPicocli(String command) {
-    assertThat(AgentRunParser.flags(command.split(" "))).isEmpty();
+    assertThat(flags(command.split(" "))).isEmpty();
   }
 
   @Test
   void otherCommandsAreNotTouched() throws Exception {
     assertThat(AgentRunParser.of("status")).isEqualTo(Optional.empty());
     assertThat(AgentRunParser.of("agent", "once")).isEqualTo(Optional.empty());
+  }
+
+  /** Returns the flags of a plain command; empty if picocli must parse it. */
+  private static Optional<AgentFlags> flags(String... words) {
+    AgentRunParser plain = new AgentRunParser();
+    return plain.read(List.of(words)) ? Optional.of(plain.flags) : Optional.empty();
   }
 }

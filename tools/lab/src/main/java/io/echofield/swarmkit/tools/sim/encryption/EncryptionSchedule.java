@@ -186,7 +186,8 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
     if (members.size() > 2 && member.node.cells().size() == 1 && isMember(member)) {
       change(
           RosterChange.remove(
-              new Body.RosterItem.Revoke(author, base.node.core().ledger().headsOf(author))));
+              List.of(
+                  new Body.RosterItem.Revoke(author, base.node.core().ledger().headsOf(author)))));
     }
   }
 

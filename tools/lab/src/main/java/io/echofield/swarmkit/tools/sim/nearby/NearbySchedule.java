@@ -177,7 +177,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
       change(RosterChange.encryption());
     }
     for (VirtualNode node : sold) {
-      change(RosterChange.remove(new Body.RosterItem.Revoke(node.author(), List.of())));
+      change(RosterChange.remove(List.of(new Body.RosterItem.Revoke(node.author(), List.of()))));
       swarm.run(5_000);
     }
     // It knows nothing of its removal, and announces its hub among the vans.
