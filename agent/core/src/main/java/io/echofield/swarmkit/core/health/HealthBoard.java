@@ -429,10 +429,10 @@ public final class HealthBoard {
     return !peer.hasLeft() && same != null && !judge.isPresent(same, nowWallMillis);
   }
 
-  /** Whether a peer still seems reachable, but its next beacon should have come. */
+  /** Whether a peer still seems reachable, but its next beacon, or that of the feed, is late. */
   public boolean isOverdue(Author author, long nowWallMillis) {
     return viewIfThere(author, nowWallMillis)
-        .filter(view -> view.via().isEmpty() && !view.fed() && live.containsKey(author))
+        .filter(view -> (view.via().isEmpty() || view.fed()) && live.containsKey(author))
         .flatMap(PeerView::peer)
         .filter(peer -> live.get(author).isOverdue(nowWallMillis - peer.heardWallMillis()))
         .isPresent();
