@@ -109,6 +109,12 @@ record FleetSnapshot(
             .isPresent();
   }
 
+  /** Whether this node's last news of a machine is older than its critical readings. */
+  boolean predates(Author machine, Incident incident) {
+    long heard = node.board().peer(machine).map(Peer::heardWallMillis).orElse(Long.MAX_VALUE);
+    return incident.kind() == Kind.CRITICAL && heard < incident.sinceMillis();
+  }
+
   private static Optional<Long> left(PeerView view, long sinceMillis) {
     return view.peer()
         .filter(Peer::hasLeft)

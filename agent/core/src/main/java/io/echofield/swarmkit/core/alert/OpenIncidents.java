@@ -48,7 +48,8 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
         until = Math.max(until, time.get());
       } else if (fleet.lasts(machine, each.kind(), each.subject())
           || fleet.seemsBack(machine, each.kind(), each.subject())
-          || (fleet.staysDown(machine, each.kind()) && !alertIndex.isAnnounced(machine))) {
+          || ((fleet.staysDown(machine, each.kind()) || fleet.predates(machine, each))
+              && !alertIndex.isAnnounced(machine))) {
         missing.add(machine);
       }
     }
