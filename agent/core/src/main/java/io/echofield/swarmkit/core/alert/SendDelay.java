@@ -25,8 +25,8 @@ final class SendDelay {
   /** When each alert was due first. */
   private final SortedMap<String, Long> dueMono = new TreeMap<>();
 
-  /** Until when records of others might not have arrived; a turn begins only after that. */
-  private final SortedMap<String, Long> deafMono = new TreeMap<>();
+  /** When this node's turn for each alert began; until then, the last poll. */
+  private final SortedMap<String, Long> turnMono = new TreeMap<>();
 
   private final NavigableSet<LinkName> up = new TreeSet<>();
 
@@ -73,12 +73,11 @@ final class SendDelay {
   boolean may(SwarmNode node, String key, AlertedMachine machine, Optional<Author> reporter) {
     long due = dueMono.computeIfAbsent(key, each -> now.monoMillis());
     long wait = order.waitMillis(node, machine, reporter, now.wallMillis());
-    long heard = deafMono.merge(key, node.mayBeDeaf(due) ? now.monoMillis() : due, Math::max);
     boolean alone = !order.hasOthers(node, now.wallMillis());
     boolean first = wait == 0 && now.monoMillis() - due < settleMillis;
     long settle = alone ? 0 : settleMillis;
     boolean may =
-        now.monoMillis() - Math.max(heard, startedMono) >= wait
+        now.monoMillis() - Math.max(due, startedMono) >= wait
             && now.monoMillis() - startedMono >= settle
             && (now.monoMillis() - linkedMono >= settleMillis
                 || now.monoMillis() - due >= SETTLINGS_MAX * settleMillis)
@@ -86,6 +85,9 @@ final class SendDelay {
                 || first
                 || (openSinceMono.isPresent()
                     && now.monoMillis() - openSinceMono.getAsLong() >= Math.max(wait, settle)));
+    long turn = turnMono.merge(key, now.monoMillis(), may ? Math::min : Math::max);
+    // Another sender's record may be waiting behind a feed that has ended.
+    may = may && (alone || node.hearUpTo(turn));
     asked |= !may;
     return may;
   }
@@ -93,6 +95,6 @@ final class SendDelay {
   /** Forgets an alert that is no longer due. */
   void drop(String key) {
     dueMono.remove(key);
-    deafMono.remove(key);
+    turnMono.remove(key);
   }
 }

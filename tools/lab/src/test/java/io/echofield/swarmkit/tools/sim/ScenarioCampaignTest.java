@@ -168,13 +168,19 @@ class ScenarioCampaignTest {
     assertThat(AlertSchedule.run(4_300_079).violations()).isEmpty();
   }
 
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {4_300_221, 4_500_009})
+  void aSenderWhoseFeedHasEndedUnnoticedRepeatsNoAlert(long seed) {
+    assertThat(AlertSchedule.run(seed).violations()).isEmpty();
+  }
+
   @Test
-  void aSenderWhoseFeedHasEndedUnnoticedRepeatsNoAlert() {
-    assertThat(AlertSchedule.run(4_300_221).violations()).isEmpty();
+  void aSenderThatStillTakesAMachineForStoppedDoesNotCloseItsNewIncident() {
+    assertThat(AlertSchedule.run(4_500_198).violations()).isEmpty();
   }
 
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {4_200_267, 4_200_321})
+  @ValueSource(longs = {4_200_267, 4_500_145})
   void aDelayedAllClearIsNotSentForAMachineThatHasDiedMeanwhile(long seed) {
     assertThat(AlertSchedule.run(seed).violations()).isEmpty();
   }

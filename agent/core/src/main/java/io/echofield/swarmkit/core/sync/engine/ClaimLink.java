@@ -77,8 +77,7 @@ public final class ClaimLink {
    * Whether something that others wrote before a time may be missing here, although it had time.
    */
   public boolean mayMiss(long mono, long nowMono) {
-    return link.catchUp.lacks()
-        || (link.limits.metered() && !link.listening.heardUpTo(mono, nowMono));
+    return link.catchUp.lacks() || link.mayBeDeaf(mono, nowMono);
   }
 
   /** Shows the peers soon what has arrived here. */

@@ -532,4 +532,9 @@ public final class LinkSession {
         && !limits.radio()
         && crowding.isBurst(CROWDING_WAITS * backoffMaxMillis(), nowMono);
   }
+
+  /** Whether a metered link may not have brought what others wrote before a time. */
+  boolean mayBeDeaf(long mono, long nowMono) {
+    return limits.metered() && !listening.heardUpTo(mono, nowMono);
+  }
 }
