@@ -25,7 +25,7 @@ public record ReadingRow(
   static ReadingRow of(Reading reading, Map<String, String> reasons) {
     return new ReadingRow(
         reading.name(),
-        decimal(reading.milli()),
+        Reading.number(reading.milli()),
         reading.state().word(),
         Optional.ofNullable(reasons.get(reading.name())),
         Optional.empty(),
@@ -38,12 +38,8 @@ public record ReadingRow(
         value,
         state,
         reason,
-        Optional.of(decimal(degradedMilli)),
-        Optional.of(decimal(criticalMilli)));
-  }
-
-  private static BigDecimal decimal(long milli) {
-    return new BigDecimal(Reading.decimal(milli));
+        Optional.of(Reading.number(degradedMilli)),
+        Optional.of(Reading.number(criticalMilli)));
   }
 
   /** Returns the value in thousandths. */

@@ -33,6 +33,11 @@ public record Reading(String name, long milli, HealthState state) {
     return BigDecimal.valueOf(milli, 3).stripTrailingZeros().toPlainString();
   }
 
+  /** Returns {@link #decimal} as a number, for JSON. */
+  public static BigDecimal number(long milli) {
+    return new BigDecimal(decimal(milli));
+  }
+
   /** Returns name, value and state: {@code disk_pct 97.5 critical}. */
   public String text() {
     return name + " " + decimal(milli) + " " + state.word();

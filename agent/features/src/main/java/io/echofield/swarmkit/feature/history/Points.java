@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.feature.history;
 
 import io.echofield.swarmkit.core.health.Reading;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,17 +52,13 @@ final class Points {
       Map<String, Object> document = new LinkedHashMap<>();
       Period.putTime(document, "from", point.from);
       Period.putTime(document, "to", point.to);
-      document.put("low", decimal(point.span.low()));
-      document.put("mean", decimal(point.span.mean()));
-      document.put("high", decimal(point.span.high()));
+      document.put("low", Reading.number(point.span.low()));
+      document.put("mean", Reading.number(point.span.mean()));
+      document.put("high", Reading.number(point.span.high()));
       document.put("state", point.span.state().word());
       document.put("looks", point.span.looks());
       documents.add(document);
     }
     return documents;
-  }
-
-  private static BigDecimal decimal(long milli) {
-    return new BigDecimal(Reading.decimal(milli));
   }
 }

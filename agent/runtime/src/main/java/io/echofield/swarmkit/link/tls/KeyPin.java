@@ -1,9 +1,8 @@
 package io.echofield.swarmkit.link.tls;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.security.BrokerCertificate;
 import java.net.Socket;
-import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
@@ -32,12 +31,8 @@ final class KeyPin extends X509ExtendedTrustManager {
     }
   }
 
-  static Bytes pinOf(PublicKey key) {
-    return Bytes.copyOf(SwarmHash.sha256().digest(key.getEncoded()));
-  }
-
   private void check(X509Certificate[] chain) throws CertificateException {
-    if (!pinOf(chain[0].getPublicKey()).startsWith(pin)) {
+    if (!BrokerCertificate.pinOf(chain[0].getPublicKey()).startsWith(pin)) {
       throw new WrongKeyException();
     }
   }
