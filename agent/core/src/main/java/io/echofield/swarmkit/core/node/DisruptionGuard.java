@@ -41,6 +41,9 @@ final class DisruptionGuard {
    */
   private static final long DARK_MILLIS = 3_600_000;
 
+  /** After a start, a peer on a metered link may go unheard for this long. */
+  private static final long UNHEARD_MILLIS = 300_000;
+
   private final NodeContext node;
   private final Turns turns = new Turns();
   private final FreshCycleGate look = new FreshCycleGate();
@@ -48,6 +51,7 @@ final class DisruptionGuard {
   /** Since when no link is up; {@link Long#MAX_VALUE} while one is. */
   private long cutMono = Long.MAX_VALUE;
 
+  private long startedMono = Long.MAX_VALUE;
   private Turn turn = Turn.NONE;
   private long wantedMono;
   private long renewedMono;
@@ -65,6 +69,7 @@ final class DisruptionGuard {
 
   /** Call with each event. {@code up}: whether any link is up. */
   void linked(boolean up, Now now) {
+    startedMono = Math.min(startedMono, now.monoMillis());
     cutMono = up ? Long.MAX_VALUE : Math.min(cutMono, now.monoMillis());
   }
 
@@ -143,10 +148,13 @@ final class DisruptionGuard {
   }
 
   private Optional<NextStep> heldByOthers(Episode episode, Now now) {
+    long mono = now.monoMillis();
     List<AgedReport> reports = reports(now);
+    List<AgedReport> known =
+        mono - startedMono < UNHEARD_MILLIS ? remembered(now, Long.MAX_VALUE) : reports;
     Optional<Reason> brake =
         FleetCircuitBreaker.held(
-            reports, episode.rule().trouble().reading(), episode.troubleMillis(now.monoMillis()));
+            known, episode.rule().trouble().reading(), episode.troubleMillis(mono));
     if (brake.isPresent()) {
       become(Turn.NONE);
       return Optional.of(new NextStep.Waits(brake.get()));
@@ -157,7 +165,6 @@ final class DisruptionGuard {
       return silence;
     }
     unanswered = false;
-    long mono = now.monoMillis();
     renewedMono = mono;
     if (turn != Turn.WANTS) {
       become(Turn.WANTS);

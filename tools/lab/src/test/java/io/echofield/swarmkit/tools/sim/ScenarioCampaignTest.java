@@ -23,6 +23,12 @@ class ScenarioCampaignTest {
     assertThat(HealingSchedule.run(120_676_266).violations()).isEmpty();
   }
 
+  /** The peer's clock is a day off, so that its retained report looks old. */
+  @Test
+  void aRestartedNodeCountsAnUnwellMeteredPeerThatItHasNotHeardYet() {
+    assertThat(HealingSchedule.run(4_500_160).violations()).isEmpty();
+  }
+
   @Test
   @Shortened
   void aFleetRepairsOneNodeAtATimeAndNotWhileMostAreUnhealthy() throws Exception {
