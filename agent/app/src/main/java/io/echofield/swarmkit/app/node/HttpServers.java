@@ -136,7 +136,7 @@ public final class HttpServers implements AutoCloseable {
       throw new AgentException(
           Exit.CANNOT_CREATE,
           "cannot write " + ApiToken.file(dataDir) + ": " + FileErrors.of(e),
-          FileErrors.advice(dataDir, e) + ", or choose another folder with --data-dir",
+          FileErrors.advice(dataDir, e),
           e);
     }
   }
