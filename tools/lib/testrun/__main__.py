@@ -16,6 +16,7 @@ from project import Project, Test, UnknownTest
 
 ROOT = Path(__file__).resolve().parents[3]
 SLOWEST_SHOWN = 5
+FULL_SIZE = "echofield.full=true"
 
 
 def main() -> int:
@@ -88,7 +89,8 @@ def run_tests(
     """Builds and runs the tests; false unless all passed."""
     with measurement(build) if is_measured else nullcontext() as coverage:
         flags = [*(f"-D{one}" for one in properties), *(coverage.jvm_flags if coverage else ())]
-        with Pool(build, tests if is_some else longest_first(tests), flags) as pool:
+        ordered = tests if is_some else longest_first(tests)
+        with Pool(build, ordered, flags, is_long=FULL_SIZE in properties) as pool:
             if is_some:
                 build_some(build, pool, tests)
             else:
@@ -119,10 +121,10 @@ def build_some(build: Build, pool: Pool, tests: Sequence[Test]) -> None:
 def long_properties(given: Sequence[str]) -> list[str]:
     """Full sizes, and a new first seed unless one is given."""
     if any(one.startswith("echofield.seed=") for one in given):
-        return ["echofield.full=true"]
+        return [FULL_SIZE]
     seed = f"echofield.seed={random.randrange(1, 10**9)}"
     print(f"check: to repeat a test of this run: tools/check --long -D{seed} --test NAME", flush=True)
-    return ["echofield.full=true", seed]
+    return [FULL_SIZE, seed]
 
 
 def longest_first(tests: Sequence[Test]) -> list[Test]:

@@ -23,6 +23,8 @@ LOG_LINES_SHOWN_MAX = 300
 GOODBYE_SECONDS_MAX = 20
 # Tests that mostly wait leave room for others, but may all begin to compute at the same moment.
 TESTS_PER_CORE_MAX = 3
+# A test at full size runs dozens of agents.
+LONG_TESTS_PER_CORE_MAX = 1
 CPU_SAMPLE_SECONDS = 0.5
 # The JDK that the pom's profile newer-access begins with.
 NEWER_FLAGS_FROM = 24
@@ -121,7 +123,7 @@ class Pool:
     One test runs for each core, and a further one starts only while fewer processes are busy than there are cores.
     """
 
-    def __init__(self, build: Build, tests: Sequence[Test], flags: Sequence[str]) -> None:
+    def __init__(self, build: Build, tests: Sequence[Test], flags: Sequence[str], *, is_long: bool) -> None:
         self.build = build
         self.total = len(tests)
         self.flags = [*_jvm_flags(build.project), *flags]
@@ -138,7 +140,8 @@ class Pool:
         self.outcomes: list[Outcome] = []
         self.workers: set[Worker] = set()
         self.is_over = False
-        self.threads = [threading.Thread(target=self._work) for _ in range(cores() * TESTS_PER_CORE_MAX)]
+        per_core = LONG_TESTS_PER_CORE_MAX if is_long else TESTS_PER_CORE_MAX
+        self.threads = [threading.Thread(target=self._work) for _ in range(cores() * per_core)]
 
     def __enter__(self) -> "Pool":
         for thread in self.threads:
