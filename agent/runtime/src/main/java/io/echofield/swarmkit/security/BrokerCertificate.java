@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.link.tls.KeyPin;
 import io.echofield.swarmkit.machine.FileText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -14,7 +14,6 @@ import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
@@ -187,12 +186,7 @@ public final class BrokerCertificate {
 
   /** SHA-256 of the public key, 32 bytes: how members recognise this broker. */
   public Bytes pin() {
-    return pinOf(key.getPublic());
-  }
-
-  /** Returns the SHA-256 of a key's X.509 encoding, 32 bytes. */
-  public static Bytes pinOf(PublicKey key) {
-    return Bytes.copyOf(SwarmHash.sha256().digest(key.getEncoded()));
+    return KeyPin.pinOf(key.getPublic());
   }
 
   private static BrokerCertificate load(Path store, Bytes stored, String password)

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.link.tls.Der;
+import io.echofield.swarmkit.link.tls.KeyPin;
 import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
 import java.net.InetAddress;
@@ -66,7 +67,7 @@ final class CertificateWriter {
   private static X509Certificate signed(
       KeyPair key, String subject, byte[] constraints, byte[] usage, byte[] further)
       throws GeneralSecurityException {
-    byte[] keyId = Arrays.copyOf(BrokerCertificate.pinOf(key.getPublic()).toArray(), KEY_ID_BYTES);
+    byte[] keyId = Arrays.copyOf(KeyPin.pinOf(key.getPublic()).toArray(), KEY_ID_BYTES);
     byte[] extensions =
         Der.sequence(
             extension(SUBJECT_KEY_ID, false, Der.value(Der.OCTET_STRING, keyId)),

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.ledger.Verifier;
+import io.echofield.swarmkit.link.tls.KeyPin;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 
@@ -24,7 +25,7 @@ public final class MemberPassword {
    * The password of a member.
    *
    * @param brokerPin SHA-256 of the broker's public key as seen in the handshake, see {@link
-   *     BrokerCertificate#pinOf}
+   *     KeyPin#pinOf}
    */
   public static String of(Signer member, Bytes brokerPin, NodeId node) {
     return member.sign(statement(brokerPin, node)).base64Url();

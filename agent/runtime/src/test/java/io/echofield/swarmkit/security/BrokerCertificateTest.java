@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.link.tls.KeyPin;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ class BrokerCertificateTest {
     assertThat(loaded.password()).isEqualTo(made.password());
     assertThat(loaded.renew(names("base.local", "10.1.2.3"))).isFalse();
     assertThat(loaded.renew(names("10.1.2.4"))).isTrue();
-    assertThat(BrokerCertificate.pinOf(stored(loaded).getPublicKey())).isEqualTo(made.pin());
+    assertThat(KeyPin.pinOf(stored(loaded).getPublicKey())).isEqualTo(made.pin());
   }
 
   @Test

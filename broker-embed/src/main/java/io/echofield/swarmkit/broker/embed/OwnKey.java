@@ -4,8 +4,8 @@ import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.broker.BrokerException.Reason;
 import io.echofield.swarmkit.broker.TlsListener;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.link.tls.KeyPin;
 import io.echofield.swarmkit.link.tls.Tls;
-import io.echofield.swarmkit.security.BrokerCertificate;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
@@ -19,7 +19,7 @@ import javax.net.ssl.SSLSocket;
 /**
  * The broker's own key, by which members recognise it.
  *
- * @param pin SHA-256 of the public key, see {@link BrokerCertificate#pinOf}
+ * @param pin SHA-256 of the public key, see {@link KeyPin#pinOf}
  */
 record OwnKey(Bytes pin) {
   private static final int HANDSHAKE_MILLIS_MAX = 10_000;
@@ -37,7 +37,7 @@ record OwnKey(Bytes pin) {
       store.load(in, password);
       for (String alias : Collections.list(store.aliases())) {
         if (store.getKey(alias, password) != null) {
-          return new OwnKey(BrokerCertificate.pinOf(store.getCertificate(alias).getPublicKey()));
+          return new OwnKey(KeyPin.pinOf(store.getCertificate(alias).getPublicKey()));
         }
       }
       throw new BrokerException(Reason.FAILED, listener.keyStore() + " holds no private key");

@@ -1,8 +1,9 @@
 package io.echofield.swarmkit.link.tls;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.security.BrokerCertificate;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
 import java.net.Socket;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import javax.net.ssl.SSLEngine;
@@ -14,7 +15,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * <p>Extends the extended class, because the JDK adds its own check of host name and dates to a
  * plain {@code X509TrustManager}.
  */
-final class KeyPin extends X509ExtendedTrustManager {
+public final class KeyPin extends X509ExtendedTrustManager {
   private final Bytes pin;
 
   /** {@code pin}: the hash of the key, or its first bytes. */
@@ -31,8 +32,13 @@ final class KeyPin extends X509ExtendedTrustManager {
     }
   }
 
+  /** Returns the SHA-256 of a key's X.509 encoding, 32 bytes. */
+  public static Bytes pinOf(PublicKey key) {
+    return Bytes.copyOf(SwarmHash.sha256().digest(key.getEncoded()));
+  }
+
   private void check(X509Certificate[] chain) throws CertificateException {
-    if (!BrokerCertificate.pinOf(chain[0].getPublicKey()).startsWith(pin)) {
+    if (!pinOf(chain[0].getPublicKey()).startsWith(pin)) {
       throw new WrongKeyException();
     }
   }
