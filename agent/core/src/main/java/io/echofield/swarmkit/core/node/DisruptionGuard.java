@@ -150,11 +150,12 @@ final class DisruptionGuard {
   private Optional<NextStep> heldByOthers(Episode episode, Now now) {
     long mono = now.monoMillis();
     List<AgedReport> reports = reports(now);
-    List<AgedReport> known =
-        mono - startedMono < UNHEARD_MILLIS ? remembered(now, Long.MAX_VALUE) : reports;
-    Optional<Reason> brake =
-        FleetCircuitBreaker.held(
-            known, episode.rule().trouble().reading(), episode.troubleMillis(mono));
+    String trouble = episode.rule().trouble().reading();
+    long lasted = episode.troubleMillis(mono);
+    Optional<Reason> brake = FleetCircuitBreaker.held(reports, trouble, lasted);
+    if (brake.isEmpty() && mono - startedMono < UNHEARD_MILLIS) {
+      brake = FleetCircuitBreaker.held(remembered(now, Long.MAX_VALUE), trouble, lasted);
+    }
     if (brake.isPresent()) {
       become(Turn.NONE);
       return Optional.of(new NextStep.Waits(brake.get()));
