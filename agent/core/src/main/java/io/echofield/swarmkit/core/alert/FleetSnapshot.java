@@ -112,7 +112,8 @@ record FleetSnapshot(
   /** Whether this node's last news of a machine is older than its critical readings. */
   boolean predates(Author machine, Incident incident) {
     long heard = node.board().peer(machine).map(Peer::heardWallMillis).orElse(Long.MAX_VALUE);
-    return incident.kind() == Kind.CRITICAL && heard < incident.sinceMillis();
+    long since = incident.sinceMillis(); // by the reporter's clock, which may be ahead
+    return incident.kind() == Kind.CRITICAL && heard < since && since <= now.wallMillis();
   }
 
   private static Optional<Long> left(PeerView view, long sinceMillis) {

@@ -25,8 +25,8 @@ final class SendDelay {
   /** When each alert was due first. */
   private final SortedMap<String, Long> dueMono = new TreeMap<>();
 
-  /** When this node's turn for each alert began; until then, the last poll. */
-  private final SortedMap<String, Long> turnMono = new TreeMap<>();
+  /** Until when the records of other senders might not have arrived; turns begin after that. */
+  private final SortedMap<String, Long> deafMono = new TreeMap<>();
 
   private final NavigableSet<LinkName> up = new TreeSet<>();
 
@@ -76,8 +76,11 @@ final class SendDelay {
     boolean alone = !order.hasOthers(node, now.wallMillis());
     boolean first = wait == 0 && now.monoMillis() - due < settleMillis;
     long settle = alone ? 0 : settleMillis;
+    boolean deaf = !alone && node.mayBeDeaf(due);
+    long begun = deafMono.merge(key, deaf ? now.monoMillis() : due, Math::max);
     boolean may =
-        now.monoMillis() - Math.max(due, startedMono) >= wait
+        !deaf
+            && now.monoMillis() - Math.max(begun, startedMono) >= wait
             && now.monoMillis() - startedMono >= settle
             && (now.monoMillis() - linkedMono >= settleMillis
                 || now.monoMillis() - due >= SETTLINGS_MAX * settleMillis)
@@ -85,9 +88,6 @@ final class SendDelay {
                 || first
                 || (openSinceMono.isPresent()
                     && now.monoMillis() - openSinceMono.getAsLong() >= Math.max(wait, settle)));
-    long turn = turnMono.merge(key, now.monoMillis(), may ? Math::min : Math::max);
-    // Another sender's record may be waiting behind a feed that has ended.
-    may = may && (alone || node.hearUpTo(turn));
     asked |= !may;
     return may;
   }
@@ -95,6 +95,6 @@ final class SendDelay {
   /** Forgets an alert that is no longer due. */
   void drop(String key) {
     dueMono.remove(key);
-    turnMono.remove(key);
+    deafMono.remove(key);
   }
 }

@@ -417,9 +417,9 @@ public final class SwarmNode {
     return node.settings.links().contains(link);
   }
 
-  /** {@link Reachability#hearUpTo}. */
-  public boolean hearUpTo(long mono) {
-    return node.engine.reach().hearUpTo(mono, node.now.monoMillis());
+  /** {@link Reachability#mayBeDeaf}. */
+  public boolean mayBeDeaf(long mono) {
+    return node.engine.reach().mayBeDeaf(mono, node.now.monoMillis());
   }
 
   /** {@link Reachability#hearsSeldom}. */

@@ -75,14 +75,9 @@ public record Reachability(SessionTable links, SyncSettings settings) {
     return links.up().anyMatch(link -> link.listening.unfed());
   }
 
-  /**
-   * Returns whether all metered links have shown that they bring what others wrote before a time.
-   * Makes the others find out within a minute, because a feed may have ended unnoticed.
-   */
-  public boolean hearUpTo(long mono, long nowMono) {
-    List<LinkSession> unsure = links.up().filter(link -> link.mayBeDeaf(mono, nowMono)).toList();
-    unsure.forEach(link -> link.listening.expectFeed(nowMono));
-    return unsure.isEmpty();
+  /** Returns whether a feed may have ended unnoticed: it has sent no beacon since a time. */
+  public boolean mayBeDeaf(long mono, long nowMono) {
+    return links.up().anyMatch(link -> link.mayBeDeaf(mono, nowMono));
   }
 
   /** Returns whether this node reads only the feed of any link. */
