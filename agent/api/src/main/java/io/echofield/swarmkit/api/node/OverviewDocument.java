@@ -95,7 +95,7 @@ final class OverviewDocument {
   /** Returns the age of the oldest news of a peer, if this node does not hear of changes. */
   private static long ageMillis(NodeSnapshot snapshot) {
     return snapshot.peers().stream()
-        .filter(view -> snapshot.node().hearsSeldom() && !view.fed())
+        .filter(view -> snapshot.node().reach().hearsSeldom() && !view.fed())
         .mapToLong(view -> snapshot.nowMillis() - view.reportedWallMillis())
         .max()
         .orElse(0);

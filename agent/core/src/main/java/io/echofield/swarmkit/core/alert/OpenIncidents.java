@@ -62,8 +62,9 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
                       alertIndex.timesLately(machine, each.kind(), each.subject(), now) >= OFTEN);
       due = after(until, often ? STEADY_MILLIS : 0, now, DueAlert.Stage.BACK);
     } else if (!back.isEmpty()) {
-      // That a machine is back shows only after a while, and others may return with it.
-      due = after(until, usualMillis + ReturnTracker.STEADY_MILLIS, now, DueAlert.Stage.BACK);
+      // That a machine is back shows only with a later beacon, and others may return with it.
+      long millis = Math.max(usualMillis, fleet.node().reach().pauseMillisMax());
+      due = after(until, millis + ReturnTracker.STEADY_MILLIS, now, DueAlert.Stage.BACK);
     } else if (!missing.isEmpty()) {
       due =
           after(each.toldMillis(), AGAIN_MILLIS, now, DueAlert.Stage.LASTS)

@@ -76,7 +76,7 @@ final class SendDelay {
     boolean alone = !order.hasOthers(node, now.wallMillis());
     boolean first = wait == 0 && now.monoMillis() - due < settleMillis;
     long settle = alone ? 0 : settleMillis;
-    boolean deaf = !alone && node.mayBeDeaf(due);
+    boolean deaf = !alone && node.reach().mayBeDeaf(due, now.monoMillis());
     long begun = deafMono.merge(key, deaf ? now.monoMillis() : due, Math::max);
     boolean may =
         !deaf

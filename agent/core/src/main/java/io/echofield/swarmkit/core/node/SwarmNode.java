@@ -417,14 +417,8 @@ public final class SwarmNode {
     return node.settings.links().contains(link);
   }
 
-  /** {@link Reachability#mayBeDeaf}. */
-  public boolean mayBeDeaf(long mono) {
-    return node.engine.reach().mayBeDeaf(mono, node.now.monoMillis());
-  }
-
-  /** {@link Reachability#hearsSeldom}. */
-  public boolean hearsSeldom() {
-    return node.engine.reach().hearsSeldom();
+  public Reachability reach() {
+    return node.engine.reach();
   }
 
   /** {@link SyncEngine#headsHash}. */
