@@ -190,7 +190,7 @@ final class StagedIncidents {
     kill("mast-3");
     told("mast-3");
     String speaker = messages("mast-3", Message::begins).get(0).sender();
-    swarm.node(speaker).stop();
+    swarm.stop(speaker); // as planned, because a busy machine needs longer than silent_after
     swarm.start(speaker, "mast-3");
     back("mast-3");
   }
