@@ -143,6 +143,11 @@ class ScenarioCampaignTest {
     assertThat(ClaimSchedule.run(1259256).violations()).isEmpty();
   }
 
+  @Test
+  void aTaskThatOvertakesItsCreatorsFirstBeaconRunsOnce() {
+    assertThat(ClaimSchedule.run(5_200_298).violations()).isEmpty();
+  }
+
   static LongStream radioStartSeeds() {
     return LongStream.of(1280, 1615, 1622, 880052).limit(Sizes.shortened(1, Integer.MAX_VALUE));
   }

@@ -84,6 +84,11 @@ final class ClaimSettling {
     Predicate<Author> precedes = candidates.precedes(task);
     long timeoutMono = sentMono + node.settings.leaseMillis();
     Wait wait = new Wait(strangersMono(task, sentMono), Optional.empty());
+    // A task may overtake the first beacon of its creator, which knows nobody to wait for yet.
+    if (!candidates.present().contains(task.creator())
+        && node.engine.reach().hears(task.creator(), node.now.monoMillis())) {
+      wait = wait.orLater(sentMono + node.settings.leaseMillis() / 4, task.creator());
+    }
     List<Author> neighbours = new ArrayList<>();
     boolean witnessed = false;
     for (Author peer : candidates.present()) {
