@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Reads the query options of an address. No refusal shows one: it may be a secret. Pure. */
-final class UrlOptions {
+public final class UrlOptions {
   private UrlOptions() {}
 
   /**
@@ -52,7 +52,7 @@ final class UrlOptions {
   }
 
   /** Per cent signs only: a plus is a plus. */
-  static String decoded(String text) {
+  public static String decoded(String text) {
     return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 }

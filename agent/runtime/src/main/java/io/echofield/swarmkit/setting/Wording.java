@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.setting;
 
 import io.echofield.swarmkit.core.text.DidYouMean;
+import io.echofield.swarmkit.core.text.Texts;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +32,7 @@ public final class Wording {
   public static String shown(String text) {
     String line =
         ADDRESS
-            .matcher(text.replaceAll("\\p{Cntrl}", "?"))
+            .matcher(Texts.withoutControls(text))
             .replaceAll(
                 found ->
                     Matcher.quoteReplacement(

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.text.Texts;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Map;
@@ -41,7 +42,7 @@ public record MemberAnswer(State state, String detail) {
 
   /** Returns the text of the note. */
   public String note() {
-    return state.word() + (detail.isEmpty() ? "" : ": " + detail);
+    return state.word() + Texts.afterColon(detail);
   }
 
   private static Optional<MemberAnswer> of(Entry entry) {

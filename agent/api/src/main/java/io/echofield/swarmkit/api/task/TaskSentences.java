@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.text.Texts;
 import java.util.Optional;
 
 /**
@@ -62,12 +63,13 @@ final class TaskSentences implements Body.Visitor<String> {
     Optional<Entry> last = before;
     before = life.phase() == Phase.OPEN ? Optional.empty() : Optional.of(entry);
     return switch (life.phase()) {
-      case OPEN -> "released it" + because(life.reason());
+      case OPEN -> "released it" + Texts.afterColon(life.reason());
       case CLAIMED -> claimed(life, last);
       case RUNNING -> "started it" + (isRepeated(last, life) ? " again" : "");
       case FAILED ->
-          (isOwn(last, life) ? "failed" : "refused it") + because(RepairNote.plain(life.reason()));
-      case DONE -> "completed it" + because(life.reason());
+          (isOwn(last, life) ? "failed" : "refused it")
+              + Texts.afterColon(RepairNote.plain(life.reason()));
+      case DONE -> "completed it" + Texts.afterColon(life.reason());
     };
   }
 
@@ -106,7 +108,7 @@ final class TaskSentences implements Body.Visitor<String> {
 
   @Override
   public String cancel(Body.Cancel cancel) {
-    return "cancelled it" + because(cancel.reason());
+    return "cancelled it" + Texts.afterColon(cancel.reason());
   }
 
   @Override
@@ -121,12 +123,12 @@ final class TaskSentences implements Body.Visitor<String> {
 
   @Override
   public String note(Body.Note note) {
-    return "noted" + because(plain(note.text(), names));
+    return "noted" + Texts.afterColon(plain(note.text(), names));
   }
 
   @Override
   public String result(Body.Result result) {
-    return "reported" + because(result.text());
+    return "reported" + Texts.afterColon(result.text());
   }
 
   @Override
@@ -142,10 +144,5 @@ final class TaskSentences implements Body.Visitor<String> {
   /** Returns a stored note with names in place of keys, and with its reading in words. */
   static String plain(String note, NodeNames names) {
     return RecordFacts.withNames(AlertTasks.plain(RepairNote.plain(note)), names);
-  }
-
-  /** Returns what follows the verb. */
-  private static String because(String reason) {
-    return reason.isEmpty() ? "" : ": " + reason;
   }
 }

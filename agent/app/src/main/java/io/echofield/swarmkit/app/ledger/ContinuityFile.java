@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.node.event.Continuity;
 import io.echofield.swarmkit.core.node.event.ContinuityBreak;
 import io.echofield.swarmkit.core.node.event.ContinuityFound;
 import io.echofield.swarmkit.core.node.event.ContinuityFound.Place;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.ContinuityStore;
@@ -79,7 +80,7 @@ public final class ContinuityFile implements ContinuityStore {
     this.wallMillis = wallMillis;
     this.node = node;
     this.live = live;
-    this.host = Optional.of(oneLine(host)).filter(name -> !name.isBlank());
+    this.host = Optional.of(Texts.withoutControls(host)).filter(name -> !name.isBlank());
   }
 
   /** Returns the file of a node on this machine. */
@@ -197,15 +198,11 @@ public final class ContinuityFile implements ContinuityStore {
   }
 
   private String path() {
-    return oneLine(file.getParent().toString());
+    return Texts.withoutControls(file.getParent().toString());
   }
 
   private static String detail(String text) {
-    String line = oneLine(text);
+    String line = Texts.withoutControls(text);
     return line.substring(0, Math.min(line.length(), ContinuityBreak.DETAIL_CHARACTERS_MAX));
-  }
-
-  private static String oneLine(String text) {
-    return text.replaceAll("\\p{Cntrl}", "?");
   }
 }

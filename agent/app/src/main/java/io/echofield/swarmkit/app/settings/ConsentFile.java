@@ -6,6 +6,7 @@ import io.echofield.swarmkit.app.settings.value.Layer;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
 import io.echofield.swarmkit.app.settings.yaml.YamlReader;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.machine.RootFiles;
@@ -204,18 +205,18 @@ public record ConsentFile(Path path, boolean ofRoot) {
             consent.grants().contains("nearby") ? "  nearby: true\n" : "",
             Stream.of(Consent.Listed.values())
                 .filter(kind -> !consent.items(kind).isEmpty())
-                .map(kind -> "  " + kind.word() + ": " + quoted(consent.items(kind)) + "\n")
+                .map(kind -> "  " + kind.word() + ": " + yamlList(consent.items(kind)) + "\n")
                 .collect(Collectors.joining()),
             content.labels().entrySet().stream()
-                .map(label -> quoted(label.getKey()) + ": " + quoted(label.getValue()))
+                .map(
+                    label ->
+                        Texts.yamlQuoted(label.getKey())
+                            + ": "
+                            + Texts.yamlQuoted(label.getValue()))
                 .collect(Collectors.joining(", ")));
   }
 
-  private static String quoted(List<String> items) {
-    return items.stream().map(ConsentFile::quoted).collect(Collectors.joining(", ", "[", "]"));
-  }
-
-  private static String quoted(String text) {
-    return "'" + text.replace("'", "''") + "'";
+  private static String yamlList(List<String> items) {
+    return items.stream().map(Texts::yamlQuoted).collect(Collectors.joining(", ", "[", "]"));
   }
 }

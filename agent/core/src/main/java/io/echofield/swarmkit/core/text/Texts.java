@@ -49,4 +49,19 @@ public final class Texts {
           what + " must match " + legal + " but was \"" + text + "\"");
     }
   }
+
+  /** Returns a detail to append to a message; nothing if it is empty. */
+  public static String afterColon(String detail) {
+    return detail.isEmpty() ? "" : ": " + detail;
+  }
+
+  /** Makes a text safe for one line of a file, the log or a terminal. */
+  public static String withoutControls(String text) {
+    return text.replaceAll("\\p{Cntrl}", "?");
+  }
+
+  /** Adds single quotes, within which YAML knows no other escape than a doubled one. */
+  public static String yamlQuoted(String text) {
+    return "'" + text.replace("'", "''") + "'";
+  }
 }

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.Texts;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -89,7 +90,7 @@ final class GroupNotes {
   }
 
   static String cancelled(String reason) {
-    return CANCELLED + (reason.isEmpty() ? "" : ": " + reason);
+    return CANCELLED + Texts.afterColon(reason);
   }
 
   /** Returns the note that lets a roll run only these texts of a shared script. */

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.api.problem.ReadingReasons;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.Texts;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -52,7 +53,7 @@ public record Pause(Optional<Instant> until, String reason) {
 
   /** Returns {@code web is paused until 14:00: new pump}, as far as it is known. */
   public String said(String what, Instant now) {
-    return what + end(now) + (reason.isEmpty() ? "" : ": " + reason);
+    return what + end(now) + Texts.afterColon(reason);
   }
 
   /** Returns {@code until 14:00: new pump}, as far as it is known. */

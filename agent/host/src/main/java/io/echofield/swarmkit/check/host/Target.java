@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.check.host;
 
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.text.Texts;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
@@ -88,7 +89,7 @@ public record Target(Kind kind, String host, int port, String path, Optional<Str
   }
 
   private static Decoded<Target> refused(String text) {
-    String shown = text.replaceAll("\\p{Cntrl}", "?");
+    String shown = Texts.withoutControls(text);
     return new Decoded.Rejected<>(
         "must be an address, not `"
             + shown.substring(0, Math.min(60, shown.length()))

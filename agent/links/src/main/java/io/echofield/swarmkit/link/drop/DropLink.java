@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.TailFilter;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
@@ -438,14 +439,9 @@ public final class DropLink extends RecordingLink {
     @Override
     public void refuse(String file, String why) {
       recorder.refused(1);
-      lastRefusal = printable(file + " " + why);
+      lastRefusal = Texts.withoutControls(file + " " + why);
       firstRefusal = firstRefusal.isEmpty() ? lastRefusal : firstRefusal;
       log.debug("link={} refused=\"{}\"", name(), lastRefusal);
     }
-  }
-
-  /** Makes a file name from a stranger safe for a line of the log or a terminal. */
-  private static String printable(String name) {
-    return name.replaceAll("\\p{Cntrl}", "?");
   }
 }

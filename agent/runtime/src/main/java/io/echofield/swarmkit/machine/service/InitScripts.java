@@ -156,7 +156,7 @@ final class InitScripts implements ServiceManager {
     String name = seen.name();
     boolean isUnseen = seen.life() == Service.Life.UNSEEN;
     if (isUnseen && status.answer() == ScriptStatus.Answer.NONE) {
-      throw new IOException(script + " status gave no answer" + quoted(status.words()));
+      throw new IOException(script + " status gave no answer" + Texts.afterColon(status.words()));
     }
     return switch (status.answer()) {
       case NONE, SILENT ->
@@ -171,10 +171,6 @@ final class InitScripts implements ServiceManager {
       }
       case CRASHED -> down(name, status.saysOr(""));
     };
-  }
-
-  private static String quoted(String words) {
-    return words.isEmpty() ? "" : ": " + words;
   }
 
   @Override
@@ -204,7 +200,7 @@ final class InitScripts implements ServiceManager {
     if (ended.exit() != 0 && !ended.late()) {
       Optional<String> words = whyNot(name, script, end);
       if (words.isPresent()) {
-        throw new IOException(failed(script, ended) + quoted(words.get()));
+        throw new IOException(failed(script, ended) + Texts.afterColon(words.get()));
       }
       // It only needed a moment.
       putOldPidFilesAside(name);

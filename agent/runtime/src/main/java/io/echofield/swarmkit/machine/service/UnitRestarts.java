@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine.service;
 
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -76,7 +77,6 @@ final class UnitRestarts {
     }
     long sinceNanos = nowNanos - first.orElseThrow().nanos();
     String span = Spans.about(TimeUnit.NANOSECONDS.toMillis(sinceNanos));
-    return Optional.of(
-        "restarted " + recent + " times in " + span + (fault.isEmpty() ? "" : ": " + fault));
+    return Optional.of("restarted " + recent + " times in " + span + Texts.afterColon(fault));
   }
 }

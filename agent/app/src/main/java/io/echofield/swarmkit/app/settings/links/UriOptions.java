@@ -2,9 +2,8 @@ package io.echofield.swarmkit.app.settings.links;
 
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.Decoding;
+import io.echofield.swarmkit.notice.UrlOptions;
 import io.echofield.swarmkit.setting.Wording;
-import java.net.URLDecoder;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +32,12 @@ record UriOptions(
     Map<String, String> values = new TreeMap<>();
     Optional<String> userName;
     try {
-      userName = Optional.ofNullable(user).map(UriOptions::decoded);
+      userName = Optional.ofNullable(user).map(UrlOptions::decoded);
       for (String option : (query == null ? "" : query).split("&", -1)) {
         if (!option.isEmpty()) {
           String[] words = option.split("=", 2);
-          values.put(decoded(words[0]), words.length == 1 ? "" : decoded(words[1]));
+          values.put(
+              UrlOptions.decoded(words[0]), words.length == 1 ? "" : UrlOptions.decoded(words[1]));
         }
       }
     } catch (IllegalArgumentException e) {
@@ -48,11 +48,6 @@ record UriOptions(
     SortedSet<String> names = new TreeSet<>(parts.stream().map(LinkOptions.Part::name).toList());
     parts.removeIf(part -> !values.containsKey(part.name()));
     return Decoding.unless(unknown(values, names), new UriOptions(userName, values, parts));
-  }
-
-  /** Per cent signs only: a plus is a plus. */
-  private static String decoded(String text) {
-    return URLDecoder.decode(text.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
   /** What is wrong with the first option that is none of these; empty if all are. */

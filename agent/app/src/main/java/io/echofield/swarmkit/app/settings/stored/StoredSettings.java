@@ -24,6 +24,7 @@ import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.OwnLinks;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FileText;
 import io.echofield.swarmkit.machine.FolderListing;
@@ -174,11 +175,15 @@ public record StoredSettings(
    */
   public void write(NodeFolders folders) throws AgentException {
     StringBuilder text = new StringBuilder(HEAD);
-    name.ifPresent(node -> text.append(NAME + ": ").append(quoted(node.text())).append('\n'));
-    topicRoot.ifPresent(root -> text.append(TOPIC_ROOT + ": ").append(quoted(root)).append('\n'));
-    cell.ifPresent(region -> text.append(CELL + ": ").append(quoted(region)).append('\n'));
+    name.ifPresent(
+        node -> text.append(NAME + ": ").append(Texts.yamlQuoted(node.text())).append('\n'));
+    topicRoot.ifPresent(
+        root -> text.append(TOPIC_ROOT + ": ").append(Texts.yamlQuoted(root)).append('\n'));
+    cell.ifPresent(
+        region -> text.append(CELL + ": ").append(Texts.yamlQuoted(region)).append('\n'));
     broker.ifPresent(
-        address -> text.append(BROKER + ": ").append(quoted(address.text())).append('\n'));
+        address ->
+            text.append(BROKER + ": ").append(Texts.yamlQuoted(address.text())).append('\n'));
     write(text, LINKS, links);
     write(text, INBOXES, inboxes);
     try {
@@ -195,13 +200,8 @@ public record StoredSettings(
   private static void write(StringBuilder text, String key, List<String> values) {
     if (!values.isEmpty()) {
       text.append(key).append(":\n");
-      values.forEach(value -> text.append("  - ").append(quoted(value)).append('\n'));
+      values.forEach(value -> text.append("  - ").append(Texts.yamlQuoted(value)).append('\n'));
     }
-  }
-
-  /** Single quotes, within which YAML knows no other escape than a doubled one. */
-  private static String quoted(String text) {
-    return "'" + text.replace("'", "''") + "'";
   }
 
   public StoredSettings withBroker(HostPort address) {

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.settings.value;
 import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.text.Texts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -25,7 +26,7 @@ public final class Faults {
   public void add(Origin at, String message) {
     // A tolerated fault at this place is the cause, and now prevents the start.
     if (!tolerated.remove(at)) {
-      faults.add(new Fault(at, message.replaceAll("\\p{Cntrl}", "?")));
+      faults.add(new Fault(at, Texts.withoutControls(message)));
     }
   }
 

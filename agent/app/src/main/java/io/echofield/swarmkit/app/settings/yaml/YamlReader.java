@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.settings.yaml;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.settings.value.Faults;
 import io.echofield.swarmkit.app.settings.value.PathText;
+import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -277,7 +278,7 @@ public final class YamlReader {
   }
 
   private static String oneLine(String text) {
-    return text.strip().replaceAll("\\s+", " ").replaceAll("\\p{Cntrl}", "?");
+    return Texts.withoutControls(text.strip().replaceAll("\\s+", " "));
   }
 
   /** The file is beyond the limits, which no file written by hand reaches: reading ends. */
