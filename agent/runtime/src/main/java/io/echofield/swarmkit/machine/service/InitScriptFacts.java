@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -64,6 +65,7 @@ record InitScriptFacts(
   private static final Pattern LONG_LINE = Pattern.compile("(?m)^(.{4096}).+$");
 
   private static final int DEPTH_MAX = 8;
+  private static final int PATH_CHARS_MAX = 4_096;
 
   /** These become the program that their arguments name, or that a script does. */
   private static final Pattern LAUNCHER =
@@ -142,7 +144,9 @@ record InitScriptFacts(
             file -> Pattern.compile(command + "[^\\n;|&]*" + file + "\\b").matcher(text).find());
   }
 
+  /** Stops replacing when the text has grown too much, as by a variable that contains itself. */
   private static String expand(String text, Map<String, String> variables) {
+    AtomicLong room = new AtomicLong(PATH_CHARS_MAX + (long) DEPTH_MAX * text.length());
     String now = text;
     for (int depth = 0; depth < DEPTH_MAX && now.contains("$"); depth++) {
       now =
@@ -152,7 +156,8 @@ record InitScriptFacts(
                     String name = found.group(1) == null ? found.group(2) : found.group(1);
                     String value = variables.get(name);
                     String usual = found.group(3) == null ? found.group() : found.group(3);
-                    return Matcher.quoteReplacement(value == null ? usual : value);
+                    boolean fits = value != null && room.addAndGet(-value.length()) >= 0;
+                    return Matcher.quoteReplacement(fits ? value : usual);
                   });
     }
     return now;

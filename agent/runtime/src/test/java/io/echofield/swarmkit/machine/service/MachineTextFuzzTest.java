@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.machine.service;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.echofield.swarmkit.machine.CommandLine;
 import io.echofield.swarmkit.machine.mount.MountTable;
 import io.echofield.swarmkit.testing.Campaign;
@@ -42,6 +44,14 @@ class MachineTextFuzzTest {
             List.of("/bin/mail -s \"{text} on {node}\" 'a b' x\\ y"),
             NoRefusal.class,
             CommandLine::read));
+  }
+
+  @Test
+  void aVariableThatContainsItselfDoesNotFillTheHeap() {
+    InitScriptFacts facts = InitScriptFacts.read("mosquitto", SCRIPT + "X=" + "$X".repeat(12));
+
+    assertThat(facts.text()).hasSizeLessThan(10_000);
+    assertThat(facts.program()).contains("/usr/sbin/mosquitto");
   }
 
   @Test
