@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.health.Usage;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.BlockingJobs;
 import io.echofield.swarmkit.core.node.DueRepairs;
@@ -171,7 +172,11 @@ final class HealthProblems {
     boolean isSelf = machine.equals(snapshot.self());
     String look = isSelf ? "echofield why health" : "echofield why node " + machine.typed();
     Problem problem = new Problem(reason, List.of(machine));
-    problem.advise(Responsible.ON_SITE, reason.with("look", look)).state(report.state().word());
+    Reason step =
+        reason
+            .with("run_on", ifTakes(machine, RemoteCommands.ACTION.text()))
+            .with("restart_on", ifTakes(machine, Orders.RESTART));
+    problem.advise(Responsible.ON_SITE, step.with("look", look)).state(report.state().word());
     for (Reading reading : bad) {
       problem.about(reading.name(), reading.state());
       if (!reading.equals(bad.get(0))) {
@@ -278,6 +283,15 @@ final class HealthProblems {
         .reason()
         .with("action", repair.action())
         .with("rule", repair.condition());
+  }
+
+  /** Returns a machine's name for a command if it takes this order from here; otherwise nothing. */
+  private String ifTakes(Problem.Machine machine, String order) {
+    boolean offered =
+        node.profile(machine.id()).stream()
+            .flatMap(profile -> profile.actions().stream())
+            .anyMatch(action -> action.name().text().equals(order));
+    return offered && node.ledger().operator(node.self()) ? machine.typed() : "";
   }
 
   /** Returns how this node can make a machine delete old files, if it can. */

@@ -242,6 +242,24 @@ class ProblemsTest {
         .containsEntry("command", "echofield task add clean-spool --on " + name(van));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "load1, run-command, echofield run --on NODE -- top -bn1",
+    "web_stopped, restart, echofield task add restart --on NODE --param service=NAME"
+  })
+  void adviceNeedsNoLoginOnAMachineThatTakesTheOrder(String reading, String order, String command) {
+    reads(van, new Reading(reading, 17_000, HealthState.DEGRADED));
+    run(2);
+    assertThat(only()).doesNotContainKey("command");
+
+    NodeProfile.Action action =
+        new NodeProfile.Action(new ActionName(order), "", List.of(), false, false);
+    van.profile = Optional.of(new NodeProfile(new TreeMap<>(), "auto", "", List.of(action), false));
+    van.restart();
+    run(2);
+    assertThat(only()).containsEntry("command", command.replace("NODE", name(van)));
+  }
+
   @Test
   void aSuggestedCommandNeverContainsUntrustedText() {
     Author other = van.author();
