@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
@@ -68,13 +69,12 @@ record ActionDocuments(SwarmNode node, KnownActions own) {
               ActionHelp.of(parameter)));
       example.append(" --param ").append(parameter.name()).append('=').append(sample(parameter));
     }
+    String help = ActionHelp.of(action);
+    // The order alone would find no package there.
+    boolean needsPackage = help.startsWith(Upgrades.HELP) && !on.isEmpty();
+    String command = needsPackage ? "echofield upgrade FILE.signed" + on : example.toString();
     return new ActionList.ActionRow(
-        action.name().text(),
-        ActionHelp.of(action),
-        action.risk().needsOperator(),
-        order,
-        parameters,
-        example.toString());
+        action.name().text(), help, action.risk().needsOperator(), order, parameters, command);
   }
 
   /** Returns an example value that needs no quotes. */

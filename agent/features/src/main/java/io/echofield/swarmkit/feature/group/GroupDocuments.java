@@ -250,18 +250,19 @@ final class GroupDocuments {
 
   private String next(List<Machine> machines) {
     String id = group.key().brief();
+    String giveUp = "echofield task cancel " + id + ", to give up";
     if (group.notes().cancel().isPresent() || !group.entries().archived().isEmpty()) {
       return "";
     } else if (group.plan().isExpired() && status().equals("failed")) {
       return "echofield task cancel " + id + ", and add it again: it has expired";
     } else if (group.notes().stop().isPresent()) {
-      return "echofield task retry "
-          + id
-          + ", to continue; echofield task cancel "
-          + id
-          + ", to give up";
+      String wait = group.mayRollBack() ? "first wait 20 minutes for a rollback; " : "";
+      return wait + "echofield task retry " + id + ", to continue; " + giveUp;
     } else if (!roll.in(State.FAILED).isEmpty()) {
       return "echofield task retry " + id + ", to run the failed ones again";
+    } else if (!roll.in(State.BLOCKED).isEmpty() && group.plan().after().isPresent()) {
+      String first = group.plan().after().get().key().brief();
+      return "echofield task show " + first + ", to see what blocks it; " + giveUp;
     }
     boolean asks =
         machines.stream()
@@ -327,7 +328,6 @@ final class GroupDocuments {
   }
 
   private String phase(TaskView task) {
-
     return !group.plan().isUpgrade() ? "" : Upgrades.isOnTrial(task) ? "on trial" : "installing";
   }
 

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.GroupTasks;
 import io.echofield.swarmkit.core.ledger.Phase;
+import io.echofield.swarmkit.core.ledger.RollStop;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -284,5 +285,10 @@ final class GroupReader {
         .filter(first -> notes.task(index).isPresent() || !isPackage(first, index))
         .map(first -> State.BLOCKED)
         .orElse(State.WAITING);
+  }
+
+  /** Whether an upgrade stopped at a silent machine, which may be going back to its old version. */
+  boolean mayRollBack() {
+    return plan().isUpgrade() && notes().stop().filter(RollStop.Cause.SILENT::is).isPresent();
   }
 }

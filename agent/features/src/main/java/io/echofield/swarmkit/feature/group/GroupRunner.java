@@ -163,11 +163,7 @@ final class GroupRunner implements AutoCloseable {
                     .with("group", group.key().brief())
                     .with("retry", group.plan().isExpired() ? "" : group.key().brief())
                     .with("action", group.plan().action().text())
-                    .with(
-                        "upgrade",
-                        group.plan().isUpgrade() && RollStop.Cause.SILENT.is(cause)
-                            ? "upgrade"
-                            : "")
+                    .with("upgrade", group.mayRollBack() ? "upgrade" : "")
                     .with("cause", cause));
   }
 

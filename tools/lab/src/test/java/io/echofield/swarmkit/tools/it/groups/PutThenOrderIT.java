@@ -109,6 +109,7 @@ class PutThenOrderIT {
 
     Files.delete(hold);
     fleet.awaitStates(next, "done", "blocked");
+    assertThat(fleet.type("why task " + next).out()).contains("task show " + roll.substring(0, 8));
     Files.delete(full);
     assertThat(fleet.type("task retry " + roll).exit()).isEqualTo(Exit.OK);
     fleet.awaitStates(next, "done", "done");

@@ -123,6 +123,22 @@ class UpgradeRollIT {
     assertThat(status(alone)).isEqualTo("done");
   }
 
+  @Test
+  void aMachineThatFallsSilentGetsTimeToRollBack() throws Exception {
+    join("van-1", "remediation: {mode: approve}\n", Upgrades.HELP + "echofield", "99 is installed");
+    join("van-2", "", Upgrades.HELP + "echofield", "99 is installed"); // keeps the base's link up
+    fleet.awaitAll();
+    assertThat(fleet.type("task actions van-1").out())
+        .contains("echofield upgrade FILE.signed --on van-1");
+    String roll = fleet.add("task add upgrade --all --batch 1");
+    await(PATIENCE).until(() -> machines(roll).get(0).has("id"));
+
+    fleet.stop("van-1");
+
+    await(PATIENCE).until(() -> status(roll).equals("failed"));
+    assertThat(fleet.type("task show " + roll).out()).contains("first wait 20 minutes");
+  }
+
   private String status(String id) {
     return fleet.group(id).doc("task").text("status");
   }
