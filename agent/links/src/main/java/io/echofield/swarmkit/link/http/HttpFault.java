@@ -130,7 +130,7 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
           "check the network between this node and the other one, and the address");
     }
     if (e instanceof NoRouteToHostException) {
-      return passing("no route to " + place, "check the network of this machine, and the address");
+      return passing("no route to " + place, "check that it is on, the network, and the address");
     }
     if (e instanceof ConnectException) {
       return passing(

@@ -188,7 +188,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
     }
     if (e instanceof NoRouteToHostException) {
       return passing(
-          "no route to " + address, "check the network of this machine, and the broker's address");
+          "no route to " + address, "check that its machine is on, the network, and the address");
     }
     return passing("cannot connect to " + address + ": " + e.getMessage(), "");
   }
