@@ -70,6 +70,9 @@ public final class AgentDiagnoses {
     if (state.endsWith(" running")) {
       return Diagnosis.ok(BROKER, state);
     }
+    // A missing package is the only failure that is no problem of the swarm.
+    String install = "install the package echofield-broker, restart the agent, and look again";
+    String otherwise = state.startsWith("failed") ? install : "if it stays so, see why";
     return problems.stream()
         .filter(problem -> problem.code().startsWith(BROKER + "-"))
         .findFirst()
@@ -79,8 +82,7 @@ public final class AgentDiagnoses {
               String next = problem.next().orElse("").replace(": " + command, "");
               return Diagnosis.fix(BROKER, problem.what(), next, command);
             })
-        .orElseGet(
-            () -> Diagnosis.fix(BROKER, state, "if it stays so, see why", "echofield status"));
+        .orElseGet(() -> Diagnosis.fix(BROKER, state, otherwise, "echofield status"));
   }
 
   /**
@@ -246,7 +248,7 @@ public final class AgentDiagnoses {
     return new Diagnosis(
         "health",
         state.equals("critical") ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE,
-        state + (bad.isEmpty() ? "" : ": " + bad),
+        state + Texts.afterColon(bad),
         "",
         "echofield why health");
   }

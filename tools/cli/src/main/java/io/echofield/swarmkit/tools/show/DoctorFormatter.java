@@ -22,10 +22,10 @@ public final class DoctorFormatter {
       }
     }
     long fixes = exams.stream().filter(exam -> exam.text("verdict").equals("fix")).count();
-    String end =
-        fixes == 0
-            ? colours.green("Nothing needs to be done.")
-            : colours.red(Plural.of(fixes, "thing") + " must be done.");
+    boolean notes = exams.stream().anyMatch(exam -> exam.text("verdict").equals("note"));
+    String calm =
+        notes ? "No errors, but see the notes." : colours.green("Nothing needs to be done.");
+    String end = fixes == 0 ? calm : colours.red(Plural.of(fixes, "thing") + " must be done.");
     return lines.section(List.of(end)).list();
   }
 }
