@@ -458,6 +458,18 @@ class SharedSettingsIT {
     assertThat(share(base, says("newer")).document()).containsEntry("stronger", List.of());
   }
 
+  @Test
+  void sharingNamesAnotherOperatorWhoseSettingsItReplaces() throws Exception {
+    makeSwarm(List.of("base", "base-2", "van-1", "van-2"));
+    Agent base = start("base", "");
+    ok(start("base-2", ""), "config.share", Map.of("text", says("theirs"), "on", "van-1"));
+    await(PATIENCE).until(() -> ok(base, "config.shared", Map.of()).toString().contains("theirs"));
+    Map<String, Object> own = Map.of("text", says("own"), "on", "van-*");
+
+    assertThat(ok(base, "config.share", own).text("replaces_operator")).isEqualTo("base-2");
+    assertThat(ok(base, "config.share", own).document()).doesNotContainKey("replaces_operator");
+  }
+
   private static String says(String word) {
     return "remediation: {rules: [{when: mem > 0% for 1 cycle, do: {notify: " + word + "}}]}\n";
   }

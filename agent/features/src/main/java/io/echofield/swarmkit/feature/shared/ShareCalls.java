@@ -34,6 +34,9 @@ final class ShareCalls {
   private static final int FILE_BYTES_MAX = 64;
   private static final String NODE = NodeSettings.NODE_LABEL + "=";
 
+  /** The field that names another operator, whose settings applied until now. */
+  private static final String REPLACES = "replaces_operator";
+
   private final FeatureContext context;
   private final NodeClient client;
   private final NodeConfiguration configuration;
@@ -81,7 +84,9 @@ final class ShareCalls {
     Map<Optional<SharedContent>, SortedMap<String, String>> written = new HashMap<>();
     Map<String, Object> document = Map.of();
     for (String name : changed.isEmpty() ? names : changed) {
+      Object replaced = document.get(REPLACES);
       document = share(arguments, NODE + name, versions, written);
+      document.computeIfAbsent(REPLACES, any -> replaced);
       if (!document.containsKey("nodes")) {
         return document;
       }
@@ -112,6 +117,10 @@ final class ShareCalls {
         return document;
       }
     }
+    Optional<Rollout> last = earlier.stream().findFirst().filter(share -> !share.isStop());
+    last.map(share -> client.ask(node -> node.nameOf(share.author())))
+        .filter(name -> !name.equals(context.name().text()))
+        .ifPresent(name -> document.put(REPLACES, name));
     document.put("stop", draft.content().isEmpty());
     document.put("number", versions.nextNumber());
     if (written.containsKey(draft.content())) {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 public final class SharedFormatter {
   private static final String NODE = "node=";
   private static final String STOP = Paragraph.INDENT + "echofield config share --stop ";
+  private static final String UNDO = "To undo it, repeat with --previous in place of the file.";
   private static final String NOBODY = "No member is known to have this label.";
 
   private SharedFormatter() {}
@@ -55,6 +56,9 @@ public final class SharedFormatter {
       lines.paragraph(what + (counts.isEmpty() ? "" : ": " + counts) + ".");
       String how = done ? "Shared as settings " : "Would be shared as settings ";
       lines.paragraph(how + answer.number("number") + ", for " + whom);
+      if (answer.has("replaces_operator") && !answer.has("again")) {
+        lines.paragraph(answer.fill("This replaces what {replaces_operator} shared. ") + UNDO);
+      }
     }
     lines.addIf(nodes.isEmpty(), NOBODY).all(stronger(answer.texts("stronger")));
     lines.add(done ? "See who has applied this: echofield config shared" : "Nothing was changed.");

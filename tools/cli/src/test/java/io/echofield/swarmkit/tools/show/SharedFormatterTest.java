@@ -12,6 +12,14 @@ class SharedFormatterTest {
   private static final Colours PLAIN = new Colours(false);
 
   @Test
+  void replacingAnotherOperatorsSettingsComesWithTheWayBack() {
+    AnswerFields answer = new AnswerFields(Map.of("id", "1", "replaces_operator", "laptop"));
+
+    assertThat(String.join(" ", SharedFormatter.share(answer, PLAIN)))
+        .contains("This replaces what laptop shared.", "--previous");
+  }
+
+  @Test
   void strongerSettingsComeWithTheCommandsThatEndThem() {
     List<String> labels = List.of("node=van-1", "node=van-2", "site=far north");
     AnswerFields answer =
