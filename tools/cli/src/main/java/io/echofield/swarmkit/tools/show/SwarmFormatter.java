@@ -437,7 +437,7 @@ public final class SwarmFormatter {
   public static List<String> recovered(AnswerFields answer, Optional<String> start) {
     Lines lines =
         new Lines().add(answer.fill("{node} can invite and remove members of \"{title}\" now."));
-    if (answer.has("addresses")) {
+    if (answer.has("addresses") && !answer.has("broker_problem")) {
       lines.add(
           "Its broker has the key of the lost machine's. Members reconnect automatically",
           "once their DNS name for that machine, or its address, leads here:");
@@ -454,7 +454,7 @@ public final class SwarmFormatter {
             "what a new machine needs. Write a complete one: echofield swarm backup FILE")
         .addIf(
             answer.has("broker_problem"),
-            "Other machines do not reach its broker:",
+            "Its broker does not run. Correct that before you remove the lost machine:",
             answer.fill("  {broker_problem}"));
     List<String> next = new ArrayList<>();
     start.ifPresent(command -> next.add(command + "#start this node"));
