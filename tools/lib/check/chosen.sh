@@ -43,13 +43,13 @@ run_chosen() {
   return "$status"
 }
 
-# After the tests, so that the benchmarks have the machine to themselves.
+# After the tests, so that the benchmarks have the machine to themselves. The usual five rounds would take all day.
 benchmark() {
   need monit monit
   need serf serf
   provide Mosquitto NodeJs
   say 'running the benchmarks; the results go to target/benchmarks.md'
-  tools/echofield bench --all --record target/benchmarks.md
+  tools/echofield bench --all --rounds 1 --record target/benchmarks.md
 }
 
 clean_up() {
