@@ -28,6 +28,14 @@ class AgentDiagnosesTest {
   }
 
   @Test
+  void aBrokerThatIsNotInstalledNamesItsPackage() {
+    AnswerFields status = new AnswerFields(Map.of("broker", "failed: not installed here"));
+
+    assertThat(AgentDiagnoses.of(Map.of("status", status), 0).get(0).next())
+        .contains("echofield-broker");
+  }
+
+  @Test
   void aSuspectPeerIsNotCalledReachable() {
     assertThat(peers("suspect", List.of("base")).verdict()).isEqualTo(Diagnosis.Verdict.NOTE);
   }

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.api.task.TaskShow;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -453,5 +454,24 @@ class PagesTest {
 
   private static AnswerFields doc(String json) throws IOException {
     return new AnswerFields(JSON.std.mapFrom(json));
+  }
+
+  @Test
+  void doctorGivesNoAllClearBelowANote() {
+    Map<String, Object> exam = Map.of("what", "health", "verdict", "note", "found", "degraded");
+    AnswerFields answer = new AnswerFields(Map.of("exams", List.of(exam)));
+
+    assertThat(DoctorFormatter.lines(answer, new Colours(false), Instant.EPOCH))
+        .endsWith("No errors, but see the notes.");
+  }
+
+  @Test
+  void aTakeoverWithoutABrokerPromisesNoReconnects() {
+    AnswerFields answer =
+        new AnswerFields(Map.of("addresses", List.of("base:8883"), "broker_problem", "missing"));
+
+    assertThat(String.join(" ", SwarmFormatter.recovered(answer, Optional.empty())))
+        .contains("Correct that before you remove")
+        .doesNotContain("reconnect");
   }
 }
