@@ -184,7 +184,8 @@ final class Grammar {
               .collect(Collectors.joining("|", " (?:", ")"));
       regex
           .append(token.startsWith("[") ? "(?:" : "")
-          .append(repeated ? "(?:" + one + ")+" : one)
+          // A repetition ends its form. If it could give words back, each would need a stack frame.
+          .append(repeated ? "(?:" + one + ")++" : one)
           .append(token.endsWith("]") ? ")?" : "");
     }
     return Pattern.compile(regex.toString());

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.tools.sim;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.echofield.swarmkit.testing.Fuzzer;
 import io.echofield.swarmkit.testing.Fuzzer.Target;
 import java.util.List;
@@ -22,6 +24,11 @@ class ScenarioFuzzTest {
       link lan loss 0.5 dup 0.1 delay 1ms 2s
       expect task pump done within 30s
       """;
+
+  @Test
+  void aLineWithThousandsOfWordsIsRead() {
+    assertThat(Scenario.of("mine", "node a on" + " lan".repeat(20_000)).acts()).hasSize(1);
+  }
 
   @Test
   void aDamagedScenarioIsReadOrRefused() {
