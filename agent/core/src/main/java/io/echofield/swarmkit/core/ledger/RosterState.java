@@ -222,12 +222,16 @@ public final class RosterState implements Roster {
             .toList();
   }
 
-  /** Returns who has the newest key. Reads entries only if two authorities wrote one version. */
+  /** Returns who has the newest key. Reads entries only if two authorities may have written. */
   public KeyHolders keyHolders(LedgerReader reader) {
     if (keyHolders.isEmpty()) {
+      // Only the later versions of another authority may have arrived, which show no fork.
+      // The first key needs no grant.
+      boolean lacksKey =
+          keyVersion > 1 && grants.stream().noneMatch(grant -> grant.keyVersion() == keyVersion);
       keyHolders =
           Optional.of(
-              forked && keyVersion > 0
+              (forked || lacksKey) && keyVersion > 0
                   ? KeyHolders.of(read(reader, versionOfNewestKey(), Integer.MAX_VALUE), this)
                   : KeyHolders.EXACT);
     }

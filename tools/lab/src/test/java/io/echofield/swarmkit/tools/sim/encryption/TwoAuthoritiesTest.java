@@ -43,6 +43,7 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Two machines with the authority's key invite and remove members while they are apart. The second
@@ -105,6 +106,13 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
       assertThat(ledger.operator(base.author())).as("its shared settings apply").isTrue();
       assertThat(ofBase).allMatch(id -> member.task(id).filter(TaskView::counts).isPresent());
     }
+  }
+
+  /** The second authority receives only versions that it did not write itself. */
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {53_000_199, 53_000_209})
+  void anAuthorityThatLacksTheNewestKeyChangesIt(long seed) throws KeyException {
+    exactlyTheMembersGetTheKeyAndTheWorkOfALostBaseStays(seed);
   }
 
   private void begin(long seed) throws KeyException {
