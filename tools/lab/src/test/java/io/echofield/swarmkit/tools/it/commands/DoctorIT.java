@@ -34,7 +34,8 @@ class DoctorIT extends InLab {
     Path data = lab.data("a");
     Lab.Result never = doctor(data);
     assertThat(never.exit()).as("%s", never).isZero();
-    assertThat(never.out()).contains("has never run here", "echofield agent run", "Nothing needs");
+    assertThat(never.out())
+        .contains("has never run here", "echofield agent run", "No errors, but see the notes.");
 
     Lab.Node node = lab.agent("a", "--sync-path", folder.resolve("drop").toString());
     Lab.Result runs = doctor(data);
