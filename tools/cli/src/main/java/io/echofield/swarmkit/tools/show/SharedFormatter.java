@@ -57,7 +57,8 @@ public final class SharedFormatter {
       String how = done ? "Shared as settings " : "Would be shared as settings ";
       lines.paragraph(how + answer.number("number") + ", for " + whom);
       if (answer.has("replaces_operator") && !answer.has("again")) {
-        lines.paragraph(answer.fill("This replaces what {replaces_operator} shared. ") + UNDO);
+        String replaces = answer.fill("This replaces what {replaces_operator} shared.");
+        lines.paragraph(done ? replaces + " " + UNDO : replaces);
       }
     }
     lines.addIf(nodes.isEmpty(), NOBODY).all(stronger(answer.texts("stronger")));

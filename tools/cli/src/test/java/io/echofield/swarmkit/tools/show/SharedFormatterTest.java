@@ -20,6 +20,15 @@ class SharedFormatterTest {
   }
 
   @Test
+  void aDryRunHasNothingToUndo() {
+    AnswerFields answer = new AnswerFields(Map.of("replaces_operator", "laptop"));
+
+    assertThat(SharedFormatter.share(answer, PLAIN))
+        .contains("This replaces what laptop shared.")
+        .noneMatch(line -> line.contains("--previous"));
+  }
+
+  @Test
   void strongerSettingsComeWithTheCommandsThatEndThem() {
     List<String> labels = List.of("node=van-1", "node=van-2", "site=far north");
     AnswerFields answer =
