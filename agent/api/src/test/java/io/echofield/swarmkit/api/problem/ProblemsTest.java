@@ -444,6 +444,7 @@ class ProblemsTest {
     run(11);
     assertThat(brief()).containsExactly("paused [van] on-site", "paused-until [hut-1] nobody");
     assertThat(rows().get(0)).containsEntry("type_on", name(van));
+    assertThat(rows().get(0).get("next").toString()).contains("--on " + name(van));
     assertThat(rows().get(1)).extractingByKey("fields", MAP).containsEntry("check", "web");
   }
 
