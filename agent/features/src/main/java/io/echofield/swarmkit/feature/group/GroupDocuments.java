@@ -78,10 +78,8 @@ final class GroupDocuments {
                             .filter(task -> Cancelling.is(task, node.roster(), nowMillis))
                             .isPresent())
                 .forEach(cancelling::add));
-    this.isHalted =
-        group.notes().cancel().isPresent()
-            || roll.failure().isPresent()
-            || (group.notes().stop().isPresent() && !group.notes().isPending());
+    boolean stops = roll.failure().isPresent() || group.notes().stop().isPresent();
+    this.isHalted = group.notes().cancel().isPresent() || (stops && !group.notes().isContinuing());
     this.isLed =
         client.ask(
             node -> Contact.of(node, group.head().creator(), nowMillis) == Contact.REACHABLE);
@@ -89,7 +87,11 @@ final class GroupDocuments {
 
   /** Returns {@code running} for as long as it is worth waiting: machines that are away are not. */
   private String status() {
-    boolean continues = isLed && !isHalted && !(roll.next().isEmpty() && roll.missing().isEmpty());
+    boolean continues =
+        group.notes().isContinuing()
+            || !(roll.next().isEmpty() && roll.missing().isEmpty())
+            || roll.receives()
+            || roll.in(State.BEHIND).stream().anyMatch(GroupMember::isReachable);
     // The stop itself is a moment away.
     boolean stops =
         isLed
@@ -97,12 +99,7 @@ final class GroupDocuments {
             && group.notes().stop().isEmpty()
             && group.notes().cancel().isEmpty()
             && !group.isOver();
-    boolean follows =
-        isLed
-            && !isHalted
-            && (roll.receives()
-                || roll.in(State.BEHIND).stream().anyMatch(GroupMember::isReachable));
-    if (continues || stops || follows || mayRestart() || roll.isHeld()) {
+    if ((isLed && !isHalted && continues) || stops || mayRestart() || roll.isHeld()) {
       return "running";
     } else if (group.notes().cancel().isPresent() && !roll.isDone()) {
       return "cancelled";
@@ -158,9 +155,8 @@ final class GroupDocuments {
           + (silent.size() == 1 ? ", which is" : ", which are")
           + " silent.";
     }
-    return counts
-        + "."
-        + group.notes().stop().map(cause -> " The roll stopped: " + cause + ".").orElse("");
+    Optional<String> stop = group.notes().stop().filter(any -> isHalted);
+    return counts + "." + stop.map(cause -> " The roll stopped: " + cause + ".").orElse("");
   }
 
   /** Returns the group's row in {@code task.list}. */
@@ -380,6 +376,7 @@ final class GroupDocuments {
     }
     List<String> usual = List.of(TaskCode.TARGET_NOT_STARTED.word(), TaskCode.TASK_NEXT.word());
     return brief
+        .filter(row -> !row.code().equals(TaskCode.TASK_RUNNING.word())) // began since the read
         .filter(
             row ->
                 !usual.contains(row.code())

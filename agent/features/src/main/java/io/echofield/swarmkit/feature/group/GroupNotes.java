@@ -258,6 +258,12 @@ final class GroupNotes {
     return !unverified.isEmpty();
   }
 
+  /** Whether a person has let the roll continue, in a note that waits for its head signature. */
+  boolean isContinuing() {
+    String note = RollStop.CONTINUED + stops;
+    return !ended && unverified.stream().anyMatch(one -> one.entry().noteText().equals(note));
+  }
+
   /** Whether the creator has written the head or a note in this log epoch. */
   boolean hasEpoch(long epoch) {
     return epochs.contains((int) epoch);

@@ -88,7 +88,10 @@ class UpgradeRollIT {
         .contains("the roll of upgrade stopped: van-2 installed");
 
     assertThat(fleet.type("task retry " + id + " --wait").exit()).isEqualTo(Exit.FAILED);
-    fleet.awaitStates(id, "done", "failed", "done");
+    assertThat(machines(id))
+        .as("the command has waited for the rest of the roll")
+        .extracting(one -> one.text("status"))
+        .containsExactly("done", "failed", "done");
   }
 
   @Test
