@@ -175,15 +175,10 @@ public record StoredSettings(
    */
   public void write(NodeFolders folders) throws AgentException {
     StringBuilder text = new StringBuilder(HEAD);
-    name.ifPresent(
-        node -> text.append(NAME + ": ").append(Texts.yamlQuoted(node.text())).append('\n'));
-    topicRoot.ifPresent(
-        root -> text.append(TOPIC_ROOT + ": ").append(Texts.yamlQuoted(root)).append('\n'));
-    cell.ifPresent(
-        region -> text.append(CELL + ": ").append(Texts.yamlQuoted(region)).append('\n'));
-    broker.ifPresent(
-        address ->
-            text.append(BROKER + ": ").append(Texts.yamlQuoted(address.text())).append('\n'));
+    write(text, NAME, name.map(NodeId::text));
+    write(text, TOPIC_ROOT, topicRoot);
+    write(text, CELL, cell);
+    write(text, BROKER, broker.map(HostPort::text));
     write(text, LINKS, links);
     write(text, INBOXES, inboxes);
     try {
@@ -195,6 +190,10 @@ public record StoredSettings(
           "check its owner and the free space",
           e);
     }
+  }
+
+  private static void write(StringBuilder text, String key, Optional<String> value) {
+    value.ifPresent(one -> text.append(key + ": " + Texts.yamlQuoted(one) + "\n"));
   }
 
   private static void write(StringBuilder text, String key, List<String> values) {
