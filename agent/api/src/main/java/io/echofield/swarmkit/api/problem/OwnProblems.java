@@ -3,11 +3,13 @@ package io.echofield.swarmkit.api.problem;
 import io.echofield.swarmkit.api.NodeNames;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.node.ContinuityView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.ContinuityBreak;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.link.LinkStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +31,9 @@ final class OwnProblems {
 
   /** Returns them all. {@code outside}: those that the core does not know. */
   List<Problem> all(List<Reason> outside) {
-    outside.forEach(this::add);
+    outside.stream()
+        .filter(reason -> reason.code() != ProblemCode.BROKER_MISSING || hasOnlyFallbacks())
+        .forEach(this::add);
 
     folder(node.continuity(snapshot.nowMillis()));
     if (node.roster().paused()) {
@@ -68,6 +72,13 @@ final class OwnProblems {
       add(ProblemCode.NOT_RUNNING.reason());
     }
     return found;
+  }
+
+  /** A node needs no broker of its own while it meets the others on a link of its settings. */
+  private boolean hasOnlyFallbacks() {
+    List<LinkStatus> up =
+        snapshot.links().stream().filter(link -> link.state() == LinkStatus.State.UP).toList();
+    return !up.isEmpty() && up.stream().map(LinkStatus::name).allMatch(OwnLinks::isFallback);
   }
 
   private void add(Reason reason) {

@@ -81,6 +81,7 @@ public enum ProblemCode implements ProblemKind {
   BROKER_PORT_OF_SERVICE(YOU, "critical"),
   BROKER_PORT_HIDDEN(YOU, "critical"),
   BROKER_FOLDER(YOU, "critical"),
+  BROKER_MISSING(YOU),
   BROKER_FAILED(YOU, "critical"),
   FOLDER_RESTORED(NOBODY, "degraded"),
   FOLDER_COPIED(YOU),

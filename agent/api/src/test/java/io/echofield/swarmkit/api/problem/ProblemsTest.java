@@ -20,6 +20,7 @@ import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.Resource;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Capability;
@@ -126,6 +127,10 @@ class ProblemsTest {
   }
 
   private List<Map<String, Object>> rows() {
+    return rows(links());
+  }
+
+  private List<Map<String, Object>> rows(List<LinkStatus> links) {
     AgentInfo info =
         new AgentInfo(
             base.id(),
@@ -139,7 +144,7 @@ class ProblemsTest {
     while (!base.core().ledger().index().listNext() || !memory.alertIndex().follow(base.core())) {
       swarm.run(1);
     }
-    NodeSnapshot snapshot = NodeSnapshot.of(base.core(), info, links(), memory, base.wallMillis());
+    NodeSnapshot snapshot = NodeSnapshot.of(base.core(), info, links, memory, base.wallMillis());
     return Problems.rows(Problems.of(snapshot, outside), base.wallMillis()).stream()
         .<Map<String, Object>>map(JsonRecords::write)
         .toList();
@@ -533,6 +538,18 @@ class ProblemsTest {
     van.crash();
     run(25 * 60);
     assertThat(rows()).isEmpty();
+  }
+
+  @Test
+  void aMissingBrokerIsAProblemOnceOnlyNeighboursAreLeft() {
+    outside.add(ProblemCode.BROKER_MISSING.reason());
+    LinkStatus nearby =
+        new LinkStatus(new LinkName("nearby"), "http", "", working, "", "", 0, 0, 0, 0, 0, 0);
+
+    assertThat(rows(List.of(nearby, links().get(0)))).isEmpty();
+    assertThat(rows(List.of(nearby)))
+        .extracting(row -> row.get("code"))
+        .containsExactly("broker-missing");
   }
 
   @Test

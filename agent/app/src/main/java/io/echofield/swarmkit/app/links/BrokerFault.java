@@ -4,7 +4,6 @@ import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.machine.network.PortUser;
-import java.util.Optional;
 
 /** Says why the node's own broker does not run. */
 final class BrokerFault {
@@ -24,17 +23,14 @@ final class BrokerFault {
         .with("pid", user.pid());
   }
 
-  /**
-   * Returns the problem if no other program explains it; empty if the broker is not installed,
-   * since its machines can meet elsewhere.
-   */
-  static Optional<Reason> of(Exception failure) {
-    Optional<ProblemCode> code =
+  /** Returns the problem if no other program explains it. */
+  static Reason of(Exception failure) {
+    ProblemCode code =
         switch (failure instanceof BrokerException e ? e.reason() : BrokerException.Reason.FAILED) {
-          case NOT_INSTALLED -> Optional.empty();
-          case FOLDER_NOT_WRITABLE -> Optional.of(ProblemCode.BROKER_FOLDER);
-          case PORT_IN_USE, FAILED -> Optional.of(ProblemCode.BROKER_FAILED);
+          case NOT_INSTALLED -> ProblemCode.BROKER_MISSING;
+          case FOLDER_NOT_WRITABLE -> ProblemCode.BROKER_FOLDER;
+          case PORT_IN_USE, FAILED -> ProblemCode.BROKER_FAILED;
         };
-    return code.map(known -> known.reason().with("cause", String.valueOf(failure.getMessage())));
+    return code.reason().with("cause", String.valueOf(failure.getMessage()));
   }
 }

@@ -249,7 +249,7 @@ public final class BrokerHost implements AutoCloseable {
         return Optional.of(BrokerFault.taken(port, user.get()));
       }
     }
-    return failure.flatMap(BrokerFault::of);
+    return failure.map(BrokerFault::of);
   }
 
   /** Whether it is this broker's own process, which does not answer yet. */

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.links;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.machine.network.PortUser;
 import java.util.Optional;
@@ -31,11 +32,12 @@ class BrokerFaultTest {
   }
 
   @Test
-  void aMissingPackageIsNoProblemBecauseMachinesCanMeetElsewhere() {
-    assertThat(BrokerFault.of(new BrokerException(BrokerException.Reason.NOT_INSTALLED, "no")))
-        .isEmpty();
-    assertThat(BrokerFault.of(new BrokerException(BrokerException.Reason.FAILED, "no")))
-        .isPresent();
+  void aMissingPackageHasItsOwnCode() {
+    assertThat(
+            BrokerFault.of(new BrokerException(BrokerException.Reason.NOT_INSTALLED, "no")).code())
+        .isEqualTo(ProblemCode.BROKER_MISSING);
+    assertThat(BrokerFault.of(new BrokerException(BrokerException.Reason.FAILED, "no")).code())
+        .isEqualTo(ProblemCode.BROKER_FAILED);
   }
 
   private static PortUser user(String program, String unit) {

@@ -70,7 +70,7 @@ public final class AgentDiagnoses {
     if (state.endsWith(" running")) {
       return Diagnosis.ok(BROKER, state);
     }
-    // A missing package is the only failure that is no problem of the swarm.
+    // A missing package is the only failure that status may leave out of its problems.
     String install = "install the package echofield-broker, restart the agent, and look again";
     String otherwise = state.startsWith("failed") ? install : "if it stays so, see why";
     return problems.stream()

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.membership.calls;
 
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.OwnAddresses;
@@ -43,8 +44,9 @@ final class BrokerAnswer {
   static void addProblem(Map<String, Object> document, BrokerHost broker) {
     broker
         .problem()
+        .filter(problem -> problem.code() != ProblemCode.BROKER_MISSING)
         .map(MessageCatalog::of)
-        // A missing package is no problem of the node, whose machines may meet elsewhere.
+        // For a missing package, this also names the other places where machines can meet.
         .or(() -> broker.failure().map(BrokerAnswer::reason))
         .ifPresent(problem -> document.put("broker_problem", problem));
   }
