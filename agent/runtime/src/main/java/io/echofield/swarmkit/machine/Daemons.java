@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.machine;
 
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -56,6 +57,23 @@ public final class Daemons {
       thread.join(Math.max(1, millisMax));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Waits for a signal. An interrupt ends the wait and stays set. */
+  public static void await(CountDownLatch signal, long millisMax) {
+    try {
+      boolean unused = signal.await(millisMax, TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Shuts an executor down, and interrupts the work that has not ended in time. */
+  public static void end(ExecutorService executor, long graceMillis) {
+    executor.shutdown();
+    if (!awaitEnd(executor, graceMillis)) {
+      executor.shutdownNow();
     }
   }
 

@@ -154,16 +154,9 @@ final class TimedCalls implements Executor {
 
   /** Waits for running calls, then interrupts them, and abandons those that ignore it. */
   void stop(long graceMillis) {
-    threads.shutdown();
-    try {
-      if (!threads.awaitTermination(graceMillis, TimeUnit.MILLISECONDS)) {
-        threads.shutdownNow();
-        if (!threads.awaitTermination(END_MILLIS_MAX, TimeUnit.MILLISECONDS)) {
-          LOG.info("stop=left-behind calls={}", begunNanos.keySet());
-        }
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
+    Daemons.end(threads, graceMillis);
+    if (!Daemons.awaitEnd(threads, END_MILLIS_MAX)) {
+      LOG.info("stop=left-behind calls={}", begunNanos.keySet());
     }
   }
 }

@@ -10,9 +10,8 @@ import io.echofield.swarmkit.machine.Daemons;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,7 +28,7 @@ final class BrokerRunner implements AutoCloseable {
   private final LocalBroker broker;
   private final CompletableFuture<BrokerEndpoints> listening = new CompletableFuture<>();
   private final CompletableFuture<BrokerEndpoints> first = new CompletableFuture<>();
-  private final CompletableFuture<Void> closing = new CompletableFuture<>();
+  private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread = Daemons.thread("broker", this::run);
   private volatile String text = "starting";
 
@@ -118,7 +117,7 @@ final class BrokerRunner implements AutoCloseable {
 
   @Override
   public void close() {
-    closing.complete(null);
+    closing.countDown();
     broker.stop();
     text = "stopped";
     failure = Optional.empty();
@@ -127,7 +126,7 @@ final class BrokerRunner implements AutoCloseable {
   private void run() {
     boolean up = false;
     long retrySeconds = 1;
-    while (!up && !closing.isDone()) {
+    while (!up && closing.getCount() > 0) {
       try {
         BrokerEndpoints endpoints = broker.start(state -> changed(state));
         address = endpoints.host() + ":" + endpoints.port();
@@ -142,10 +141,10 @@ final class BrokerRunner implements AutoCloseable {
         text = "broken: " + e.getMessage();
         failure = Optional.of(e);
         first.completeExceptionally(e);
-        pause(RETRY_SECONDS_MAX);
+        Daemons.await(closing, TimeUnit.SECONDS.toMillis(RETRY_SECONDS_MAX));
       } catch (BrokerException e) {
         boolean toBeTold = first.isDone() || e.reason() == BrokerException.Reason.FAILED;
-        if (toBeTold && !closing.isDone()) {
+        if (toBeTold && closing.getCount() > 0) {
           LOG.warn("broker state=failed reason=\"{}\" retry_s={}", e.getMessage(), retrySeconds);
         }
         text = "failed: " + e.getMessage();
@@ -154,7 +153,7 @@ final class BrokerRunner implements AutoCloseable {
         if (e.reason() == BrokerException.Reason.NOT_INSTALLED) {
           return;
         }
-        pause(retrySeconds);
+        Daemons.await(closing, TimeUnit.SECONDS.toMillis(retrySeconds));
         retrySeconds = Math.min(RETRY_SECONDS_MAX, 2 * retrySeconds);
       }
     }
@@ -166,18 +165,5 @@ final class BrokerRunner implements AutoCloseable {
     text = address.isEmpty() ? word : address + " " + word;
     restarting = state == BrokerState.RESTARTING;
     LOG.info("broker={} state={}", address, word);
-  }
-
-  /** Returns after the pause, or immediately when the runner is closed. */
-  private void pause(long seconds) {
-    try {
-      closing.get(seconds, TimeUnit.SECONDS);
-    } catch (TimeoutException e) {
-      LOG.debug("broker state=retry");
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
   }
 }

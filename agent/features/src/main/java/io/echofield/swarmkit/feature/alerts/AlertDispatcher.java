@@ -407,9 +407,6 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
   /** Gives calls in flight a moment to end, and aborts the others. */
   @Override
   public void close() {
-    threads.shutdown();
-    if (!Daemons.awaitEnd(threads, CLOSE_MILLIS_MAX)) {
-      threads.shutdownNow();
-    }
+    Daemons.end(threads, CLOSE_MILLIS_MAX);
   }
 }

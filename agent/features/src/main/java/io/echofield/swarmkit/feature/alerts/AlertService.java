@@ -298,9 +298,6 @@ public final class AlertService implements AutoCloseable {
     if (!thread.isShutdown()) {
       thread.execute(this::finish);
     }
-    thread.shutdown();
-    if (!Daemons.awaitEnd(thread, CLOSE_MILLIS_MAX)) {
-      thread.shutdownNow();
-    }
+    Daemons.end(thread, CLOSE_MILLIS_MAX);
   }
 }

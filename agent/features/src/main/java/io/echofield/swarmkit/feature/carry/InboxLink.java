@@ -153,12 +153,8 @@ public final class InboxLink extends RecordingLink {
    */
   public void finish(long graceMillis) {
     finishing = true;
-    try {
-      // The node's thread starts a link a moment after it was added.
-      boolean unused = started.await(graceMillis, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    // The node's thread starts a link a moment after it was added.
+    Daemons.await(started, graceMillis);
     end(graceMillis);
   }
 

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.link.proxy.ProxyException;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
 import io.echofield.swarmkit.link.proxy.Tunnel;
 import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.machine.Daemons;
 import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
@@ -21,7 +22,6 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import javax.net.SocketFactory;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
@@ -143,11 +143,7 @@ final class DialledSocket extends Socket {
    * take long to start, and a client that is abandoned meanwhile leaves them running for ever.
    */
   void awaitClientStart() {
-    try {
-      boolean unused = clientSpoke.await(CLIENT_START_MILLIS_MAX, TimeUnit.MILLISECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    Daemons.await(clientSpoke, CLIENT_START_MILLIS_MAX);
   }
 
   /** Tells whether the broker still answers. */

@@ -112,10 +112,7 @@ final class ServiceNotifier implements AutoCloseable {
   /** Waits for pending messages and sends no more. */
   @Override
   public void close() {
-    thread.shutdown();
-    if (!Daemons.awaitEnd(thread, MESSAGE_MILLIS_MAX)) {
-      thread.shutdownNow();
-    }
+    Daemons.end(thread, MESSAGE_MILLIS_MAX);
   }
 
   /** Has no effect after {@link #close}. */
