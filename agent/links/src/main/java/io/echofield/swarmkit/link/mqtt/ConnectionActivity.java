@@ -73,23 +73,18 @@ final class ConnectionActivity {
     return new FilterInputStream(input) {
       @Override
       public int read() throws IOException {
-        int next = in.read();
-        count(next < 0 ? 0 : 1);
-        return next;
+        byte[] one = new byte[1];
+        return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
       }
 
       @Override
       public int read(byte[] target, int offset, int length) throws IOException {
         int read = in.read(target, offset, length);
-        count(read);
-        return read;
-      }
-
-      private void count(int read) {
         if (read > 0) {
           traffic.read(read);
           heard(LinkThread.monoMillis());
         }
+        return read;
       }
     };
   }

@@ -270,15 +270,18 @@ final class DialledSocket extends Socket {
 
     @Override
     public int read() throws IOException {
-      awaitClient();
-      int next = in.read();
-      liveness.heard();
-      return next;
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
     }
 
     @Override
     public int read(byte[] target, int offset, int length) throws IOException {
-      awaitClient();
+      try {
+        clientSpoke.await();
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+        throw new IOException("interrupted while waiting for the client to speak", e);
+      }
       int count = in.read(target, offset, length);
       liveness.heard();
       return count;
@@ -287,15 +290,6 @@ final class DialledSocket extends Socket {
     @Override
     public int available() throws IOException {
       return clientSpoke.getCount() == 0 ? in.available() : 0;
-    }
-
-    private void awaitClient() throws IOException {
-      try {
-        clientSpoke.await();
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IOException("interrupted while waiting for the client to speak", e);
-      }
     }
   }
 
