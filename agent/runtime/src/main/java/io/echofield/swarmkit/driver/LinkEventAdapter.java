@@ -55,7 +55,7 @@ record LinkEventAdapter(
     inbox.putAfterFrames(
         loop -> {
           linksUp.remove(link.name());
-          loop.apply(now -> new Event.LinkDown(now, link.name(), reason));
+          loop.apply(now -> new Event.LinkDown(now, link.name(), reason, true));
         });
   }
 

@@ -97,7 +97,7 @@ final class NodeLinks {
   void introduce(CommitLoop loop, Optional<String> reason) {
     up.forEach(
         (link, limits) -> {
-          reason.ifPresent(why -> loop.apply(now -> new Event.LinkDown(now, link, why)));
+          reason.ifPresent(why -> loop.apply(now -> new Event.LinkDown(now, link, why, false)));
           loop.apply(now -> new Event.LinkUp(now, link, limits));
         });
   }

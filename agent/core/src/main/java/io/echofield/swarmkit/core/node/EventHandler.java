@@ -47,7 +47,9 @@ record EventHandler(NodeCore core, NodeContext node) implements Event.Visitor {
     core.far.linkDown(linkDown.link());
     core.feeds.linkDown(linkDown.link());
     node.engine.announce().beaconSoon(node.now.monoMillis());
-    cutOff();
+    if (linkDown.broken()) {
+      cutOff();
+    }
   }
 
   @Override

@@ -108,7 +108,7 @@ final class VirtualLinks {
       cell.disconnect(node);
       VirtualProcess losing = node.process();
       losing.unlessSuspended(
-          () -> losing.apply(now -> new Event.LinkDown(now, cell.name(), reason)));
+          () -> losing.apply(now -> new Event.LinkDown(now, cell.name(), reason, true)));
     }
   }
 

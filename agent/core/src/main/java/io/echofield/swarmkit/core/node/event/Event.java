@@ -74,8 +74,13 @@ public sealed interface Event {
     }
   }
 
-  /** A link cannot carry frames any more. */
-  record LinkDown(Now now, LinkName link, String reason) implements Event {
+  /**
+   * A link cannot carry frames any more.
+   *
+   * @param broken false if the node only begins anew on a link that works: a {@link LinkUp}
+   *     follows, and its peers stay reachable
+   */
+  record LinkDown(Now now, LinkName link, String reason, boolean broken) implements Event {
     @Override
     public void accept(Visitor visitor) {
       visitor.linkDown(this);
