@@ -6,7 +6,7 @@ import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,14 +26,14 @@ class IntroducedAgainIT {
       NodeDriver base = fleet.agent(OrderedFleet.BASE).node().driver();
 
       // From the node's own thread, so that the van cannot answer between the two steps.
-      CompletableFuture<Integer> present = base.query(any -> introduceAndCount(base)).join();
+      IntSupplier present = base.query(any -> introduceAndCount(base)).join();
 
-      assertThat(present.join()).isOne();
+      assertThat(present.getAsInt()).isOne();
     }
   }
 
-  private static CompletableFuture<Integer> introduceAndCount(NodeDriver driver) {
+  private static IntSupplier introduceAndCount(NodeDriver driver) {
     driver.introduceAgain();
-    return driver.query(node -> node.board().present(node.now().wallMillis()).size());
+    return driver.query(node -> node.board().present(node.now().wallMillis()).size())::join;
   }
 }
