@@ -2,7 +2,6 @@ package io.echofield.swarmkit.tools.bench;
 
 import io.echofield.swarmkit.tools.measure.Benchmark;
 import java.util.List;
-import java.util.Optional;
 
 /** Lists all benchmarks in their order. */
 public final class Benchmarks {
@@ -41,8 +40,4 @@ public final class Benchmarks {
           new Correctness());
 
   private Benchmarks() {}
-
-  public static Optional<Benchmark> named(String name) {
-    return ALL.stream().filter(benchmark -> benchmark.name().equals(name)).findFirst();
-  }
 }

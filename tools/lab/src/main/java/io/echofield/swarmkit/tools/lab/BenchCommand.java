@@ -5,7 +5,6 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.machine.StopHook;
-import io.echofield.swarmkit.tools.bench.Benchmarks;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -58,6 +57,7 @@ final class BenchCommand implements Callable<Integer> {
   private static final String LIST_SCHEMA = "echofield.bench.list/1";
 
   private final Globals globals;
+  private final List<Benchmark> benchmarks;
   @Spec private CommandSpec spec;
 
   @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "which benchmark")
@@ -88,15 +88,16 @@ final class BenchCommand implements Callable<Integer> {
       description = "also write the results to this file, in place of older ones")
   private Path record;
 
-  private BenchCommand(Globals globals) {
+  private BenchCommand(Globals globals, List<Benchmark> benchmarks) {
     this.globals = globals;
+    this.benchmarks = benchmarks;
   }
 
   /** Returns the command with the options of all benchmarks. */
-  static CommandSpec of(Globals globals) {
-    CommandSpec spec = CommandSpec.forAnnotatedObject(new BenchCommand(globals));
+  static CommandSpec of(Globals globals, List<Benchmark> benchmarks) {
+    CommandSpec spec = CommandSpec.forAnnotatedObject(new BenchCommand(globals, benchmarks));
     Map<String, List<String>> texts = new LinkedHashMap<>();
-    for (Benchmark benchmark : Benchmarks.ALL) {
+    for (Benchmark benchmark : benchmarks) {
       for (BenchParameter parameter : benchmark.parameters()) {
         texts
             .computeIfAbsent(flag(parameter.name()), flag -> new ArrayList<>())
@@ -136,9 +137,6 @@ final class BenchCommand implements Callable<Integer> {
     StopHook hook = StopHook.of(() -> sweep(scratch));
     try {
       ApiAnswer answer = new ApiAnswer(Exit.OK, measure(chosen, values, scratch));
-      if (record != null) {
-        ResultsFile.record(record, new AnswerFields(answer.document()));
-      }
       return AnswerPrinter.print(
           globals, answer, "benchmarks", (doc, colours, now) -> BenchFormatter.lines(doc, colours));
     } catch (MeasureException e) {
@@ -151,6 +149,7 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
+  /** Records each result as soon as it is there, because all benchmarks together take hours. */
   private Map<String, Object> measure(List<Benchmark> chosen, List<Values> values, Path scratch)
       throws MeasureException, IOException, InterruptedException {
     Rounds runner = new Rounds(scratch, this::progress);
@@ -158,7 +157,15 @@ final class BenchCommand implements Callable<Integer> {
     List<Measured> measured = new ArrayList<>();
     for (int i = 0; i < chosen.size(); i++) {
       measured.add(runner.run(chosen.get(i), values.get(i), rounds));
+      if (record != null) {
+        ResultsFile.record(record, new AnswerFields(document(date, scratch, measured)));
+      }
     }
+    return document(date, scratch, measured);
+  }
+
+  private static Map<String, Object> document(Instant date, Path scratch, List<Measured> measured)
+      throws IOException {
     return BenchDocument.of(
         date, VersionCommand.version(), MeasuredMachine.document(scratch), measured);
   }
@@ -170,9 +177,12 @@ final class BenchCommand implements Callable<Integer> {
     if (rounds < 1 || rounds > Rounds.MAX) {
       throw usage("--rounds must be 1 to " + Rounds.MAX + " but was " + rounds);
     }
-    return all
-        ? Benchmarks.ALL
-        : List.of(Benchmarks.named(name).orElseThrow(() -> usage("there is no benchmark " + name)));
+    List<Benchmark> chosen =
+        benchmarks.stream().filter(one -> all || one.name().equals(name)).toList();
+    if (chosen.isEmpty()) {
+      throw usage("there is no benchmark " + name);
+    }
+    return chosen;
   }
 
   /** Returns the chosen values for a benchmark. If it is the only one, unknown names are errors. */
@@ -192,8 +202,8 @@ final class BenchCommand implements Callable<Integer> {
     }
   }
 
-  private static boolean isOfBenchmarks(String parameter) {
-    return Benchmarks.ALL.stream()
+  private boolean isOfBenchmarks(String parameter) {
+    return benchmarks.stream()
         .flatMap(benchmark -> benchmark.parameters().stream())
         .anyMatch(p -> p.name().equals(parameter));
   }
@@ -205,7 +215,7 @@ final class BenchCommand implements Callable<Integer> {
   private int printList() {
     Map<String, Object> document = new LinkedHashMap<>();
     document.put("schema", LIST_SCHEMA);
-    document.put("benchmarks", Benchmarks.ALL.stream().map(BenchCommand::listed).toList());
+    document.put("benchmarks", benchmarks.stream().map(BenchCommand::listed).toList());
     return AnswerPrinter.print(
         globals,
         new ApiAnswer(Exit.OK, document),

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.lab;
 
+import io.echofield.swarmkit.tools.bench.Benchmarks;
 import io.echofield.swarmkit.tools.cli.tree.CommandEntry;
 import io.echofield.swarmkit.tools.cli.tree.CommandProvider;
 import java.util.List;
@@ -17,6 +18,6 @@ public final class LabCommands implements CommandProvider {
             CommandEntry.of("run", SimRunCommand::new),
             CommandEntry.of("list", SimCommands.Listing::new),
             CommandEntry.of("replay", SimReplayCommand::new)),
-        CommandEntry.of("bench", BenchCommand::of));
+        CommandEntry.of("bench", globals -> BenchCommand.of(globals, Benchmarks.ALL)));
   }
 }

@@ -1,21 +1,32 @@
 package io.echofield.swarmkit.tools.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.Terminal;
 import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
+import io.echofield.swarmkit.tools.measure.BenchParameter;
+import io.echofield.swarmkit.tools.measure.Benchmark;
+import io.echofield.swarmkit.tools.measure.Plan;
+import io.echofield.swarmkit.tools.measure.Values;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
 
 /** The options and exit codes of the commands that simulate, crash and measure. */
 class LabCommandsTest {
@@ -103,6 +114,41 @@ class LabCommandsTest {
   }
 
   @Test
+  void resultsAreRecordedAlthoughALaterBenchmarkFails(@TempDir Path folder) throws IOException {
+    Path results = folder.resolve("results.md");
+    List<Benchmark> benchmarks =
+        List.of(new Toy("first", true), new Toy("second", true), new Toy("third", false));
+    CommandLine line = new CommandLine(BenchCommand.of(globals(), benchmarks));
+    line.parseArgs("--all", "--record=" + results, "--folder=" + folder);
+    BenchCommand command = line.getCommand();
+
+    assertThatThrownBy(command::call).hasMessageContaining("third: no broker");
+    assertThat(Files.readAllLines(results))
+        .filteredOn(text -> text.startsWith("## "))
+        .containsExactly("## first", "## second");
+  }
+
+  private record Toy(String name, boolean works) implements Benchmark {
+    @Override
+    public String measures() {
+      return "Nothing.";
+    }
+
+    @Override
+    public List<BenchParameter> parameters() {
+      return List.of();
+    }
+
+    @Override
+    public Plan prepare(Values values, Path folder) throws IOException {
+      if (!works) {
+        throw new IOException("no broker");
+      }
+      return new Plan(0, List.of(), List.of(), Map.of());
+    }
+  }
+
+  @Test
   void benchmarksAreListedWithTheirOptions() throws IOException {
     assertThat(run("bench", "--list")).isZero();
     assertThat(out()).contains("durable-append", "ledger-open", "--writers");
@@ -113,16 +159,18 @@ class LabCommandsTest {
   private int run(String... arguments) {
     out.reset();
     err.reset();
+    return CommandLineRun.run(arguments, globals());
+  }
+
+  private Globals globals() {
     Terminal terminal =
         new Terminal(InputStream.nullInputStream(), print(out), print(err), false, false, false);
-    return CommandLineRun.run(
-        arguments,
-        new Globals(
-            terminal,
-            true,
-            globals -> {
-              throw new AssertionError("no verb of the laboratory asks an agent");
-            }));
+    return new Globals(
+        terminal,
+        true,
+        globals -> {
+          throw new AssertionError("no verb of the laboratory asks an agent");
+        });
   }
 
   private static PrintStream print(ByteArrayOutputStream bytes) {
