@@ -47,6 +47,7 @@ run_chosen() {
 benchmark() {
   need monit monit
   need serf serf
+  need rsync rsync
   provide Mosquitto NodeJs
   say 'running the benchmarks; the results go to target/benchmarks.md'
   tools/echofield bench --all --rounds 1 --record target/benchmarks.md
