@@ -132,7 +132,7 @@ class RetentionIT extends InLab {
         .isZero();
     base = start("base");
     String first = base.addNotify("the very first");
-    fill(van, 150);
+    awaitDone(base, addMany(van, 150));
     awaitForgotten(base, first, van);
     base.stop();
     Path volume = archived().get(0);
@@ -228,9 +228,19 @@ class RetentionIT extends InLab {
     }
   }
 
+  private static List<String> addMany(Lab.Node node, int tasks) {
+    return IntStream.range(0, tasks).parallel().mapToObj(i -> node.addNotify("task " + i)).toList();
+  }
+
+  /** The base also finds a task that the swarm has forgotten meanwhile, in its archive. */
+  private static void awaitDone(Lab.Node base, List<String> tasks) {
+    await("each is done", Lab.START_MAX)
+        .untilAsserted(() -> assertThat(tasks).allMatch(task -> status(base, task).equals("done")));
+  }
+
+  /** Counts the tasks in the ledger, so the swarm must not forget any yet. */
   private static List<String> fill(Lab.Node node, int tasks) {
-    List<String> ids =
-        IntStream.range(0, tasks).parallel().mapToObj(i -> node.addNotify("task " + i)).toList();
+    List<String> ids = addMany(node, tasks);
     await("all are done", Lab.START_MAX)
         .until(
             () ->
