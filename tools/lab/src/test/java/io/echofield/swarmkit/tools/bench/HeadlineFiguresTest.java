@@ -26,6 +26,7 @@ class HeadlineFiguresTest {
           "catching up on 10,000 tasks, s", "replay | connected to equal, s");
 
   private static final Path RESULTS = Path.of("bench/RESULTS.md");
+  private static final Path HEADLINES = Path.of("bench/HEADLINES.md");
 
   private static String section(Path file, String heading) throws IOException {
     return Files.readString(file).split("(?m)^## " + heading + "$", 2)[1].split("(?m)^## ", 2)[0];
@@ -47,7 +48,7 @@ class HeadlineFiguresTest {
     assertThat(rows).map(row -> row.get(0)).containsExactlyInAnyOrderElementsOf(RECORDED.keySet());
     for (List<String> row : rows) {
       List<String> recorded =
-          section(RESULTS, row.get(3).replace("`", ""))
+          section(HEADLINES, row.get(3).replace("`", ""))
               .lines()
               .filter(line -> line.startsWith("| " + RECORDED.get(row.get(0)) + " |"))
               .filter(line -> !cells(line).get(2).equals(Build.EARLIER))
@@ -61,10 +62,13 @@ class HeadlineFiguresTest {
 
   @Test
   void everyBenchmarkIsRecordedOnOneKindOfMachine() throws IOException {
-    List<String> lines = Files.readAllLines(RESULTS);
-
-    assertThat(lines).containsAll(Benchmarks.ALL.stream().map(one -> "## " + one.name()).toList());
-    assertThat(lines.stream().filter(line -> line.startsWith("| processors |")).distinct())
-        .hasSize(1);
+    assertThat(Files.readAllLines(RESULTS))
+        .containsAll(Benchmarks.ALL.stream().map(one -> "## " + one.name()).toList());
+    for (Path file : List.of(RESULTS, HEADLINES)) {
+      List<String> lines = Files.readAllLines(file);
+      assertThat(lines.stream().filter(line -> line.startsWith("| processors |")).distinct())
+          .as("%s", file)
+          .hasSize(1);
+    }
   }
 }
