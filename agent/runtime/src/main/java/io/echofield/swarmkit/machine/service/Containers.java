@@ -49,7 +49,7 @@ final class Containers implements ServiceManager {
     if (main.isPresent()) {
       return Optional.of(runs(name, main.get()));
     }
-    return isHere() ? ask(name, deadlineNanos) : Optional.empty();
+    return ask(name, deadlineNanos);
   }
 
   private boolean isHere() {
@@ -68,8 +68,12 @@ final class Containers implements ServiceManager {
         : List.of();
   }
 
-  private Optional<Service> ask(String name, long deadlineNanos)
+  @Override
+  public Optional<Service> ask(String name, long deadlineNanos)
       throws IOException, InterruptedException {
+    if (!isHere()) {
+      return Optional.empty();
+    }
     Program.Ended ended =
         call(deadlineNanos, "container", "inspect", "--format", "{{.Id}} {{json .State}}", name);
     String state = ended.output();

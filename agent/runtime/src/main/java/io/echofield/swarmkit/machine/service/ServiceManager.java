@@ -9,6 +9,12 @@ interface ServiceManager {
   /** Returns the state of a service; empty if this manager does not know it. */
   Optional<Service> look(String name, long deadlineNanos) throws IOException, InterruptedException;
 
+  /** Like {@link #look}, but does not conclude from a remembered process that the service runs. */
+  default Optional<Service> ask(String name, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return look(name, deadlineNanos);
+  }
+
   /** Returns the names of all services that it runs or could start, in any order. */
   List<String> names(long deadlineNanos) throws IOException, InterruptedException;
 

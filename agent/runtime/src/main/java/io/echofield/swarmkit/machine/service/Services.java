@@ -87,8 +87,20 @@ public final class Services {
    */
   public Optional<Service> look(String name, long deadlineNanos)
       throws IOException, InterruptedException {
+    return state(name, false, deadlineNanos);
+  }
+
+  /** Like {@link #look}, but also asks about a service whose process lives: it may be stopping. */
+  public Optional<Service> ask(String name, long deadlineNanos)
+      throws IOException, InterruptedException {
+    return isLegalName(name) ? state(name, true, deadlineNanos) : Optional.empty();
+  }
+
+  private Optional<Service> state(String name, boolean asks, long deadlineNanos)
+      throws IOException, InterruptedException {
     for (ServiceManager manager : managers) {
-      Optional<Service> service = found(manager, name, deadlineNanos);
+      Optional<Service> service =
+          asks ? manager.ask(name, deadlineNanos) : found(manager, name, deadlineNanos);
       if (service.isPresent()) {
         return Optional.of(unfinished.judge(service.get()));
       }

@@ -59,9 +59,6 @@ final class SystemdUnits implements ServiceManager {
   @Override
   public Optional<Service> look(String name, long deadlineNanos)
       throws IOException, InterruptedException {
-    if (!Files.isDirectory(running)) {
-      return Optional.empty();
-    }
     Known unit = known.get(name);
     if (unit != null) {
       Service service = runs(name, unit.group());
@@ -82,8 +79,12 @@ final class SystemdUnits implements ServiceManager {
     return restarts.computeIfAbsent(name, key -> new UnitRestarts());
   }
 
-  private Optional<Service> ask(String name, long deadlineNanos)
+  @Override
+  public Optional<Service> ask(String name, long deadlineNanos)
       throws IOException, InterruptedException {
+    if (!Files.isDirectory(running)) {
+      return Optional.empty();
+    }
     Program.Ended ended =
         systemctl(deadlineNanos, "show", "--property=" + UnitReport.PROPERTIES, "--", name);
     UnitReport unit = UnitReport.read(ended.output());
