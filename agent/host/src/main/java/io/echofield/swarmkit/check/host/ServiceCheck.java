@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /**
  * Checks whether a service runs and does its work: {@code NAME_up}. Only this node sees {@code
@@ -22,8 +24,14 @@ import java.util.Optional;
  * knows its processes.
  */
 final class ServiceCheck implements DetailedCheck {
-  /** Beginning of a fault if the service accepted the connection but did not answer in time. */
-  private static final String ACCEPTS = "connected, " + NamedFindings.NO_ANSWER;
+  /** Beginning of a fault if the service did not answer, or even accept, in time. */
+  private static final Pattern LATE = Pattern.compile("(connected, )?" + NamedFindings.NO_ANSWER);
+
+  /**
+   * Time that the service's manager gets beyond the check's timeout, before the probe and after it.
+   * Both fit between the longest timeout, 15 s, and the 20 s after which a check has failed.
+   */
+  private static final long MANAGER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   private final String name;
   private final LocalService wanted;
@@ -46,12 +54,16 @@ final class ServiceCheck implements DetailedCheck {
 
   @Override
   public Findings look(long deadlineNanos) throws CheckException {
-    long begun = System.nanoTime();
+    long asked = System.nanoTime();
     try {
-      Optional<Service> service = service(deadlineNanos);
+      Optional<Service> service = service(managerDeadline(deadlineNanos));
+      long begun = System.nanoTime();
+      long probeDeadline = deadlineNanos + Math.min(begun - asked, MANAGER_NANOS);
       if (service.filter(this::canBeJudged).isPresent()) {
-        starts.seen(service.get(), System.nanoTime());
-        Findings judged = judged(service.get(), begun, deadlineNanos);
+        starts.seen(service.get(), begun);
+        Findings probed = judged(service.get(), begun, probeDeadline);
+        Findings judged =
+            service.get().pids().isEmpty() ? probed : confirmed(probed, probeDeadline);
         return judged.and(numbers(service.get(), judged.readings().contains(up())));
       }
       if (wanted.proof() instanceof ServiceProbe.Running) {
@@ -59,7 +71,7 @@ final class ServiceCheck implements DetailedCheck {
         throw new CheckException("cannot look: " + service.map(Service::reason).orElse(none));
       }
       // Its process is unknown, but its work can be checked.
-      return up(proof.look(Long.MAX_VALUE, begun, deadlineNanos));
+      return confirmed(up(proof.look(Long.MAX_VALUE, begun, probeDeadline)), probeDeadline);
     } catch (IOException e) {
       throw new CheckException("cannot look: " + e.getMessage(), e);
     } catch (InterruptedException e) {
@@ -80,6 +92,33 @@ final class ServiceCheck implements DetailedCheck {
       }
       return Optional.empty();
     }
+  }
+
+  /** Asks the manager again before a service counts as down: a stop also makes a probe fail. */
+  private Findings confirmed(Findings probed, long deadlineNanos) throws InterruptedException {
+    if (!probed.readings().contains(down())) {
+      return probed;
+    }
+    try {
+      return services
+          .ask(wanted.service(), managerDeadline(deadlineNanos))
+          .map(
+              now ->
+                  switch (now.life()) {
+                    case STOPPED, UNSEEN -> stopped("stopped, it seems: " + now.reason());
+                    case STARTING ->
+                        now.loop().isEmpty() ? detail("_starting", now.reason()) : probed;
+                    case RUNS, IDLE, DOWN, FAILING, UNKNOWN -> probed;
+                  })
+          .orElse(probed);
+    } catch (IOException e) {
+      return probed; // a manager that hangs must not hide the fault
+    }
+  }
+
+  private static long managerDeadline(long deadlineNanos) {
+    long now = System.nanoTime();
+    return now + Math.max(deadlineNanos - now, MANAGER_NANOS);
   }
 
   private boolean canBeJudged(Service service) {
@@ -129,7 +168,7 @@ final class ServiceCheck implements DetailedCheck {
       return detail("_starting", seen.fault());
     }
     Optional<String> cause =
-        seen.fault().startsWith(ACCEPTS) ? shortage.since(before, service) : Optional.empty();
+        LATE.matcher(seen.fault()).lookingAt() ? shortage.since(before, service) : Optional.empty();
     if (cause.isEmpty()) {
       String loop = service.loop().map(often -> often + "; ").orElse("");
       return up(ServiceProber.Seen.fault(loop + seen.fault()));
@@ -157,8 +196,7 @@ final class ServiceCheck implements DetailedCheck {
   }
 
   private Findings up(ServiceProber.Seen seen) {
-    Reading down = new Reading(name + "_up", 0, HealthState.CRITICAL);
-    return NamedFindings.of(seen.fault().isEmpty() ? up() : down, seen.fault());
+    return NamedFindings.of(seen.fault().isEmpty() ? up() : down(), seen.fault());
   }
 
   /**
@@ -175,6 +213,10 @@ final class ServiceCheck implements DetailedCheck {
 
   private Reading up() {
     return new Reading(name + "_up", 1_000, HealthState.OK);
+  }
+
+  private Reading down() {
+    return new Reading(name + "_up", 0, HealthState.CRITICAL);
   }
 
   private Findings numbers(Service service, boolean isUp) {

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -91,27 +92,12 @@ class ServiceCheckIT {
   /** A restart would add to the work, however long that lasts. */
   @Test
   void aSlowServiceIsNotDownWhileItsMachineIsBusy() throws Exception {
-    Path server = machine.program("usr/sbin/mute", "");
-    Files.writeString(
-        server,
-        "#!/usr/bin/python3\nimport socket, time\ns = socket.create_server(('127.0.0.1', "
-            + machine.port()
-            + "))\ntime.sleep(1000)\n");
-    machine.daemon("ef-web", server + " >/dev/null 2>&1 & echo $! >$PIDFILE", machine.kill());
-    machine.web("start");
-    Path proc = Files.createDirectories(machine.root().resolve("proc"));
-    Files.writeString(proc.resolve("loadavg"), "0.20 0.18 0.12 1/80 11206\n");
-    LocalService service = new LocalService("ef-web", url("/"), 0);
-    ServiceCheck check =
-        new ServiceCheck(
-            "web",
-            service,
-            new Services(machine.root()),
-            new ResourcePressure(proc, Path.of("/sys")));
+    startServer("time.sleep(1000)");
+    ServiceCheck check = checkWithLoad();
     await(Duration.ofSeconds(30))
         .until(() -> NO_ANSWER.equals(unanswered(check).reasons().get("web_up")));
 
-    Files.writeString(proc.resolve("loadavg"), "0.20 0.18 0.12 10001/80 11206\n");
+    load(10_000);
     Findings busy = unanswered(check);
     assertThat(busy.readings()).isEmpty();
     assertThat(busy.reasons().get("web_slow"))
@@ -119,8 +105,54 @@ class ServiceCheckIT {
     for (int i = 0; i < 3; i++) {
       assertThat(unanswered(check).reasons()).containsOnlyKeys("web_slow");
     }
-    Files.writeString(proc.resolve("loadavg"), "0.20 0.18 0.12 1/80 11206\n");
+    load(0);
     assertThat(unanswered(check).readings()).containsExactly(DOWN);
+  }
+
+  @Test
+  void aServerWithAFullQueueIsSlowWhileItsMachineIsBusy() throws Exception {
+    // Its own connection fills the queue, so the kernel ignores the next ones.
+    startServer("s.listen(0); own = socket.create_connection(s.getsockname()); time.sleep(1000)");
+    ServiceCheck check = checkWithLoad();
+    await(Duration.ofSeconds(30))
+        .until(() -> "no answer in 1 s".equals(lookForASecond(check).reasons().get("web_up")));
+    load(10_000);
+    assertThat(lookForASecond(check).reasons()).containsOnlyKeys("web_slow");
+  }
+
+  /** This may be the last check before a restart, which would then undo the stop. */
+  @Test
+  void aServiceThatIsStoppedDuringTheRequestIsNotDown() throws Exception {
+    startServer("request = s.accept(); os.remove('" + machine.pidFile() + "')");
+    ServiceCheck check = check(url("/"), 0);
+    Findings interrupted =
+        await(Duration.ofSeconds(30))
+            .until(() -> look(check), found -> !Files.exists(machine.pidFile()));
+    assertThat(interrupted.readings()).extracting(Reading::name).containsExactly("web_stopped");
+  }
+
+  @Test
+  void aManagerThatHangsLeavesTheServiceTimeToAnswer() throws Exception {
+    machine.web("start");
+    ServiceCheck check = check(url("/"), 0);
+    awaitReading(check, UP);
+    Files.createDirectories(machine.root().resolve("run/systemd/system"));
+    machine.program("usr/bin/systemctl", "exec sleep 1000");
+    await(Duration.ofSeconds(30)).until(() -> lookForASecond(check).readings().contains(UP));
+  }
+
+  /** Its port is closed, but its process lives, and is so old that a look needs no systemctl. */
+  @Test
+  void aUnitThatTakesLongToStopIsNotDown() throws Exception {
+    Files.createDirectories(machine.root().resolve("run/systemd/system"));
+    Path group = Files.createDirectories(machine.root().resolve("sys/fs/cgroup/web"));
+    Files.writeString(group.resolve("cgroup.procs"), "1\n");
+    String report = "echo ControlGroup=/web; echo Result=success; echo ActiveState=";
+    machine.program("usr/bin/systemctl", report + "active");
+    ServiceCheck check = check(url("/"), 0);
+    assertThat(look(check).readings()).containsExactly(DOWN);
+    machine.program("usr/bin/systemctl", report + "deactivating");
+    assertThat(look(check).readings()).extracting(Reading::name).containsExactly("web_stopped");
   }
 
   /** Its time to start would never be over. */
@@ -244,6 +276,31 @@ class ServiceCheckIT {
         .hasMessage("cannot look: no service app here: no unit, init script or container");
   }
 
+  /** Starts a server that runs this line of Python with its listening socket {@code s}. */
+  private void startServer(String python) throws Exception {
+    Path server = machine.program("usr/sbin/server", "");
+    String listen = "s = socket.create_server(('127.0.0.1', " + machine.port() + "))";
+    Files.write(server, List.of("#!/usr/bin/python3", "import os, socket, time", listen, python));
+    machine.daemon("ef-web", server + " >/dev/null 2>&1 & echo $! >$PIDFILE", machine.kill());
+    machine.web("start");
+  }
+
+  /** Returns a check that sees an idle machine until {@link #load} says otherwise. */
+  private ServiceCheck checkWithLoad() throws IOException {
+    Path proc = Files.createDirectories(machine.root().resolve("proc"));
+    load(0);
+    return new ServiceCheck(
+        "web",
+        new LocalService("ef-web", url("/"), 0),
+        new Services(machine.root()),
+        new ResourcePressure(proc, Path.of("/sys")));
+  }
+
+  private void load(int otherPrograms) throws IOException {
+    String line = "0.20 0.18 0.12 " + (otherPrograms + 1) + "/80 11206\n";
+    Files.writeString(machine.root().resolve("proc/loadavg"), line);
+  }
+
   private ServiceProbe url(String path) {
     return target("http://127.0.0.1:" + machine.port() + path);
   }
@@ -267,11 +324,15 @@ class ServiceCheckIT {
     return check.look(Waits.ampleDeadlineNanos());
   }
 
+  private static Findings lookForASecond(ServiceCheck check) throws CheckException {
+    return check.look(System.nanoTime() + TimeUnit.SECONDS.toNanos(1));
+  }
+
   /** Checks a silent server with a timeout of 1 s; again if that was too short to connect. */
   private static Findings unanswered(ServiceCheck check) {
     return await(Duration.ofSeconds(30))
         .until(
-            () -> check.look(System.nanoTime() + TimeUnit.SECONDS.toNanos(1)),
+            () -> lookForASecond(check),
             found -> found.reasons().values().stream().anyMatch(why -> why.startsWith(NO_ANSWER)));
   }
 
