@@ -144,15 +144,24 @@ class ServiceCheckIT {
   /** Its port is closed, but its process lives, and is so old that a look needs no systemctl. */
   @Test
   void aUnitThatTakesLongToStopIsNotDown() throws Exception {
-    Files.createDirectories(machine.root().resolve("run/systemd/system"));
-    Path group = Files.createDirectories(machine.root().resolve("sys/fs/cgroup/web"));
-    Files.writeString(group.resolve("cgroup.procs"), "1\n");
-    String report = "echo ControlGroup=/web; echo Result=success; echo ActiveState=";
-    machine.program("usr/bin/systemctl", report + "active");
+    oldUnitIs("active");
     ServiceCheck check = check(url("/"), 0);
     assertThat(look(check).readings()).containsExactly(DOWN);
-    machine.program("usr/bin/systemctl", report + "deactivating");
+    oldUnitIs("deactivating");
     assertThat(look(check).readings()).extracting(Reading::name).containsExactly("web_stopped");
+  }
+
+  @Test
+  void aUnitThatTakesLongToStartIsNotUpBeforeSystemdSaysSo() throws Exception {
+    oldUnitIs("activating");
+    ServiceCheck check = check(new ServiceProbe.Running(), 0);
+    for (int i = 0; i < 2; i++) {
+      Findings starting = look(check);
+      assertThat(starting.readings()).isEmpty();
+      assertThat(starting.reasons()).containsOnlyKeys("web_starting");
+    }
+    oldUnitIs("active");
+    assertThat(look(check).readings()).containsExactly(UP);
   }
 
   /** Its time to start would never be over. */
@@ -283,6 +292,16 @@ class ServiceCheckIT {
     Files.write(server, List.of("#!/usr/bin/python3", "import os, socket, time", listen, python));
     machine.daemon("ef-web", server + " >/dev/null 2>&1 & echo $! >$PIDFILE", machine.kill());
     machine.web("start");
+  }
+
+  /** Lets systemctl report a unit in this state, whose process is the oldest of the machine. */
+  private void oldUnitIs(String state) throws IOException {
+    Files.createDirectories(machine.root().resolve("run/systemd/system"));
+    Path group = Files.createDirectories(machine.root().resolve("sys/fs/cgroup/web"));
+    Files.writeString(group.resolve("cgroup.procs"), "1\n");
+    machine.program(
+        "usr/bin/systemctl",
+        "echo ControlGroup=/web; echo Result=success; echo ActiveState=" + state);
   }
 
   /** Returns a check that sees an idle machine until {@link #load} says otherwise. */

@@ -99,7 +99,8 @@ final class SystemdUnits implements ServiceManager {
       ofScripts.add(name);
     }
     Service service = group.isEmpty() ? none(name) : runs(name, group(group));
-    if (!group.isEmpty()) {
+    // Only systemd can tell when a start is over, however long it takes.
+    if (!group.isEmpty() && !unit.value("ActiveState").equals("activating")) {
       known.put(name, new Known(group(group), main(service)));
     }
     long now = System.nanoTime();
