@@ -3,6 +3,8 @@
 
 LINT_SETTINGS=tools/lib/lint
 LINTERS=$PWD/target/linters
+# .mvn/jvm.config suits short builds. Error Prone runs long enough for the optimising compiler, and leaves it a core.
+LINT_JVM='-XX:TieredStopAtLevel=4 -XX:InitialRAMPercentage=6 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages'
 
 install_linters() {
   need git git
@@ -21,7 +23,7 @@ lint() {
 
   say 'compiling with Error Prone and -Werror'
   # It takes minutes, so it runs beside the other linters, and compiles two independent modules at a time.
-  maven -T 2 -Plint test-compile >"$LINTERS/javac.log" 2>&1 &
+  MAVEN_OPTS="$LINT_JVM ${MAVEN_OPTS:-}" maven -T 2 -Plint test-compile >"$LINTERS/javac.log" 2>&1 &
   compiler=$!
   say 'checking the format; "mvn spotless:apply" corrects it'
   maven -q spotless:check || failed+=(format)
