@@ -23,7 +23,7 @@ class TestConventionsTest {
   private static final int MODULE_DEPTH = 2;
 
   private static final Predicate<String> CLASS_HAS_NEEDS = found("(?m)^@Needs\\.");
-  private static final Predicate<String> HAS_NEEDS = found("(?m)^ *@Needs\\.");
+  private static final Predicate<String> NEEDS_MORE_THAN_TIME = found("(?m)^ *@Needs\\.(?!Time$)");
   private static final Predicate<String> WAITS_BY_THE_CLOCK =
       found(
           "@Timeout|assertTimeout|\\batMost\\(|\\bAwaitility\\."
@@ -56,8 +56,10 @@ class TestConventionsTest {
   }
 
   @Test
-  void unitTestsNeedNothing() {
-    assertThat(files("Test.java", HAS_NEEDS)).as("unit tests with a @Needs tag").isEmpty();
+  void unitTestsNeedNothingButTime() {
+    assertThat(files("Test.java", NEEDS_MORE_THAN_TIME))
+        .as("unit tests with another @Needs tag than @Needs.Time")
+        .isEmpty();
   }
 
   @Test

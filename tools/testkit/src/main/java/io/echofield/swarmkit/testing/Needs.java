@@ -9,8 +9,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Tags that say what an integration test needs. Each test class has at least one; a method may add
- * more.
+ * Tags that say what a test needs. Each class of integration tests has at least one; a method may
+ * add more. A unit test may need only {@link Time}.
  *
  * <p>All but {@link Nothing} make the test a system test, which {@code tools/check --system} runs
  * after installing the packages that {@code tools/lib/check/needs.sh} lists for the tag.
@@ -26,14 +26,14 @@ public final class Needs {
   @Tag("nothing")
   public @interface Nothing {}
 
-  /** Nothing to install, but more time than {@code mvn verify} has for a story of this rank. */
+  /** Nothing to install, but more time than {@code mvn verify} has for one test. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("time")
   @Tag(SYSTEM)
   public @interface Time {}
 
-  /** Root, or sudo without a password: for mounts, namespaces, other users and system files. */
+  /** Root: for mounts, namespaces, other users and system files. The check uses sudo for it. */
   @Target({TYPE, METHOD})
   @Retention(RUNTIME)
   @Tag("root")

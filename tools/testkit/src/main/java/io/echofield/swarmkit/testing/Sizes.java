@@ -20,7 +20,11 @@ public final class Sizes {
    * which {@code --system} and {@code --long} set.
    */
   public static int shortened(int brief, int whole) {
-    return Boolean.getBoolean("echofield.whole") ? whole : brief;
+    return isWhole() ? whole : brief;
+  }
+
+  static boolean isWhole() {
+    return Boolean.getBoolean("echofield.whole");
   }
 
   /** Returns {@code -Dechofield.seed}, or 1. */

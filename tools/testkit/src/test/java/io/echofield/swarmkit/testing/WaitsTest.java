@@ -10,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 
+@Needs.Time
 class WaitsTest {
   /** Over at the first sample that finds the test idle. */
   private static final Duration NO_IDLING = Duration.ZERO;

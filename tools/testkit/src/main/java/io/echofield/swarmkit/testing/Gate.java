@@ -1,0 +1,16 @@
+package io.echofield.swarmkit.testing;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Marks a system test that {@code tools/check --gate} runs, and so CI for each change. The gate has
+ * one story for each real part; tools/TESTING.md lists them.
+ */
+@Target(ElementType.METHOD)
+@Retention(RetentionPolicy.RUNTIME)
+@Tag("gate")
+public @interface Gate {}

@@ -1,0 +1,27 @@
+package io.echofield.swarmkit.testing;
+
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.ArgumentsProvider;
+import org.junit.jupiter.params.support.ParameterDeclarations;
+
+/** Provides the seeds of a {@link SeededTest} to JUnit. */
+final class SeedProvider implements ArgumentsProvider {
+  @Override
+  public Stream<Arguments> provideArguments(
+      ParameterDeclarations parameters, ExtensionContext context) {
+    SeededTest test = context.getRequiredTestMethod().getAnnotation(SeededTest.class);
+    return seeds(test, Sizes.isWhole()).mapToObj(Arguments::of);
+  }
+
+  static LongStream seeds(SeededTest test, boolean isWhole) {
+    boolean isListed = test.value().length > 0;
+    if (isListed == (test.count() > 0)) {
+      throw new IllegalArgumentException("@SeededTest needs either seeds or a count");
+    }
+    long[] all = isListed ? test.value() : LongStream.range(0, test.count()).toArray();
+    return LongStream.of(all).limit(isWhole ? all.length : Math.max(1, all.length / 4));
+  }
+}
