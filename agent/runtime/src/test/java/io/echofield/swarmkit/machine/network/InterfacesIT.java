@@ -138,11 +138,8 @@ class InterfacesIT {
   }
 
   private static List<String> inNetwork(String network, String... steps) throws Exception {
-    List<String> command = new ArrayList<>();
-    if (!System.getProperty("user.name").equals("root")) {
-      command.addAll(List.of("sudo", "-n"));
-    }
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    List<String> command = new ArrayList<>();
     command.addAll(
         List.of("unshare", "--net", "--mount", "sh", "-c", network + "exec \"$@\"", "-"));
     command.addAll(List.of(java, "-cp", classes(), InterfacesIT.class.getName()));

@@ -197,11 +197,7 @@ final class MapDbStoreIT {
 
   /** Runs a command that needs root. */
   private static void run(String... command) throws Exception {
-    List<String> words = new ArrayList<>();
-    if (!System.getProperty("user.name").equals("root")) {
-      words.addAll(List.of("sudo", "-n"));
-    }
-    words.addAll(List.of(command));
+    List<String> words = List.of(command);
     Process process = new ProcessBuilder(words).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as("%s: %s", words, output).isZero();

@@ -36,19 +36,18 @@ public abstract class InLab {
     Lab.copyScripts(folder, "package/steps.sh", script);
     Path own = Files.createDirectory(folder.resolve("own"));
     List<String> command =
-        Lab.asRoot(
-            List.of(
-                "unshare",
-                "--mount",
-                "--net",
-                "--pid",
-                "--fork",
-                "--kill-child",
-                "--mount-proc",
-                "bash",
-                folder.resolve(script).toString(),
-                lab.home().toString(),
-                own.toString()));
+        List.of(
+            "unshare",
+            "--mount",
+            "--net",
+            "--pid",
+            "--fork",
+            "--kill-child",
+            "--mount-proc",
+            "bash",
+            folder.resolve(script).toString(),
+            lab.home().toString(),
+            own.toString());
     assertAllStepsDone(lab.runProgram(command, idleSecondsMax));
   }
 

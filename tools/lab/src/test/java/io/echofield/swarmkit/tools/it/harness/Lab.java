@@ -13,6 +13,7 @@ import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -23,6 +24,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * A user at a terminal: a home of its own in a scratch folder, and the built distribution.
@@ -50,6 +53,10 @@ public final class Lab implements AutoCloseable {
   private final RunningAgents agents;
   private final List<Process> started = new CopyOnWriteArrayList<>();
   private String javaFlags = (JAVA_FLAGS + " " + COVERAGE).strip();
+
+  // Started by the first command. A command that runs beside another one gets a process instead.
+  private final Lock commandLock = new ReentrantLock();
+  private volatile CommandJvm commands;
 
   /** What a command left: its exit code and both streams. */
   public record Result(int exit, String out, String err) {
@@ -87,6 +94,7 @@ public final class Lab implements AutoCloseable {
   /** Sets a system property for the programs that start from now on. */
   public void property(String name, Object value) {
     javaFlags += " -D" + name + "=" + value;
+    closeCommands();
   }
 
   /** A data folder of a node. */
@@ -110,28 +118,48 @@ public final class Lab implements AutoCloseable {
     }
   }
 
-  /** The command as root: by sudo where the tests run as somebody else. */
-  public static List<String> asRoot(List<String> command) {
-    List<String> words = new ArrayList<>();
-    if (!System.getProperty("user.name").equals("root")) {
-      words.addAll(List.of("sudo", "-n", "env", "ECHOFIELD_JAVA_OPTS=" + JAVA_FLAGS));
-    }
-    words.addAll(command);
-    return words;
-  }
-
-  /** Runs the command to its end. */
+  /** Runs a command to its end, if possible in the lab's {@link CommandJvm}. */
   public Result run(String... arguments) throws IOException, InterruptedException {
-    return runLong(COMMAND_IDLE_SECONDS_MAX, arguments);
+    if (!CommandJvm.canRun(arguments) || !commandLock.tryLock()) {
+      return runProcess(arguments);
+    }
+    try {
+      if (commands == null || !commands.isAlive()) {
+        closeCommands();
+        commands = new CommandJvm(builder(command()), home);
+      }
+      return commands.run(Duration.ofSeconds(COMMAND_IDLE_SECONDS_MAX), arguments);
+    } finally {
+      commandLock.unlock();
+    }
   }
 
-  /** Runs a command that may be idle for longer than others. */
+  /** Runs a command in a process of its own, for a test of the launcher or of the process. */
+  public Result runProcess(String... arguments) throws IOException, InterruptedException {
+    return runProgram(command(arguments));
+  }
+
+  /** Like {@link #runProcess}, for a command that may be idle for longer than others. */
   public Result runLong(long idleSecondsMax, String... arguments)
       throws IOException, InterruptedException {
+    return runProgram(command(arguments), idleSecondsMax);
+  }
+
+  private List<String> command(String... arguments) {
     List<String> command = new ArrayList<>();
     command.add(home.resolve("bin/echofield").toString());
     command.addAll(List.of(arguments));
-    return runProgram(command, idleSecondsMax);
+    return command;
+  }
+
+  private void closeCommands() {
+    if (commands != null) {
+      try {
+        commands.close();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
   }
 
   public Result runProgram(List<String> command) throws IOException, InterruptedException {
@@ -156,21 +184,20 @@ public final class Lab implements AutoCloseable {
 
   /** Starts the command and lets it run. */
   public Process startCommand(Path out, Path err, String... arguments) throws IOException {
-    List<String> command = new ArrayList<>();
-    command.add(home.resolve("bin/echofield").toString());
-    command.addAll(List.of(arguments));
-    return start(command, out, err);
+    return start(command(arguments), out, err);
   }
 
   public Process start(List<String> command, Path out, Path err) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(command);
-    builder.directory(folder.toFile());
-    builder.redirectOutput(out.toFile()).redirectError(err.toFile());
-    builder.redirectInput(ProcessBuilder.Redirect.PIPE);
-    equip(builder.environment());
-    Process process = builder.start();
+    Process process =
+        builder(command).redirectOutput(out.toFile()).redirectError(err.toFile()).start();
     started.add(process);
     return process;
+  }
+
+  private ProcessBuilder builder(List<String> command) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+    equip(builder.environment());
+    return builder;
   }
 
   /** An environment in which the user's own files are those of the scratch folder. */
@@ -179,6 +206,10 @@ public final class Lab implements AutoCloseable {
     environment
         .keySet()
         .removeIf(name -> name.startsWith("ECHOFIELD_") && !name.equals("ECHOFIELD_WORDS"));
+    if (Files.notExists(home.resolve("cds/classes.txt"))) {
+      // Maven runs so few programs that making the class archive would cost more than it saves.
+      environment.put("ECHOFIELD_CLASS_ARCHIVE", "use");
+    }
     environment.put("XDG_RUNTIME_DIR", folder.toString());
     environment.put("HOME", folder.toString());
     environment.put("ECHOFIELD_RUN", service().toString());
@@ -241,8 +272,15 @@ public final class Lab implements AutoCloseable {
     }
   }
 
-  /** Processes of this machine that carry the scratch folder in their arguments. */
+  /** Returns the processes that {@link #processes} finds, except the {@link CommandJvm}. */
   public List<ProcessHandle> leftovers() {
+    return processes().stream()
+        .filter(process -> commands == null || process.pid() != commands.pid())
+        .toList();
+  }
+
+  /** Returns the processes of this machine that carry the scratch folder in their arguments. */
+  private List<ProcessHandle> processes() {
     return ProcessHandle.allProcesses()
         .filter(process -> process.pid() != ProcessHandle.current().pid())
         .filter(process -> commandLine(process).contains(folder.toString()))
@@ -267,6 +305,7 @@ public final class Lab implements AutoCloseable {
     if (!COVERAGE.isEmpty()) {
       letSaveCoverage();
     }
+    closeCommands();
     started.forEach(Process::destroyForcibly);
     leftovers().forEach(ProcessHandle::destroyForcibly);
     await("nothing of the lab runs", START_MAX).until(() -> leftovers().isEmpty());
@@ -274,7 +313,7 @@ public final class Lab implements AutoCloseable {
 
   /** Ends the programs by SIGTERM. One that is suspended or hangs loses its last second. */
   private void letSaveCoverage() {
-    List<ProcessHandle> running = leftovers();
+    List<ProcessHandle> running = processes();
     running.forEach(ProcessHandle::destroy);
     CompletableFuture.allOf(
             running.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))

@@ -49,6 +49,7 @@ public final class ReleasedClasses {
     path.add(here.toString());
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", Lab.SHORT_LIFE));
     command.add("-Duser.home=" + lab.folder());
     command.addAll(List.of("-cp", String.join(File.pathSeparator, path), program.getName()));
     command.addAll(arguments);

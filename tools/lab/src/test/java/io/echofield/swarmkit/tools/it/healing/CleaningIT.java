@@ -58,8 +58,7 @@ class CleaningIT extends InLab {
     String copy = lab.home().resolve("../../..").resolve(COPY).normalize().toString();
     Lab.Result result =
         lab.runProgram(
-            Lab.asRoot(List.of("bash", copy, home, "-c", SCRIPT, "cleaning", home)),
-            IDLE_SECONDS_MAX);
+            List.of("bash", copy, home, "-c", SCRIPT, "cleaning", home), IDLE_SECONDS_MAX);
     assertThat(result.exit()).as(result.toString()).isZero();
     assertThat(result.out())
         .containsPattern("[1-9][0-9]{2,} files stayed\n")

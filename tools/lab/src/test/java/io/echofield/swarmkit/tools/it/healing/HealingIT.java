@@ -34,28 +34,27 @@ class HealingIT extends InLab {
     }
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     List<String> command =
-        Lab.asRoot(
-            List.of(
-                "unshare",
-                "--mount",
-                "--net",
-                "--pid",
-                "--time",
-                "--boottime",
-                "90000",
-                "--fork",
-                "--kill-child",
-                "--mount-proc",
-                "sh",
-                script.toString(),
-                machine.toString(),
-                java,
-                "-XX:TieredStopAtLevel=1",
-                "-Dechofield.home=" + lab.home(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                HealingStories.class.getName(),
-                machine.toString()));
+        List.of(
+            "unshare",
+            "--mount",
+            "--net",
+            "--pid",
+            "--time",
+            "--boottime",
+            "90000",
+            "--fork",
+            "--kill-child",
+            "--mount-proc",
+            "sh",
+            script.toString(),
+            machine.toString(),
+            java,
+            "-XX:TieredStopAtLevel=1",
+            "-Dechofield.home=" + lab.home(),
+            "-cp",
+            System.getProperty("java.class.path"),
+            HealingStories.class.getName(),
+            machine.toString());
     Lab.Result result = lab.runProgram(command, IDLE_SECONDS_MAX);
     assertThat(result.exit()).as(result.toString()).isZero();
     return HealingStories.names().stream()

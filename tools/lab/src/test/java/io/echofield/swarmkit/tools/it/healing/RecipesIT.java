@@ -180,7 +180,7 @@ class RecipesIT extends InLab {
     command.addAll(List.of("bash", tests.resolve("package/in-a-copy-of-this-machine.sh") + ""));
     command.addAll(List.of("--systemd", checkout() + "", tests.resolve("healing/recipes.sh") + ""));
     command.add(JSON.std.asString(plan));
-    return lab.runProgram(Lab.asRoot(command), IDLE_SECONDS_MAX);
+    return lab.runProgram(command, IDLE_SECONDS_MAX);
   }
 
   /** A node with these recipes. The checks of one kind stand together. */

@@ -68,7 +68,7 @@ class UnitStatesIT extends InLab {
         List.of(Reading.class, Services.class, LocalService.class, UnitStates.class)) {
       command.add(copied(owner).toString());
     }
-    Lab.Result result = lab.runProgram(Lab.asRoot(command));
+    Lab.Result result = lab.runProgram(command);
     assertThat(result.exit()).as(result.toString()).isZero();
     assertThat(result.out()).matches(STATES);
   }

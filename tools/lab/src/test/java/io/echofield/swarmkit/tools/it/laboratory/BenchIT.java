@@ -189,19 +189,18 @@ class BenchIT extends InLab {
   }
 
   private List<String> trafficOfTwo(String time) {
-    return Lab.asRoot(
-        List.of(
-            lab.home().resolve("bin/echofield").toString(),
-            "bench",
-            "node-traffic",
-            "--agents=2",
-            "--tasks=2",
-            "--rounds=1",
-            "--folder=" + folder.resolve("tmp"),
-            time,
-            "-q",
-            "-o",
-            "json"));
+    return List.of(
+        lab.home().resolve("bin/echofield").toString(),
+        "bench",
+        "node-traffic",
+        "--agents=2",
+        "--tasks=2",
+        "--rounds=1",
+        "--folder=" + folder.resolve("tmp"),
+        time,
+        "-q",
+        "-o",
+        "json");
   }
 
   @Test

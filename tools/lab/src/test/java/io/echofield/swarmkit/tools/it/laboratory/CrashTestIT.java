@@ -59,7 +59,7 @@ class CrashTestIT extends InLab {
   @Needs.Root
   @Needs.Tools
   void fullDisksLoseNothing() throws Exception {
-    AnswerFields full = passed("full", Lab.asRoot(command("full", 1))).doc("found");
+    AnswerFields full = passed("full", command("full", 1)).doc("found");
 
     for (String scene :
         List.of(

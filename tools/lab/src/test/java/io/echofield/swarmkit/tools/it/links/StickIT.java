@@ -165,7 +165,7 @@ class StickIT extends InLab {
 
     void unmount() throws Exception {
       // Somebody may be looking at it just now.
-      await(PATIENCE).until(() -> run(Lab.asRoot(List.of("umount", "" + place))) == 0);
+      await(PATIENCE).until(() -> run(List.of("umount", "" + place)) == 0);
       place = null;
     }
 
@@ -201,7 +201,7 @@ class StickIT extends InLab {
     }
 
     private static void asRoot(String... command) throws Exception {
-      assertThat(run(Lab.asRoot(List.of(command)))).as("%s", List.of(command)).isZero();
+      assertThat(run(List.of(command))).as("%s", List.of(command)).isZero();
     }
 
     private static int run(String... command) throws Exception {

@@ -226,7 +226,7 @@ class ConfigCheckIT extends InLab {
     Path log = folder.resolve("van.log");
     List<String> command = asNobody(lab.data("home"));
     command.addAll(List.of("agent", "run", "-c", file.toString()));
-    Lab.Node van = lab.answering("van", data, lab.start(Lab.asRoot(command), log, log), log);
+    Lab.Node van = lab.answering("van", data, lab.start(command, log, log), log);
     awaitHealth(van);
     assertThat(said(lab.run("config", "check", file.toString())))
         .contains("True now: mem_pct is ", "By the readings of van");
@@ -250,7 +250,7 @@ class ConfigCheckIT extends InLab {
     Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
     List<String> command = asNobody(folder.resolve("stranger"));
     command.addAll(List.of("config", "check", file.toString()));
-    String said = said(lab.runProgram(Lab.asRoot(command)));
+    String said = said(lab.runProgram(command));
     assertThat(said)
         .contains("What it would delete is not known: nobody may not look into " + video + ".")
         .contains("will fail: nobody may not look into " + video + "/old; write as: root")

@@ -19,18 +19,17 @@ class LateDiskIT extends InLab {
     Lab.copyScripts(folder, "package/steps.sh", "disks/steps.sh");
     Path machine = Files.createDirectory(folder.resolve("machine"));
     List<String> command =
-        Lab.asRoot(
-            List.of(
-                "unshare",
-                "--mount",
-                "--pid",
-                "--fork",
-                "--kill-child",
-                "--mount-proc",
-                "bash",
-                folder.resolve("disks/steps.sh").toString(),
-                lab.home().toString(),
-                machine.toString()));
+        List.of(
+            "unshare",
+            "--mount",
+            "--pid",
+            "--fork",
+            "--kill-child",
+            "--mount-proc",
+            "bash",
+            folder.resolve("disks/steps.sh").toString(),
+            lab.home().toString(),
+            machine.toString());
     assertAllStepsDone(lab.runProgram(command, IDLE_SECONDS_MAX));
   }
 }

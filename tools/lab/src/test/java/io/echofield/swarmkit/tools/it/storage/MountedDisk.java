@@ -2,7 +2,6 @@ package io.echofield.swarmkit.tools.it.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.tools.it.harness.Lab;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -88,7 +87,7 @@ final class MountedDisk {
   }
 
   private static void asRoot(String... command) throws Exception {
-    run(Lab.asRoot(List.of(command)));
+    run(List.of(command));
   }
 
   private static void run(List<String> command) throws Exception {

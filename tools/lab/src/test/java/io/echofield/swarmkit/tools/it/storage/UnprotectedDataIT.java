@@ -69,7 +69,7 @@ class UnprotectedDataIT extends InLab {
   }
 
   private void asRoot(String... command) throws Exception {
-    Lab.Result result = lab.runProgram(Lab.asRoot(List.of(command)));
+    Lab.Result result = lab.runProgram(List.of(command));
     assertThat(result.exit()).as(result.toString()).isZero();
   }
 }
