@@ -20,7 +20,7 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Operators order scripts and restarts. {@code MachinesIT} has those that need root. */
+/** Operators order scripts and restarts. {@code DebianPackagesIT} has those that need root. */
 @Needs.Time
 class OrdersIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);

@@ -18,7 +18,9 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the next agent learns from root's process. {@code MachinesIT} has one that still runs. */
+/**
+ * What the next agent learns from root's process. {@code DebianPackagesIT} has one that still runs.
+ */
 class RootResultsTest {
   private static final TaskId TASK = new TaskId(Bytes.copyOf(new byte[TaskId.BYTES]));
 

@@ -9,7 +9,10 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which files of a folder are actions. {@code MachinesIT} has the folder of an installed node. */
+/**
+ * Which files of a folder are actions. {@code DebianPackagesIT} has the folder of an installed
+ * node.
+ */
 class ScriptFolderTest {
   @TempDir Path folder;
 

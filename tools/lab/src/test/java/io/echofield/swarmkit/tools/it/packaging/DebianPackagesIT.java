@@ -1,0 +1,33 @@
+package io.echofield.swarmkit.tools.it.packaging;
+
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.LongOnly;
+import io.echofield.swarmkit.testing.Needs;
+import org.junit.jupiter.api.Test;
+
+/** The Debian packages under systemd, in a copy of this machine that is gone afterwards. */
+@Needs.Root
+@Needs.Tools
+@Needs.Systemd
+@Needs.Python
+class DebianPackagesIT extends WithPackages {
+  private static final long ROLLBACK_SECONDS_MAX = 2_400;
+
+  /**
+   * Also: the service uses a radio on USB, and runs a script by an order that another node gave
+   * while it was away.
+   */
+  @Test
+  @Gate
+  void debianPackagesInstallRunUpgradeAndLeaveTheDataBehind() throws Exception {
+    allStepsWork("package/debian.sh", "--systemd");
+  }
+
+  /** Broken packages, power cuts, a full disk and held locks. */
+  @Test
+  @LongOnly
+  @Needs.Mosquitto
+  void noUpgradeLeavesTheMachineWithoutAnAgent() throws Exception {
+    allStepsWork(ROLLBACK_SECONDS_MAX, "package/rollback.sh", "--systemd");
+  }
+}
