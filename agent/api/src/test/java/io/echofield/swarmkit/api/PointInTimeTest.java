@@ -2,6 +2,7 @@ package io.echofield.swarmkit.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.SeededTest;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -87,9 +88,8 @@ class PointInTimeTest {
     assertThat(PointInTime.parse(text, NOW)).isEmpty();
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(ints = {1, 2, 3})
-  void aWeekdayOrTimeMeansItsNextOccurrence(int seed) {
+  @SeededTest({1, 2, 3})
+  void aWeekdayOrTimeMeansItsNextOccurrence(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < 2_000; i++) {
       ZonedDateTime now = moment(random);
@@ -132,9 +132,8 @@ class PointInTimeTest {
     return PointInTime.parse(text, now).orElseThrow().atZone(now.getZone());
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(ints = {1, 2, 3})
-  void anyTextIsATimeOrNoneButNeverThrows(int seed) {
+  @SeededTest({1, 2, 3})
+  void anyTextIsATimeOrNoneButNeverThrows(long seed) {
     Random random = new Random(seed);
     String[] pieces = {
       "mon",

@@ -2,15 +2,12 @@ package io.echofield.swarmkit.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.testing.Shortened;
-import io.echofield.swarmkit.testing.Sizes;
+import io.echofield.swarmkit.testing.SeededTest;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AlertTextTest {
@@ -63,13 +60,7 @@ class AlertTextTest {
           "\\",
           "\"");
 
-  static LongStream seeds() {
-    return LongStream.of(1, 2, 3).limit(Sizes.shortened(1, Integer.MAX_VALUE));
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
-  @Shortened
+  @SeededTest({1, 2, 3})
   void anyTextFromAMachineBecomesOneHarmlessLine(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < TEXTS; i++) {

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
@@ -23,7 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Shortened
 final class FrameCodecTest {
@@ -82,8 +82,7 @@ final class FrameCodecTest {
         .isEqualTo(codec.encode(none, Optional.empty()));
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {51, 52, 53, 54})
+  @SeededTest({51, 52, 53, 54})
   void aSmallFrameIsFilledUpToItsCompressedSize(long seed) {
     List<Entry> run = ledger(seed).run(40);
     for (FrameWire wire : List.of(codec, codec.compressing())) {
@@ -94,8 +93,7 @@ final class FrameCodecTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {11, 12, 13, 14})
+  @SeededTest({11, 12, 13, 14})
   @Shows("F-2")
   void theSenderSignsAllBeforeTheSignature(long seed) {
     RandomMessages messages = new RandomMessages(ledger(seed));
@@ -129,8 +127,7 @@ final class FrameCodecTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {31, 32, 33, 34})
+  @SeededTest({31, 32, 33, 34})
   void theSizeOfRangesIsKnownBeforeEncoding(long seed) {
     RandomMessages messages = new RandomMessages(ledger(seed));
     for (int i = 0; i < MESSAGES; i++) {
@@ -164,8 +161,7 @@ final class FrameCodecTest {
     assertThat((double) bytes / count).isLessThanOrEqualTo(most);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {41, 42})
+  @SeededTest({41, 42})
   void aFragmentFrameHasFewBytesBesideItsContent(long seed) {
     RandomMessages messages = new RandomMessages(ledger(seed));
     for (int i = 0; i < MESSAGES; i++) {

@@ -17,17 +17,12 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import io.echofield.swarmkit.core.node.event.Write;
-import io.echofield.swarmkit.testing.Shortened;
-import io.echofield.swarmkit.testing.Sizes;
+import io.echofield.swarmkit.testing.SeededTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class WriteCodecTest {
   private static final int BATCHES = 60;
@@ -36,13 +31,7 @@ final class WriteCodecTest {
       new EntryWire(new SwarmHash(new SwarmId(Bytes.copyOf(new byte[16]))));
   private final WriteWire codec = new WriteWire(entries);
 
-  static LongStream seeds() {
-    return LongStream.of(1, 2, 3, 4).limit(Sizes.shortened(1, Integer.MAX_VALUE));
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
-  @Shortened
+  @SeededTest({1, 2, 3, 4})
   void everyBatchSurvivesEncodingAndDecoding(long seed) {
     Source source = new Source(seed, entries);
     for (int i = 0; i < BATCHES; i++) {
@@ -53,8 +42,7 @@ final class WriteCodecTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {9, 10})
+  @SeededTest({9, 10})
   void aDamagedRecordIsReadOrRefusedButNeverThrows(long seed) {
     Source source = new Source(seed, entries);
     for (int i = 0; i < 4; i++) {

@@ -4,11 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.lab.RandomWrites;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testkit.NodeStoreContract;
 import io.echofield.swarmkit.wire.WriteWire;
 import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The estimate is the size in the journal or slightly more. */
 class WriteBytesTest {
@@ -16,8 +15,7 @@ class WriteBytesTest {
 
   private final WriteWire codec = new WriteWire(NodeStoreContract.CODEC);
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3, 4})
+  @SeededTest({1, 2, 3, 4})
   void theEstimateIsAtLeastTheJournalSizeAndNotMuchMore(long seed) {
     RandomWrites source = new RandomWrites(seed, NodeStoreContract.CODEC);
     for (int i = 0; i < BATCHES; i++) {

@@ -20,6 +20,7 @@ import io.echofield.swarmkit.lab.StoreComparison;
 import io.echofield.swarmkit.lab.StoreModel;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +29,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What every store must do; a test class for each implementation extends this. */
 public abstract class NodeStoreContract {
@@ -53,8 +52,7 @@ public abstract class NodeStoreContract {
   /** A closed store with the same content each time in one test; empty at first. */
   protected abstract NodeStore store();
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3, 4})
+  @SeededTest({1, 2, 3, 4})
   void randomWritesAreAnsweredAsByTheModelAlsoAfterReopening(long seed) throws StoreException {
     RandomWrites source = new RandomWrites(seed, CODEC);
     SplittableRandom random = new SplittableRandom(seed);

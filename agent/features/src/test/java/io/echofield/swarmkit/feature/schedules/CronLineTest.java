@@ -7,6 +7,8 @@ import static io.echofield.swarmkit.feature.schedules.SimulatedMachine.cron;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.testing.Shortened;
+import io.echofield.swarmkit.testing.Sizes;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -24,7 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class CronLineTest {
   private static final long SEED = Long.getLong("echofield.seed", 1);
-  private static final int LINES_PER_ZONE = Integer.getInteger("echofield.cron.lines", 25);
+  private static final int LINES_PER_ZONE =
+      Integer.getInteger("echofield.cron.lines", Sizes.shortened(2, 25));
   private static final ZoneId BERLIN = ZoneId.of("Europe/Berlin");
   private static final long BEGIN = Instant.parse("2028-01-01T00:00:00Z").toEpochMilli();
   private static final int MINUTES = 366 * 24 * 60;
@@ -33,6 +36,7 @@ class CronLineTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"Europe/Berlin", "America/New_York", "America/Santiago", "Australia/Lord_Howe"})
+  @Shortened
   void generatedLinesFireWhenAClockThatLooksEachMinuteFindsThem(String name) {
     ZoneId zone = ZoneId.of(name);
     Random random = new Random(SEED + name.hashCode());

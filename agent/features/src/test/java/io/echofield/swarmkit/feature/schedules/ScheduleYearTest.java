@@ -10,8 +10,7 @@ import static io.echofield.swarmkit.feature.schedules.SimulatedMachine.every;
 import static io.echofield.swarmkit.feature.schedules.SimulatedMachine.schedule;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.testing.Shortened;
-import io.echofield.swarmkit.testing.Sizes;
+import io.echofield.swarmkit.testing.Needs;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -37,6 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>The model shares no code with the product. It finds the due times as cron does, by reading a
  * local clock each minute, and knows from the true time what each fault must do to them.
  */
+@Needs.Time
 class ScheduleYearTest {
   private static final long INTERVAL = 15 * MINUTE;
 
@@ -70,13 +70,11 @@ class ScheduleYearTest {
   }
 
   static Stream<Arguments> years() {
-    return Stream.of(Arguments.of(1, "Europe/Berlin"), Arguments.of(3, "America/Santiago"))
-        .limit(Sizes.shortened(1, 2));
+    return Stream.of(Arguments.of(1, "Europe/Berlin"), Arguments.of(3, "America/Santiago"));
   }
 
   @ParameterizedTest(name = "seed {0} in {1}")
   @MethodSource("years")
-  @Shortened
   void makesTheRunsThatTheModelExpects(long seed, ZoneId zone) throws InterruptedException {
     ScheduledAction often = schedule("sync-data", every(INTERVAL));
     SimulatedMachine machine =

@@ -6,10 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.machine.process.CommandOutput;
+import io.echofield.swarmkit.testing.SeededTest;
 import java.util.List;
 import java.util.Random;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class CommandOrderTest {
   /** All that the two formats give a meaning to, and what they might lose. */
@@ -39,8 +38,7 @@ class CommandOrderTest {
     return text.toString();
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3})
+  @SeededTest({1, 2, 3})
   void eitherTheResultOrTheStoredTextRestoresTheOutput(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < 3_000; i++) {

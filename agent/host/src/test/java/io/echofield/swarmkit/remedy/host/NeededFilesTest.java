@@ -2,6 +2,9 @@ package io.echofield.swarmkit.remedy.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Shortened;
+import io.echofield.swarmkit.testing.Sizes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cleaning keeps the files that programs need. */
 class NeededFilesTest extends CleaningFixture {
@@ -91,8 +93,13 @@ class NeededFilesTest extends CleaningFixture {
     return LAYOUTS.lines();
   }
 
+  static Stream<String> testedLayouts() {
+    return layouts().limit(Sizes.shortened(14, Integer.MAX_VALUE));
+  }
+
   @ParameterizedTest(name = "{0}")
-  @MethodSource("layouts")
+  @MethodSource("testedLayouts")
+  @Shortened
   void dataThatAProgramNeedsStays(String layout) throws Exception {
     String[] parts = layout.split(" *\\| ?", -1);
     Path program = make(spool.resolve("a/program"), parts[1]);
@@ -118,8 +125,7 @@ class NeededFilesTest extends CleaningFixture {
     assertThat(files(program)).containsAll(before);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @SeededTest({1, 2, 3, 4, 5, 6})
   void filesInOrBelowAProtectedFolderStayAndAllOthersAreDeleted(long seed) throws Exception {
     Random random = new Random(seed);
     List<String> layouts = layouts().toList();

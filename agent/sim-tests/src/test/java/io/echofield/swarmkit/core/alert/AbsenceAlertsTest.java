@@ -13,9 +13,8 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.testing.Campaign;
-import io.echofield.swarmkit.testing.Shortened;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
-import io.echofield.swarmkit.testing.Sizes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -288,6 +287,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
   }
 
   @Test
+  @Needs.Time
   void anAnnouncementIsNotLostBehindManyNewerOnes() {
     record("", AlertTasks.presence(mast.author(), Announcement.State.SOMETIMES, 0, 0));
     swarm.run(1_000);
@@ -325,18 +325,18 @@ class AbsenceAlertsTest extends WatchedSwarm {
   }
 
   @Test
-  @Shortened
+  @Needs.Time
   void aLastingAlarmIsRepeatedOnceADay() {
-    start(Sizes.shortened(1, 3));
+    start(3);
     mast.crash();
     run(26 * 60);
     assertThat(told).containsExactly("BEGUN SILENT  [mast] []", "LASTS SILENT  [mast] []");
   }
 
   @Test
-  @Shortened
+  @Needs.Time
   void aKnownProblemIsNotRepeatedUntilItsAckExpiresButItsEndIsReported() {
-    start(Sizes.shortened(1, 3));
+    start(3);
     mast.crash();
     run(15);
     long until = base.clock.now().wallMillis() + 30 * 60 * MINUTE;
@@ -374,6 +374,7 @@ class AbsenceAlertsTest extends WatchedSwarm {
   }
 
   @Test
+  @Needs.Time
   void aFlappingMachineIsNotReportedEachTime() {
     for (int i = 0; i < 8; i++) {
       mast.crash();

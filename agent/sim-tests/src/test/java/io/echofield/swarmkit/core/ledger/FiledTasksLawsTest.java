@@ -7,8 +7,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.time.HybridTime;
-import io.echofield.swarmkit.testing.Shortened;
-import io.echofield.swarmkit.testing.Sizes;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -19,10 +18,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * A ledger that moves finished tasks to files has the lists, counts and hash of its entries, and
@@ -38,13 +34,7 @@ class FiledTasksLawsTest {
   private TaskHistories histories = new TaskHistories(0);
   private long seq;
 
-  static LongStream seeds() {
-    return LongStream.of(1, 2, 3, 4, 5, 6, 7, 8).limit(Sizes.shortened(2, Integer.MAX_VALUE));
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
-  @Shortened
+  @SeededTest({1, 2, 3, 4, 5, 6, 7, 8})
   void noMixOfEntriesStepsCrashesAndDamageChangesTheResult(long seed) {
     histories = new TaskHistories(seed);
     SplittableRandom random = histories.random();

@@ -4,24 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Ledgers with the same entries and rosters are equal, in whatever order the entries came. */
 class LedgerLawsTest {
   private static final int SEEDS = 40;
   private static final int TASKS = 3;
   private static final int ENTRIES = 60;
-
-  static LongStream seeds() {
-    return LongStream.range(0, SEEDS);
-  }
 
   private static List<Entry> history(TaskHistories histories) {
     List<Entry> entries = new ArrayList<>(histories.ofTasks(TASKS, ENTRIES));
@@ -33,8 +27,7 @@ class LedgerLawsTest {
     return entries;
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows("E-2")
   void anyOrderAndRepetitionGivesEqualLedgers(long seed) {
     TaskHistories histories = new TaskHistories(seed);
@@ -50,8 +43,7 @@ class LedgerLawsTest {
     assertThat(a.roster.version()).isEqualTo(3);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void joinIsAssociativeCommutativeAndIdempotent(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<Entry> entries = history(histories);
@@ -67,8 +59,7 @@ class LedgerLawsTest {
         .isEqualTo(new LedgerOnHeap(histories, a).ledger.index().hash());
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows("D-2")
   void theDigestOfLiveMatchesARecomputation(long seed) {
     TaskHistories histories = new TaskHistories(seed);
@@ -85,8 +76,7 @@ class LedgerLawsTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void theCachedHashMatchesARecomputation(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     LedgerOnHeap under = new LedgerOnHeap(histories, List.of());
@@ -103,8 +93,7 @@ class LedgerLawsTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void aLedgerOpenedFromItsStoreIsTheSame(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     LedgerOnHeap before = new LedgerOnHeap(histories, history(histories));
@@ -117,8 +106,7 @@ class LedgerLawsTest {
     assertThat(after.ledger.arrivals()).isEqualTo(before.ledger.arrivals());
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void theLiveEntriesGiveTheStateOfTheWholeHistory(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     LedgerOnHeap under = new LedgerOnHeap(histories, history(histories));

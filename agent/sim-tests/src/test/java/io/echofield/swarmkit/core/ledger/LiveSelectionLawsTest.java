@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * The live entries always give the state of all entries, whichever members and keys are accepted.
@@ -20,17 +18,12 @@ class LiveSelectionLawsTest {
   private static final int SEEDS = 100;
   private static final int ENTRIES = 60;
 
-  static LongStream seeds() {
-    return LongStream.range(0, SEEDS);
-  }
-
   private static List<StoredEntry> history(TaskHistories histories, long seed) {
     return TaskFoldLawsTest.stored(
         seed % 3 == 0 ? histories.withCollision(ENTRIES) : histories.ofOneTask(ENTRIES));
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows("M-9")
   void liveEntriesGiveTheStateOfAllEntries(long seed) {
     TaskHistories histories = new TaskHistories(seed);
@@ -42,8 +35,7 @@ class LiveSelectionLawsTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void selectingStepByStepGivesTheSame(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<StoredEntry> all = history(histories, seed);
@@ -57,8 +49,7 @@ class LiveSelectionLawsTest {
     assertThat(step).isSortedAccordingTo((a, b) -> a.entry().id().compareTo(b.entry().id()));
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void addingOneMatchesSelectingAgain(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<StoredEntry> live = List.of();
@@ -86,8 +77,7 @@ class LiveSelectionLawsTest {
     assertThat(live).hasSize(LiveSelection.REMARKS_MAX);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void joiningSelectionsIsAssociativeCommutativeAndIdempotent(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<StoredEntry> all = history(histories, seed);

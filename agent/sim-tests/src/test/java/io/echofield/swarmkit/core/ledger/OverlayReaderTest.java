@@ -8,25 +8,18 @@ import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.lab.swarm.MemoryStore;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Uncommitted entries are read like committed ones. */
 class OverlayReaderTest {
   private static final int TASKS = 5;
   private static final int ENTRIES = 60;
 
-  static LongStream seeds() {
-    return LongStream.range(0, 20);
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = 20)
   void itAnswersAsAReaderOfCommittedWrites(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<Entry> entries = new ArrayList<>(histories.ofTasks(TASKS, ENTRIES));

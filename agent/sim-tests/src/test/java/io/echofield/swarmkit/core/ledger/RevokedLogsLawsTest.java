@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.nio.ByteBuffer;
@@ -18,9 +19,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Entries that a member wrote before its revocation stay accepted, whatever else is written in its
@@ -28,10 +26,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class RevokedLogsLawsTest {
   private static final int SEEDS = 60;
-
-  static LongStream seeds() {
-    return LongStream.range(0, SEEDS);
-  }
 
   /** Entries of all kinds, some forged; a revoke names one branch of the member's log. */
   private static final class Scene {
@@ -97,8 +91,7 @@ class RevokedLogsLawsTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows({"K-2", "K-4"})
   void onlyEntriesBeforeARevokeStayAccepted(long seed) {
     Scene scene = new Scene(seed);
@@ -110,8 +103,7 @@ class RevokedLogsLawsTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows("K-4")
   void orderRepetitionAndRestartsDoNotMatterAlsoWhereEntriesAreMissing(long seed) {
     Scene scene = new Scene(seed);
@@ -131,8 +123,7 @@ class RevokedLogsLawsTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void recalledStatesAreDroppedIfOtherEntriesAreAcceptedNow(long seed) {
     Scene scene = new Scene(seed);
     List<Entry> entries = scene.histories.shuffled(scene.entries);
@@ -148,8 +139,7 @@ class RevokedLogsLawsTest {
         .isEqualTo(new LedgerOnHeap(scene.histories, entries).ledger.index().hash());
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows("K-4")
   void aMergeReportsIfItChangesWhichEntriesAreAccepted(long seed) {
     Scene scene = new Scene(seed);
@@ -166,8 +156,7 @@ class RevokedLogsLawsTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows("K-4")
   void aReadmittedMemberIsFullyAcceptedAgain(long seed) {
     Scene scene = new Scene(seed);

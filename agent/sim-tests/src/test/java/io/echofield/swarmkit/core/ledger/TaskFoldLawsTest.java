@@ -7,27 +7,20 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The rules of a task state, for histories that no honest node would write. */
 class TaskFoldLawsTest {
   private static final int SEEDS = 40;
   private static final int ENTRIES = 40;
 
-  static LongStream seeds() {
-    return LongStream.range(0, SEEDS);
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows({"M-1", "M-2", "M-3", "M-4", "M-5", "M-6", "M-7", "M-13"})
   void theStateMatchesABruteForceSearch(long seed) {
     TaskHistories histories = new TaskHistories(seed);
@@ -50,8 +43,7 @@ class TaskFoldLawsTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void orderAndRepetitionDoNotMatter(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<StoredEntry> entries =
@@ -65,8 +57,7 @@ class TaskFoldLawsTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void doneIsDisplacedOnlyByReopening(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     Growth growth = new Growth(histories);
@@ -79,8 +70,7 @@ class TaskFoldLawsTest {
         });
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows("M-4")
   void aCancelOfAGenerationNeverResets(long seed) {
     TaskHistories histories = new TaskHistories(seed);
@@ -94,8 +84,7 @@ class TaskFoldLawsTest {
         });
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows("M-8")
   void aLegalStepNeverLowersTheStateThatItSaw(long seed) {
     TaskHistories histories = new TaskHistories(seed);
@@ -124,8 +113,7 @@ class TaskFoldLawsTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void clocksDoNotChangeOutcomes(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<Entry> entries = new ArrayList<>(histories.ofOneTask(ENTRIES));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -12,10 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Cached task states give the same lists and hash as computing all tasks again. */
 class TaskIndexLawsTest {
@@ -27,10 +25,6 @@ class TaskIndexLawsTest {
       Comparator.comparing(TaskView::settled)
           .thenComparing(task -> task.create().hlc(), Comparator.reverseOrder())
           .thenComparing(task -> task.id().key());
-
-  static LongStream seeds() {
-    return LongStream.range(0, SEEDS);
-  }
 
   private static List<Entry> history(TaskHistories histories) {
     List<Entry> entries =
@@ -59,8 +53,7 @@ class TaskIndexLawsTest {
     return all;
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void pagesListEveryMatchingTaskOnceAndInOrder(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     LedgerOnHeap under = new LedgerOnHeap(histories, List.of());
@@ -98,8 +91,7 @@ class TaskIndexLawsTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void noTaskIsMissingThoughTasksChangeBetweenPages(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<Entry> entries = histories.shuffled(history(histories));
@@ -120,8 +112,7 @@ class TaskIndexLawsTest {
     assertThat(listed).containsAll(known);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void recalledStatesAreCorrectAfterLaterEntries(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<Entry> entries = history(histories);
@@ -140,8 +131,7 @@ class TaskIndexLawsTest {
   }
 
   /** As after a repair that found other entries than before. */
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void recalledStatesOfOtherEntriesAreDropped(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<Entry> entries = history(histories);

@@ -10,13 +10,13 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Nodes converge after a partition, whatever happened before. */
 @Campaign
@@ -52,8 +52,7 @@ class ConvergenceTest {
     convergesAfterChaos(swarm, seed);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3})
+  @SeededTest({1, 2, 3})
   void nodesConvergeOverAPermanentlyBadButFairLink(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
     swarm.cell(0).quality = LinkQuality.BAD;
@@ -62,8 +61,7 @@ class ConvergenceTest {
     assertThat(swarm.runUntil(swarm::converged, 4 * HEALED_WITHIN_MILLIS)).isNotNegative();
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3})
+  @SeededTest({1, 2, 3})
   @Shows("X-1")
   void aChainOfCellsConvergesOverItsGateways(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);

@@ -19,7 +19,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Campaign;
-import io.echofield.swarmkit.testing.Shortened;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
@@ -101,10 +101,10 @@ class MeteredTest {
   @Test
   @Shows("X-49")
   @Campaign
-  @Shortened
+  @Needs.Time
   void anIdleMeteredNodeAmongThirtyTransfersFewBytes() {
     List<VirtualNode> site = begin(29, false);
-    int minutes = Sizes.of("metered.minutes", Sizes.shortened(10, 30), 120);
+    int minutes = Sizes.of("metered.minutes", 30, 120);
     swarm.run(minutes * MINUTE);
     assertThat(received.frames).containsOnlyKeys(Channel.FEED);
     assertThat(received.bytes / minutes).as("bytes a minute").isLessThan(200);
@@ -159,6 +159,7 @@ class MeteredTest {
 
   @Test
   @Shows("X-49")
+  @Needs.Time
   void aFlappingPeerIsShownAsDegradedAndCostsLittle() {
     VirtualNode pump = node(true);
     begin(2, false);
@@ -270,6 +271,7 @@ class MeteredTest {
   }
 
   @Test
+  @Needs.Time
   void withNodesOfEarlierReleasesAloneTasksComeFromTheirTails() {
     List<VirtualNode> site = begin(9, true);
     swarm.run(4 * MINUTE);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.bench.FrameLog.Kind;
 import io.echofield.swarmkit.tools.measure.Benchmark;
@@ -88,6 +90,7 @@ class SyncBenchmarksTest {
   }
 
   @Test
+  @Needs.Time
   void anIdleRadioCellSendsStatusAndDigests() {
     List<Measurement> read = RadioIdle.run(8, 3, 4);
     assertThat(of(RadioIdle.STATUS, read)).isPositive();
@@ -96,12 +99,12 @@ class SyncBenchmarksTest {
   }
 
   @Test
+  @Needs.Time
   void anIdleNodeSendsAtMostTenKilobytesADayByRadio() {
     assertThat(of(RadioIdle.BYTES, RadioIdle.run(9, 3, 24))).isLessThanOrEqualTo(10_000);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3})
+  @SeededTest({1, 2, 3})
   void aHundredTasksAreEverywhereWithinAnHourOnAThirdOfASlowRadio(long seed) {
     List<Measurement> read = RadioTasks.run(seed, 3, 100);
     assertThat(of(RadioTasks.EQUAL, read)).isLessThanOrEqualTo(3_600);

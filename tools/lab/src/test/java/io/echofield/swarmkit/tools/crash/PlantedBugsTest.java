@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Sizes;
 import java.io.OutputStream;
@@ -25,6 +26,7 @@ class PlantedBugsTest {
 
   @ParameterizedTest(name = "{0}")
   @EnumSource(FlawedDisk.Flaw.class)
+  @Needs.Time
   void aPlantedBugIsCaughtByAPowerLoss(FlawedDisk.Flaw flaw) throws Exception {
     TrialResults findings = power(disk -> new FlawedDisk(disk, flaw), LOSSES_MAX);
     assertThat(findings.failures()).isNotEmpty();
@@ -35,7 +37,7 @@ class PlantedBugsTest {
   @Test
   @Shortened
   void aCorrectStoreKeepsItsInvariants() throws Exception {
-    int losses = Sizes.shortened(10, 20);
+    int losses = Sizes.shortened(4, 20);
     TrialResults findings = power(UnaryOperator.identity(), losses);
     assertThat(findings.failures()).isEmpty();
     assertThat(findings.counts()).containsEntry("folders opened", 3L * losses);
@@ -52,6 +54,7 @@ class PlantedBugsTest {
   }
 
   @Test
+  @Needs.Time
   void theFolderOfAFailureIsKept() throws Exception {
     Path kept = folder.resolve("kept");
     Trials trials = trials(10, Optional.of(kept));

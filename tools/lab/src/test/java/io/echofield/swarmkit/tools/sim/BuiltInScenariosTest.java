@@ -2,12 +2,17 @@ package io.echofield.swarmkit.tools.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
+import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.tools.sim.check.Checkers;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -20,12 +25,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BuiltInScenariosTest {
   private static final Path GOLDEN = Path.of("src/test/resources/sim");
 
-  static List<String> names() {
-    return BuiltInScenarios.NAMES;
+  /** The last two take longer than all others together. */
+  static Stream<String> names() {
+    int count = BuiltInScenarios.NAMES.size();
+    return BuiltInScenarios.NAMES.stream().limit(Sizes.shortened(count - 2, count));
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("names")
+  @Shortened
   void eachScenarioRunsAsItDidBefore(String name) throws IOException {
     Scenario scenario = BuiltInScenarios.scenario(name).orElseThrow();
     BuiltInScenarios.LoggedRun run =
@@ -48,8 +56,7 @@ class BuiltInScenariosTest {
     assertThat(result.trace()).isNotEqualTo(runner.run(plain).trace());
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2})
+  @SeededTest({1, 2})
   void aSeedGivesTheSameRunTwiceAndAsBefore(long seed) throws IOException {
     SimRun runner = SimRun.earnest(Checkers::all);
     Scenario schedule = Schedule.of(seed, Schedule.Nodes.exactly(4), 60);
@@ -65,6 +72,7 @@ class BuiltInScenariosTest {
   }
 
   @Test
+  @Needs.Time
   void aScheduleCanBePrintedAndReadAgain() {
     Scenario schedule = Schedule.of(3, Schedule.Nodes.exactly(4), 20);
     Scenario read = Scenario.of("read", schedule.text());

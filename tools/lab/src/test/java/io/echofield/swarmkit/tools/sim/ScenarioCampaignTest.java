@@ -2,6 +2,8 @@ package io.echofield.swarmkit.tools.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
@@ -19,12 +21,14 @@ class ScenarioCampaignTest {
 
   /** In this seed the feed has used up its allowance for news, and reports a turn late. */
   @Test
+  @Needs.Time
   void aMeteredNodeWaitsForATurnThatItsFeedReportsLate() {
     assertThat(HealingSchedule.run(120_676_266).violations()).isEmpty();
   }
 
   /** The peer's clock is a day off, so that its retained report looks old. */
   @Test
+  @Needs.Time
   void aRestartedNodeCountsAnUnwellMeteredPeerThatItHasNotHeardYet() {
     assertThat(HealingSchedule.run(4_500_160).violations()).isEmpty();
   }
@@ -80,18 +84,13 @@ class ScenarioCampaignTest {
   /** The restored base writes a version with a new key again, which is not the newest one. */
   @Test
   @Shows("K-13")
+  @Needs.Time
   void aBaseThatWasRestoredAndChangedTheKeyIsNotLockedOut() {
     assertThat(EncryptionSchedule.run(327).violations()).isEmpty();
   }
 
-  static LongStream lostAnswerSeeds() {
-    return LongStream.of(28, 46, 1321, 2190, 2947).limit(Sizes.shortened(1, Integer.MAX_VALUE));
-  }
-
   /** A member's answer is lost in a log that ended with a restore or a fork. */
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("lostAnswerSeeds")
-  @Shortened
+  @SeededTest({28, 46, 1321, 2190, 2947})
   void aRestoredOrClonedMemberDoesNotHoldBackEncryption(long seed) {
     assertThat(EncryptionSchedule.run(seed).violations()).isEmpty();
   }
@@ -134,11 +133,13 @@ class ScenarioCampaignTest {
   /** With a wrong clock, a peer confirms a fork just before a floor swallows it (61). */
   @ParameterizedTest(name = "seed {0}")
   @ValueSource(longs = {61})
+  @Needs.Time
   void aRestoredMachineLosesNothingToAFloor(long seed) {
     assertThat(RetentionSchedule.run(seed).violations()).isEmpty();
   }
 
   @Test
+  @Needs.Time
   void anEntryThatOvertakesARivalsClaimIsNoReceiptForIt() {
     assertThat(ClaimSchedule.run(1259256).violations()).isEmpty();
   }
@@ -148,14 +149,8 @@ class ScenarioCampaignTest {
     assertThat(ClaimSchedule.run(5_200_298).violations()).isEmpty();
   }
 
-  static LongStream radioStartSeeds() {
-    return LongStream.of(1280, 1615, 1622, 880052).limit(Sizes.shortened(1, Integer.MAX_VALUE));
-  }
-
   /** A node starts beside a radio and gets a task before it knows who is behind that. */
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("radioStartSeeds")
-  @Shortened
+  @SeededTest({1280, 1615, 1622, 880052})
   void aNodeThatHasJustStartedAllowsForUnknownCandidates(long seed) {
     assertThat(ClaimSchedule.run(seed).violations()).isEmpty();
   }
@@ -165,33 +160,37 @@ class ScenarioCampaignTest {
    */
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("meteredSeeds")
+  @Needs.Time
   void aMeteredNodeReportsNoFalseSilenceOrReturn(long seed) {
     assertThat(AlertSchedule.run(seed).violations()).isEmpty();
   }
 
   @Test
+  @Needs.Time
   void aSuspendedSenderDoesNotCountItsSleepAsAMeteredNodesSilence() {
     assertThat(AlertSchedule.run(4_200_253).violations()).isEmpty();
   }
 
   @Test
+  @Needs.Time
   void anOvertakenBeaconOfAFeedDoesNotUndoAReturn() {
     assertThat(AlertSchedule.run(4_300_079).violations()).isEmpty();
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {4_300_221, 4_500_009})
+  @SeededTest({4_300_221, 4_500_009})
+  @Needs.Time
   void aSenderWhoseFeedHasEndedUnnoticedRepeatsNoAlert(long seed) {
     assertThat(AlertSchedule.run(seed).violations()).isEmpty();
   }
 
   @Test
+  @Needs.Time
   void aSenderThatStillTakesAMachineForStoppedDoesNotCloseItsNewIncident() {
     assertThat(AlertSchedule.run(4_500_198).violations()).isEmpty();
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {4_200_267, 4_500_145})
+  @SeededTest({4_200_267, 4_500_145})
+  @Needs.Time
   void aDelayedAllClearIsNotSentForAMachineThatHasDiedMeanwhile(long seed) {
     assertThat(AlertSchedule.run(seed).violations()).isEmpty();
   }

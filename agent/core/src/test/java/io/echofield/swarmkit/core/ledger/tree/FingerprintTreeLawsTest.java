@@ -3,17 +3,12 @@ package io.echofield.swarmkit.core.ledger.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.testing.Shortened;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testing.Shows;
-import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.stream.LongStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** For every range the tree gives the same answers as a walk over all records. */
 final class FingerprintTreeLawsTest {
@@ -24,14 +19,8 @@ final class FingerprintTreeLawsTest {
   private final DumbRecords dumb = new DumbRecords();
   private final FingerprintTree tree = new FingerprintTree(KEY_BYTES);
 
-  static LongStream seeds() {
-    return LongStream.of(1, 2, 3, 4, 5, 6, 7, 8).limit(Sizes.shortened(2, Integer.MAX_VALUE));
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest({1, 2, 3, 4, 5, 6, 7, 8})
   @Shows("D-5")
-  @Shortened
   void everyRangeMatchesAWalkOverAllRecords(long seed) {
     Random random = new Random(seed);
     // A few thousand keys with long common beginnings, so that bounds of every length matter.
@@ -53,8 +42,7 @@ final class FingerprintTreeLawsTest {
     CheckedTree.check(tree);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {11, 12, 13, 14})
+  @SeededTest({11, 12, 13, 14})
   void theOrderOfChangesDoesNotMatter(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < 3_000; i++) {

@@ -3,26 +3,20 @@ package io.echofield.swarmkit.core.sync.pace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.testing.SeededTest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class TrickleTest {
   private static final long SHORTEST = 1_000;
   private static final int DOUBLINGS = 6;
   private static final long LONGEST = 64_000;
 
-  static LongStream seeds() {
-    return LongStream.range(0, 20);
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = 20)
   void aDigestIsSentOnceInTheSecondHalfOfEachDoublingInterval(long seed) {
     Trickle trickle = new Trickle(new SplittableRandom(seed), SHORTEST, DOUBLINGS, 1, 500);
     long begin = 500;
@@ -85,8 +79,7 @@ class TrickleTest {
     assertThat(trickle.dueMono()).isBetween(late + SHORTEST, late + 2 * SHORTEST - 1);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = 20)
   void onlyKOfAHundredNodesSendTheDigestInEachInterval(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     List<Trickle> swarm = new ArrayList<>();

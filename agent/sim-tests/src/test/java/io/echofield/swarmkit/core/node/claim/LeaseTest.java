@@ -28,23 +28,17 @@ import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testkit.Messages;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** How long a claim is valid for its holder and for other nodes. */
 class LeaseTest {
   private static final long LONG_MILLIS = 10 * MINUTE;
-
-  static LongStream seeds() {
-    return LongStream.range(0, 6);
-  }
 
   private VirtualSwarm swarm;
 
@@ -67,8 +61,7 @@ class LeaseTest {
     return swarm.nodes().stream().filter(other -> !other.equals(node)).toList();
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = 6)
   @Shows({"C-5", "M-12"})
   void beaconsRenewTheLeaseOfALongAction(long seed) {
     TaskId task = runningTask(seed, 4);
@@ -82,8 +75,7 @@ class LeaseTest {
     assertThat(view(swarm.node(0), task).status()).isEqualTo(TaskStatus.DONE);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = 6)
   @Shows({"C-6", "C-7"})
   void aVanishedHolderIsRespectedForALeaseAndAMarginAndThenReplaced(long seed) {
     TaskId task = runningTask(seed, 4);
@@ -149,8 +141,7 @@ class LeaseTest {
         .contains(WaitCode.WAIT_EXCLUSIVE.reason());
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = 6)
   @Shows("C-10")
   void aRestartedHolderReportsAnUnknownOutcomeForItsRun(long seed) {
     TaskId task = runningTask(seed, 3);
@@ -163,8 +154,7 @@ class LeaseTest {
     assertThat(runs(swarm, task)).isEqualTo(1);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = 6)
   @Shows("C-10")
   void aRestartedHolderReleasesClaimsThatItDidNotStart(long seed) {
     swarm = VirtualSwarm.ofOneCell(seed, 3);
@@ -237,8 +227,7 @@ class LeaseTest {
     assertThat(view(node, task).status()).isEqualTo(TaskStatus.DONE);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = 6)
   @Shows("C-6")
   void retainedOrRepeatedRenewalsAreIgnored(long seed) {
     TaskId task = runningTask(seed, 2);
@@ -258,8 +247,7 @@ class LeaseTest {
     assertThat(runs(swarm, task)).isEqualTo(2);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = 6)
   void renewalsByAnotherNodeAreIgnored(long seed) {
     TaskId task = runningTask(seed, 3);
     VirtualNode holder = holder(task);
@@ -278,8 +266,7 @@ class LeaseTest {
     assertThat(runs(swarm, task)).isEqualTo(2);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = 6)
   void aVerifiedRenewalIsAccepted(long seed) {
     TaskId task = runningTask(seed, 2);
     VirtualNode holder = holder(task);
@@ -314,8 +301,7 @@ class LeaseTest {
     return swarm.frames(sender.author()).encode(beacon, Optional.of(sender.keys()));
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = 6)
   @Shows("C-6")
   void aHolderBehindAGatewayIsGivenTenLeases(long seed) {
     swarm = VirtualSwarm.closed(seed);

@@ -20,20 +20,18 @@ import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
-import io.echofield.swarmkit.testing.Shortened;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testing.Shows;
-import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Restored and copied data folders in a swarm of real cores: they are noticed, nothing is lost, and
@@ -43,10 +41,6 @@ class ContinuityTest {
   private static final int SEEDS = 4;
   private static final long MINUTE = 60_000;
   private static final long HOUR = 60 * MINUTE;
-
-  static LongStream seeds() {
-    return LongStream.range(0, SEEDS);
-  }
 
   @Test
   void aNewNodeKeepsItsContinuityOverCrashesAndStops() {
@@ -91,8 +85,7 @@ class ContinuityTest {
     assertThat(node.record().orElseThrow().nonce()).isNotEqualTo(kept);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows("I-4")
   void aStoreRestoredAloneIsNoticedAtTheStartAndReusesNoNumber(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
@@ -112,8 +105,7 @@ class ContinuityTest {
     assertThat(startOf(swarm.node(2), ownLog(node)).cause()).isEqualTo(Body.EpochStart.Cause.NONCE);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void aStoreRestoredWithoutItsRecordIsNoticedToo(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
     VirtualNode node = swarm.node(0);
@@ -156,8 +148,7 @@ class ContinuityTest {
     assertThat(epochs(node, node)).isEqualTo(2);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows({"E-11", "I-3"})
   void aRestoredDiskImageIsDetectedOnlyThroughPeersAndBothBranchesStay(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
@@ -178,8 +169,7 @@ class ContinuityTest {
     assertThat(startOf(swarm.node(2), ownLog(node)).cause()).isEqualTo(Body.EpochStart.Cause.SEEN);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows("I-4")
   void anEmptiedStoreReportsWhereItsLogEndedAndGetsItBack(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
@@ -256,6 +246,7 @@ class ContinuityTest {
       value = Place.class,
       names = {"SAME", "COPIED", "OTHER_MACHINE"})
   @Shows("I-5")
+  @Needs.Time
   void duplicateNodesAreBothWarned(Place place) {
     for (long seed = 0; seed < SEEDS; seed++) {
       VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
@@ -290,7 +281,7 @@ class ContinuityTest {
 
   @Test
   @Shows({"F-8", "I-5"})
-  @Shortened
+  @Needs.Time
   void duplicateNodesDoNotEscalateEachOthersSessionsOrTraffic() {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(9, 3);
     VirtualNode original = swarm.node(0);
@@ -305,7 +296,7 @@ class ContinuityTest {
     long epochs = epochs(swarm.node(1), original);
     long session = Math.max(original.core().session(), copy.core().session());
     swarm.cell(0).frames.clear();
-    long hours = Sizes.shortened(1, 5);
+    long hours = 5;
     swarm.run(hours * HOUR);
     assertThat(kind(original)).contains(Kind.ELSEWHERE);
     assertThat(kind(copy)).contains(Kind.ELSEWHERE);
@@ -338,8 +329,7 @@ class ContinuityTest {
   }
 
   /** This node's own messages cause no alarm when brokers and bridges return them. */
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   void replayedOwnFramesAreNotTakenForADuplicateNode(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 2);
     VirtualNode node = swarm.node(0);
@@ -391,8 +381,7 @@ class ContinuityTest {
   }
 
   /** Each of them respects the other's claims like those of any node. */
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows("C-10")
   void duplicateNodesDoNotTakeTasksFromEachOther(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 2);
@@ -411,8 +400,7 @@ class ContinuityTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = SEEDS)
   @Shows("C-19")
   void aRestoredNodeRepeatsNoTaskThatItsPeersKnowAsDone(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);

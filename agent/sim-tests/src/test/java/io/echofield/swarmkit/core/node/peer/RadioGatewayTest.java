@@ -7,6 +7,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualCell.View;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
@@ -92,7 +93,7 @@ class RadioGatewayTest {
   }
 
   @Test
-  @Shortened
+  @Needs.Time
   void severalGatewaysPublishEachStatusOnce() {
     for (int i = 0; i < 4; i++) {
       swarm.node("gate-" + i, lan, radio);
@@ -101,7 +102,7 @@ class RadioGatewayTest {
     swarm.startAll();
     swarm.run(HOUR);
     int before = lan.views.size();
-    int hours = Sizes.shortened(2, 10);
+    int hours = 10;
     swarm.run(hours * HOUR);
     // Four statuses an hour; seldom two speak together.
     assertThat(lan.views.size() - before).isBetween(hours * 38 / 10, hours * 44 / 10);
@@ -149,6 +150,7 @@ class RadioGatewayTest {
   }
 
   @Test
+  @Needs.Time
   void withoutItsOwnRadioAGatewayReportsNoOtherNodes() {
     VirtualNode gate = swarm.node("gate", lan, radio);
     VirtualNode van = swarm.node("van", radio);

@@ -10,17 +10,15 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
-import io.echofield.swarmkit.testing.Shortened;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
-import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Entries written together are signed once, and a long backlog goes out in bursts. */
 class BurstsTest {
@@ -70,14 +68,10 @@ class BurstsTest {
     assertThat(signedSeqs()).endsWith(lastSeq());
   }
 
-  static IntStream burstSizes() {
-    return IntStream.of(256 * 1_024, 512 * 1_024).limit(Sizes.shortened(1, Integer.MAX_VALUE));
-  }
-
   @ParameterizedTest(name = "{0} bytes")
-  @MethodSource("burstSizes")
+  @ValueSource(ints = {256 * 1_024, 512 * 1_024})
   @Shows("X-31")
-  @Shortened
+  @Needs.Time
   void aReplayGoesOutInBursts(int burstBytes) {
     begin(new LinkLimits(65_536, false, burstBytes));
     node.cut(cell);

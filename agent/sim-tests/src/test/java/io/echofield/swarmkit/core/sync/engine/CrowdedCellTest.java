@@ -17,9 +17,8 @@ import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
-import io.echofield.swarmkit.testing.Shortened;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
-import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -53,6 +52,7 @@ class CrowdedCellTest {
   }
 
   @Test
+  @Needs.Time
   void nodesWithoutATaskSendNoHeadEach() {
     VirtualSwarm swarm = cell();
     swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
@@ -69,6 +69,7 @@ class CrowdedCellTest {
   @ParameterizedTest(name = "{0} unread")
   @CsvSource({"0, true", "100, false"})
   @Shows("X-53")
+  @Needs.Time
   void aNodeRequestsLaterWhileManyFramesWaitUnread(int unread, boolean soon) {
     VirtualSwarm swarm = cell();
     VirtualNode slow = swarm.node(1);
@@ -88,6 +89,7 @@ class CrowdedCellTest {
 
   @Test
   @Shows("X-54")
+  @Needs.Time
   void manyEntriesMakeNoMoreMembersReportEarlyThanOneEntry() {
     VirtualSwarm swarm = cell();
     VirtualNode author = swarm.node(0);
@@ -114,6 +116,7 @@ class CrowdedCellTest {
 
   @Test
   @Shows("X-55")
+  @Needs.Time
   void aTaskInABusyGroupCostsItsMemberOneHeadAndNoBeacon() {
     VirtualSwarm swarm = cell();
     swarm.nodes().forEach(node -> node.remedyMillis = 1_000 + 100L * node.number());
@@ -132,6 +135,7 @@ class CrowdedCellTest {
 
   @Test
   @Shows("X-55")
+  @Needs.Time
   void aMemberCatchesUpInAGroupThatStaysBusy() {
     VirtualSwarm swarm = cell();
     VirtualNode away = swarm.node(1);
@@ -153,6 +157,7 @@ class CrowdedCellTest {
   @ParameterizedTest(name = "after {0} min")
   @CsvSource({"0, true", "6, false"})
   @Shows("X-56")
+  @Needs.Time
   void membersThatReconnectSoonAnnounceThemselvesOnce(int minutes, boolean once) {
     VirtualSwarm swarm = cell();
     List<VirtualNode> moved = swarm.nodes().subList(0, 8);
@@ -170,6 +175,7 @@ class CrowdedCellTest {
 
   @Test
   @Shows("X-57")
+  @Needs.Time
   void membersDoNotAllReconcileWhenABurstEnds() {
     VirtualSwarm swarm = cell();
     swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
@@ -214,12 +220,12 @@ class CrowdedCellTest {
 
   @Test
   @Shows("X-51")
-  @Shortened
+  @Needs.Time
   void aMemberThatMissedAnOrderForAllDoesNotReadAllOldEntries() {
     VirtualSwarm swarm = cell();
     // Fewer tasks with a text take as many bytes.
-    String text = "x".repeat(Sizes.shortened(400, 0));
-    for (int i = 0; i < Sizes.shortened(15, 60); i++) {
+    String text = "x".repeat(0);
+    for (int i = 0; i < 60; i++) {
       swarm.nodes().forEach(node -> addWaiting(node, text));
     }
     swarm.run(MINUTE_MILLIS);
@@ -301,6 +307,7 @@ class CrowdedCellTest {
 
   @Test
   @Shows({"X-30", "X-58"})
+  @Needs.Time
   void anOrderForAllCostsEachMemberOneSignatureAndAShortHead() {
     VirtualSwarm swarm = cell();
     swarm.nodes().forEach(node -> node.remedyMillis = 1_000);
@@ -330,6 +337,7 @@ class CrowdedCellTest {
   @ParameterizedTest(name = "forwards: {0}")
   @CsvSource({"false, 1", "true, 16"})
   @Shows("X-58")
+  @Needs.Time
   void aHeadListsOtherLogsOnlyIfItsNodeBringsTheirEntries(boolean forwards, int logs) {
     VirtualSwarm swarm = cell();
     swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
@@ -355,6 +363,7 @@ class CrowdedCellTest {
 
   @Test
   @Shows("X-59")
+  @Needs.Time
   void nobodyRequestsWhatAMemberLostWithItsConnection() {
     VirtualSwarm swarm = cell();
     swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));

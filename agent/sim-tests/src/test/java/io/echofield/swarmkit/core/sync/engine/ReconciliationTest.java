@@ -21,6 +21,7 @@ import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,8 +29,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Reconciliation brings the entries that no outbox sends: a node with an older store becomes
@@ -39,8 +38,7 @@ class ReconciliationTest {
   private static final long MINUTE = 60_000;
   private static final long LONG_AGO_MILLIS = 1_700_000_000_000L;
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {1, 2, 3})
+  @SeededTest({1, 2, 3})
   @Shows("X-7")
   void liveOnlyNodesConvergeByRangesOfLive(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
@@ -56,8 +54,7 @@ class ReconciliationTest {
     assertThat(cell.frames.get(Channel.SYNC)).isPositive();
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {4, 5})
+  @SeededTest({4, 5})
   void manyLogsAreComparedByRangesOfHeads(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
     VirtualCell cell = swarm.cell("lan", LinkSessions.KEEPS_NOTHING);
@@ -73,8 +70,7 @@ class ReconciliationTest {
    * A small frame names only some of the logs, and the missing entries are in one that it never
    * names.
    */
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {10, 11, 12})
+  @SeededTest({10, 11, 12})
   void logsThatDoNotFitOneFrameAreComparedByRanges(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
     VirtualCell cell = swarm.cell("lan", new LinkLimits(300, false, 262_144));
@@ -100,8 +96,7 @@ class ReconciliationTest {
     assertThat(swarm.node(0).core().ledger().logs()).hasSizeGreaterThan(80);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {7, 8})
+  @SeededTest({7, 8})
   void aRadioCarriesEverythingInSmallFrames(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
     VirtualCell radio = swarm.cell("radio", LinkLimits.radio(200, 60));
@@ -116,8 +111,7 @@ class ReconciliationTest {
     assertThat(c.core().ledger().logs().size()).isGreaterThan(3);
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {13, 14})
+  @SeededTest({13, 14})
   @Shows("X-7")
   void largeLedgersConvergeByRadioWithoutAnIndexOfLive(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);

@@ -12,9 +12,8 @@ import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
-import io.echofield.swarmkit.testing.Shortened;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
-import io.echofield.swarmkit.testing.Sizes;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +37,7 @@ class SmallFramesTest {
   /** With leases and large counters. */
   @ParameterizedTest(name = "{0} bytes")
   @ValueSource(ints = {180, 200, 256})
-  @Shortened
+  @Needs.Time
   void aBeaconFitsAndKeepsItsLeases(int frameBytes) {
     VirtualSwarm swarm = swarm(frameBytes, false);
     int[] largest = new int[1];
@@ -55,7 +54,7 @@ class SmallFramesTest {
             }
           }
         });
-    swarm.run(Sizes.shortened(1, 24) * HOUR);
+    swarm.run(24 * HOUR);
     swarm.nodes().forEach(node -> node.remedyMillis = 60_000);
     IntStream.range(0, 40).forEach(i -> swarm.node(0).addForAny("noop", 1));
     swarm.run(HOUR);

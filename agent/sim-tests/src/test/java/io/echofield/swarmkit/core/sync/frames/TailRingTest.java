@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.MemoryStore;
 import io.echofield.swarmkit.lab.swarm.SwarmParts;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
+import io.echofield.swarmkit.testing.SeededTest;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.wire.FrameWire;
 import java.util.ArrayList;
@@ -26,8 +27,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** Pending entries are in the retained slots, as long as they fit. */
 class TailRingTest {
@@ -48,12 +47,7 @@ class TailRingTest {
   private long arrivals;
   private SeqRanges heard = SeqRanges.NONE;
 
-  static LongStream seeds() {
-    return LongStream.range(0, 20);
-  }
-
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = 20)
   @Shows("X-16")
   void theSlotsHoldThePendingEntries(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
@@ -70,8 +64,7 @@ class TailRingTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = 20)
   void withoutPeersPendingEntriesSpanBothRings(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     assertThat(store.open().arrivals()).isZero();
@@ -83,8 +76,7 @@ class TailRingTest {
     }
   }
 
-  @ParameterizedTest(name = "seed {0}")
-  @MethodSource("seeds")
+  @SeededTest(count = 20)
   @Shows("X-16")
   void entriesThatCameOverTheLinkAreLeftOut(long seed) {
     SplittableRandom random = new SplittableRandom(seed);

@@ -26,6 +26,8 @@ import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.journal.Journal;
 import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.testkit.NodeStoreContract;
 import java.io.IOException;
@@ -196,6 +198,7 @@ final class MapDbStoreCrashTest {
   }
 
   @Test
+  @Needs.Time
   void anInterruptedRecoveryFromALossIsCompletedByTheNextOpen() throws Exception {
     fill(9);
     Path oldest = Disk.real().list(runs(), ".db").get(0);
@@ -263,11 +266,12 @@ final class MapDbStoreCrashTest {
    * causes a wrong answer.
    */
   @Test
+  @Shortened
   void aFlippedBitNeverGivesAWrongAnswer() throws Exception {
     RandomWrites source = fill(11);
     SplittableRandom random = new SplittableRandom(11);
     List<Path> files = TestFolders.files(root.resolve("node"));
-    for (int i = 0; i < 30; i++) {
+    for (int i = 0; i < Sizes.shortened(6, 30); i++) {
       Path rotten = TestFolders.copy(root.resolve("node"), root.resolve("rotten"));
       Path file = rotten.resolve(root.resolve("node").relativize(files.get(i % files.size())));
       long at = random.nextLong(Files.size(file));
@@ -287,6 +291,7 @@ final class MapDbStoreCrashTest {
   }
 
   @Test
+  @Needs.Time
   void aDamagedMappingFailsTheStoreUntilItIsOpenedAgain() throws Exception {
     RandomWrites source = fill(12);
     Path oldest = Disk.real().list(runs(), ".db").get(0);

@@ -2,9 +2,8 @@ package io.echofield.swarmkit.tools.it.links;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.testing.Shortened;
-import io.echofield.swarmkit.testing.Sizes;
 import io.echofield.swarmkit.tools.it.harness.Lab;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Path;
@@ -12,12 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two agents work on both sides of a cut, and become equal when it heals. */
-@Needs.Nothing
-@Shortened
+@Needs.Time
 class PartitionHealIT {
-  private static final int TASKS = Sizes.shortened(50, 300);
+  private static final int TASKS = 300;
 
   @Test
+  @Gate
   void bothSidesHoldAllTasksAndOneHistoryAfterAPartition(@TempDir Path folder) throws Exception {
     try (Lab lab = new Lab(folder)) {
       Lab.Result result =

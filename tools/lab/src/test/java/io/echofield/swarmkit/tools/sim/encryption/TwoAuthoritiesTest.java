@@ -32,6 +32,8 @@ import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
@@ -43,7 +45,6 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Two machines with the authority's key invite and remove members while they are apart. The second
@@ -66,12 +67,13 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
   private VirtualNode second;
 
   static LongStream seeds() {
-    return Sizes.seeds("recovery.schedules", 8, 500);
+    return Sizes.seeds("recovery.schedules", Sizes.shortened(2, 8), 500);
   }
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows({"K-20", "K-21"})
+  @Shortened
   void exactlyTheMembersGetTheKeyAndTheWorkOfALostBaseStays(long seed) throws KeyException {
     begin(seed);
     for (int left = random.nextInt(3); left > 0; left--) {
@@ -109,8 +111,7 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
   }
 
   /** The second authority receives only versions that it did not write itself. */
-  @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {53_000_199, 53_000_209})
+  @SeededTest({53_000_199, 53_000_209})
   void anAuthorityThatLacksTheNewestKeyChangesIt(long seed) throws KeyException {
     exactlyTheMembersGetTheKeyAndTheWorkOfALostBaseStays(seed);
   }
