@@ -34,6 +34,7 @@ class CarriedByHandIT {
   /** The folder stands for a stick: whoever looks at it finds the other's files. */
   @Test
   @Shows({"B-7", "B-9", "X-44"})
+  @Needs.Time
   void anOfflineMemberRunsATaskFromAStickAndTheStickReturnsTheResult() throws Exception {
     Path stick = Files.createDirectories(folder.resolve("stick/echofield")).getParent();
     try (Agent base = start("base");
@@ -79,6 +80,7 @@ class CarriedByHandIT {
   }
 
   @Test
+  @Needs.Time
   void entriesArePendingForAnAbsentStickButNotForALinkThatIsGone() throws Exception {
     Path stick = Files.createDirectories(folder.resolve("stick/echofield")).getParent();
     try (Agent base = TestAgents.start(folder, "base")) {

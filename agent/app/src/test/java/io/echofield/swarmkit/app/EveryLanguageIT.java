@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A ledger on a machine whose language has digits of its own. */
-@Needs.Nothing
+@Needs.Time
 class EveryLanguageIT {
   private final Locale before = Locale.getDefault();
 

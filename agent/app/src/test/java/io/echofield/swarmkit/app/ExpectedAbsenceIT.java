@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node tells where its messages go, tests that, and knows which machines may be away. */
-@Needs.Nothing
+@Needs.Time
 class ExpectedAbsenceIT {
   private static final Duration SOON = Duration.ofSeconds(20);
 

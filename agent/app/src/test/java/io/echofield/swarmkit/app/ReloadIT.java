@@ -104,6 +104,7 @@ class ReloadIT {
   }
 
   @Test
+  @Needs.Time
   void aRunningRepairEndsFirstAndTheNewestFileWinsBeforeTheNextStart() throws Exception {
     Path program = Files.writeString(folder.resolve("slow"), slow());
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever lies in the place of the file, a node tells its tasks as they are. */
-@Needs.Nothing
+@Needs.Time
 class TaskIndexFileIT {
   /** As many as the file is written for. */
   private static final int TASKS = 1_000;

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The past health of other nodes, over each kind of link. */
-@Needs.Nothing
+@Needs.Time
 class TimeAwayIT {
   private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final int DAYS = 3;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.hash.Hashing;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Sizes;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
@@ -212,6 +213,7 @@ class Ed25519AgreementTest {
   }
 
   @Test
+  @Needs.Time
   void agreesWhenAnyBitIsFlipped() {
     Ed25519Signer signer = Ed25519Signer.generate(new Random(2));
     Bytes message = Bytes.ofHex("0123");
@@ -225,6 +227,7 @@ class Ed25519AgreementTest {
   }
 
   @Test
+  @Needs.Time
   void acceptsMoreAuthorsThanItKeepsTablesFor() {
     Random random = new Random(3);
     List<Ed25519Signer> signers =

@@ -7,6 +7,7 @@ import static io.echofield.swarmkit.security.PointTables.WIDE_MAX;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.testing.Needs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -57,6 +58,7 @@ class PointTablesTest {
   }
 
   @Test
+  @Needs.Time
   void dropsThePointThatWasUsedLeastRecently() {
     List<Bytes> points = points(POINTS_MAX);
     List<PointTable> first = points.stream().map(point -> use(point, 1)).toList();

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.wire.v1.BundleRecord;
 import java.io.ByteArrayInputStream;
@@ -118,6 +119,7 @@ final class BundleTest {
   }
 
   @Test
+  @Needs.Time
   void entriesOfOneBundleAreCompressedTogether() throws Exception {
     List<Entry> written = entries(1_200);
     int canonicalBytes = written.stream().mapToInt(entry -> entry.canonical().size()).sum();

@@ -35,6 +35,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Sizes;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -534,6 +535,7 @@ class ProblemsTest {
   }
 
   @Test
+  @Needs.Time
   void aMachineSilentForMoreThanADayNeedsNoPerson() {
     van.crash();
     run(25 * 60);

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.notice.Alert;
 import io.echofield.swarmkit.notice.AlertSender;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.Destination;
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -162,6 +163,7 @@ class AlertDispatcherTest {
   }
 
   @Test
+  @Needs.Time
   void textsOfRulesNeitherUseUpTheLimitOfIncidentsNorPushThemOutOfTheQueue() throws Exception {
     closed.add("mail");
     assertThat(Futures.getUnchecked(dispatcher.tell(new Alert("base", "silent", "a1", now, true))))

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Sizes;
 import java.io.IOException;
@@ -131,6 +132,7 @@ class HealthHistoryTest {
   }
 
   @Test
+  @Needs.Time
   void anUnwritableDiskPausesTheHistory() throws IOException {
     Path there = folder.resolve("history");
     Files.writeString(there, "not a folder");
@@ -186,6 +188,7 @@ class HealthHistoryTest {
 
   @Test
   @Campaign
+  @Needs.Time
   void damageHidesOneFileAtMost() throws IOException {
     HealthHistory history = new HealthHistory(folder);
     for (int i = 0; i < 6_000; i++) {

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
 import io.echofield.swarmkit.wire.TransferMessage.Part;
@@ -225,6 +226,7 @@ class DownloadTest {
   }
 
   @Test
+  @Needs.Time
   void aShortFileOvertakesLongOnesOfWhichFewAreOpen() throws IOException {
     for (int i = 1; i <= 12; i++) {
       put(i, BASE, "long" + i, TestNode.random(i, 2_000_000 - 70_000 * i));

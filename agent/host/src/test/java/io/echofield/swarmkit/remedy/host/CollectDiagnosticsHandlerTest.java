@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -33,6 +34,7 @@ class CollectDiagnosticsHandlerTest {
   }
 
   @Test
+  @Needs.Time
   void onlyTheNewestFilesAreKept() throws Exception {
     for (int i = 0; i < CollectDiagnosticsHandler.FILES_MAX + 3; i++) {
       now = START.plusSeconds(i);

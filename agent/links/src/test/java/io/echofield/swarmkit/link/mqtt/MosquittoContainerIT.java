@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.fixtures.LinkRecorder;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.Outgoing;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.time.Duration;
@@ -31,6 +32,7 @@ class MosquittoContainerIT {
   private static final Duration SOON = Duration.ofSeconds(20);
 
   @Test
+  @Gate
   void twoLinksMeetOnABrokerInAContainer() {
     try (GenericContainer<?> broker = new GenericContainer<>(DockerImageName.parse(image()))) {
       // The port opens before the broker is ready, so wait for the broker's log line.

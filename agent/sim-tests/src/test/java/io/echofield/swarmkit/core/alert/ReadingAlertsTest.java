@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Needs;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -68,6 +69,7 @@ class ReadingAlertsTest extends WatchedSwarm {
   }
 
   @Test
+  @Needs.Time
   void rarePeaksRaiseNoAlert() {
     for (int i = 0; i < 30; i++) {
       reads("load_pct");
@@ -160,6 +162,7 @@ class ReadingAlertsTest extends WatchedSwarm {
   }
 
   @Test
+  @Needs.Time
   void aMachineThatTriesAnotherRepairIsNotHealthyYet() {
     mast.rules =
         List.of(

@@ -18,6 +18,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -223,6 +224,7 @@ class RuleWatchTest {
   }
 
   @Test
+  @Needs.Time
   void aNotifyAfterRepairsThatDoNotHoldRaisesOneAlert() {
     start("noop", "notify");
     relief = 1;

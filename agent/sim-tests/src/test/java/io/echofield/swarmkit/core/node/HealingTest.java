@@ -25,6 +25,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
@@ -201,6 +202,7 @@ class HealingTest {
   }
 
   @Test
+  @Needs.Time
   void aRuleRepeatsWithGrowingPausesUntilRepairedAndWritesOneTask() {
     Web web = new Web();
     VirtualNode node = started(web, "restart");
@@ -576,6 +578,7 @@ class HealingTest {
   }
 
   @Test
+  @Needs.Time
   void anUndeliverableNoticeIsRetriedLessAndLessOften() {
     Web web = new Web();
     VirtualNode node = started(web, "notify");

@@ -25,6 +25,7 @@ import io.echofield.swarmkit.lab.swarm.CrashPoint;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
@@ -199,6 +200,7 @@ class RosterChangeTest {
   }
 
   @Test
+  @Needs.Time
   void aNodeThatJoinsLateVerifiesALongLog() {
     fillLedger();
     x.heal(cell);
@@ -225,6 +227,7 @@ class RosterChangeTest {
 
   @Test
   @Shows("C-13")
+  @Needs.Time
   void aCrashWhileTasksAreReevaluatedLosesNone() {
     for (int i = 0; i < 2 * TaskRunner.LOOKED_AT_MAX; i++) {
       x.add(x, "noop");

@@ -27,6 +27,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
@@ -475,6 +476,7 @@ class SwarmTest {
 
   /** Two nodes may start to answer together; mostly only one does. */
   @Test
+  @Needs.Time
   void aLateJoinersTrafficIsCloseToTheSizeOfItsMissingEntries() {
     long ledgers = 0;
     long carried = 0;

@@ -27,6 +27,7 @@ import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
 import io.echofield.swarmkit.store.mapdb.verify.StoreCheck;
 import io.echofield.swarmkit.store.mapdb.verify.StoreFault;
 import io.echofield.swarmkit.store.mapdb.verify.StoreView;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +54,7 @@ final class FloorsOnDiskTest {
   @Test
   @Shows("O-4")
   @SuppressWarnings("try") // it is closed and opened again
+  @Needs.Time
   void theStoreIsSoundAfterEachCommitOfAFloorAndRaisesItsFormatWithTheFirst() throws Exception {
     forget();
     boolean hasFloor = false;
@@ -82,6 +84,7 @@ final class FloorsOnDiskTest {
   }
 
   @Test
+  @Needs.Time
   void aStoreThatLostItsOldestRunStillCountsFromTheFloor() throws Exception {
     forget();
     try (MapDbStore store = store()) {
@@ -113,6 +116,7 @@ final class FloorsOnDiskTest {
 
   /** A removal takes a few bytes in the journal, whose size otherwise bounds the heap. */
   @Test
+  @Needs.Time
   void removalsDoNotFillTheHeap() throws Exception {
     RandomWrites source = new RandomWrites(1, swarm.parts().codec());
     try (MapDbStore store = store()) {

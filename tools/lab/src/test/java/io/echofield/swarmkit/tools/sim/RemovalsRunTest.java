@@ -3,8 +3,10 @@ package io.echofield.swarmkit.tools.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.ledger.RosterEntries;
+import io.echofield.swarmkit.testing.Needs;
 import org.junit.jupiter.api.Test;
 
+@Needs.Time
 class RemovalsRunTest {
   @Test
   void aRosterWithoutALiveListSurvivesARestartAndReachesALateMember() {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
+import io.echofield.swarmkit.testing.Needs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -66,6 +67,7 @@ class RunRecorderTest {
   }
 
   @Test
+  @Needs.Time
   void theBytesOfAllCellsEqualTheBytesOfTheirNodes() {
     CellsRun.Options options = new CellsRun.Options(20, 5, CellsRun.Shape.RING, 4, 1);
     CellsRun run = new CellsRun(options, true);

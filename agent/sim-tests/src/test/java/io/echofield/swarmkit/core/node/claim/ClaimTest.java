@@ -28,6 +28,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
@@ -219,6 +220,7 @@ class ClaimTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Needs.Time
   void manyTasksAreDistributedWithFewSurplusClaims(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 4);
     swarm.run(MINUTE);

@@ -31,6 +31,7 @@ import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testkit.Messages;
 import java.util.ArrayList;
@@ -76,6 +77,7 @@ class ClaimTurnsTest {
 
   @Test
   @Shows({"C-3", "C-4"})
+  @Needs.Time
   void aCandidateWaitsOneSlotPerHigherRankAndAClaimSettlesForOneSlot() {
     swarm.watch(steps);
     VirtualNode able = swarm.node(cell);

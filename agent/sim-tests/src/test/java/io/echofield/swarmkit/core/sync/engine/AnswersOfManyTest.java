@@ -7,11 +7,13 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** On a LAN with many members, only few of them answer what all could. */
+@Needs.Time
 class AnswersOfManyTest {
   private static final long MINUTE = 60_000;
   private static final int MEMBERS = 60;

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,7 @@ class BusyLinksTest {
 
   @Test
   @Shows("X-37")
+  @Needs.Time
   void anUnansweredRequestIsNotRepeatedWithEachNewEntry() {
     VirtualSwarm swarm = VirtualSwarm.closed(2);
     VirtualCell cell = swarm.cell("lan");

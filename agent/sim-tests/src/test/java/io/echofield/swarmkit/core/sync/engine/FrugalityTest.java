@@ -14,6 +14,7 @@ import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,6 +98,7 @@ class FrugalityTest {
   @ParameterizedTest(name = "the broker has the tail: {0}")
   @ValueSource(booleans = {true, false})
   @Shows("X-19")
+  @Needs.Time
   void aNewNodeGetsEachEntryOnceAndDoesNotSendItAgain(boolean kept) {
     VirtualSwarm swarm = VirtualSwarm.closed(4);
     VirtualCell cell = swarm.cell("lan", VirtualSwarm.LAN);

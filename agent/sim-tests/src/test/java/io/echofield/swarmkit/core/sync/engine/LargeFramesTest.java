@@ -21,6 +21,7 @@ import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Needs;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
@@ -54,6 +55,7 @@ class LargeFramesTest {
   }
 
   @Test
+  @Needs.Time
   void aNewNodeGetsALongLogInShortEvents() {
     VirtualNode late = swarm.node(cell);
     node.start();

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,7 @@ class RadioTimesTest {
   private HealthState health = HealthState.OK;
 
   @Test
+  @Needs.Time
   void withoutChangesDigestsComeEvery64MinutesAndStatusFourTimesAnHour() {
     rest();
     swarm.run(60 * LONGEST_MILLIS);

@@ -17,6 +17,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,7 @@ class ResyncTest {
   private final Overheard said = new Overheard();
 
   @Test
+  @Needs.Time
   void aBacklogBeyondTheBoundComesByReconciliation() {
     holder.start();
     swarm.run(MINUTE);

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -63,6 +64,7 @@ class SyncTrafficTest {
 
   @ParameterizedTest(name = "{0} nodes, as its author: {1}")
   @CsvSource({"2, true, 3000", "4, false, 3000", "10, false, 3000", "10, true, 3300"})
+  @Needs.Time
   void aTaskCostsANodeAboutThreeKilobytesAtMost(int nodes, boolean own, long bytesMax) {
     begin(nodes);
     write(own ? reader : author, 100, 0);
@@ -79,6 +81,7 @@ class SyncTrafficTest {
 
   @ParameterizedTest(name = "{0} nodes, restarted: {1}")
   @CsvSource({"10, false", "10, true", "20, false", "20, true"})
+  @Needs.Time
   void aNodeThatReturnsToItsPeersReadsNoTails(int nodes, boolean restarted) {
     begin(nodes);
     if (restarted) {
@@ -100,6 +103,7 @@ class SyncTrafficTest {
 
   @ParameterizedTest(name = "{0} after {1} tasks")
   @CsvSource({"killed, 1, 1000", "cut, 3, 1500", "stopped, 3, 1500", "killed, 20, 9000"})
+  @Needs.Time
   void aLateReaderPaysForWhatItMissed(String end, int missed, long bytesMax) {
     begin(2);
     write(author, 1_000, 10);

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -53,6 +54,7 @@ class WantPlanTest {
   }
 
   @Test
+  @Needs.Time
   void wantedLogsStayWithinTheLimit() {
     for (int i = 0; i < WantedLogs.TARGETS_MAX + 100; i++) {
       reached(i);

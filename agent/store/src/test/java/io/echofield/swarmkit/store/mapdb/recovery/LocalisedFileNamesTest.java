@@ -18,6 +18,7 @@ import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
 import io.echofield.swarmkit.store.mapdb.verify.StoreCheck;
 import io.echofield.swarmkit.store.mapdb.verify.StoreView;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.NodeStoreContract;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -60,6 +61,7 @@ final class LocalisedFileNamesTest {
     "2, 300, 0",
     "90, 95, 99"
   })
+  @Needs.Time
   void theFirstAndTheLastJournalAreInTheLedger(int first, int second, int third) throws Exception {
     List<EntryId> expected = new ArrayList<>(start(first));
     List<EntryId> last = List.of();

@@ -25,6 +25,7 @@ import io.echofield.swarmkit.store.mapdb.table.Tables;
 import io.echofield.swarmkit.store.mapdb.table.WriteBatch;
 import io.echofield.swarmkit.store.mapdb.verify.StoreCheck;
 import io.echofield.swarmkit.store.mapdb.verify.StoreView;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.wire.WriteWire;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -34,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The real ledger on the real store, with a roster that outgrows its live list. */
+@Needs.Time
 final class LongRosterTest {
   private static final int MEMBERS = 1_024;
 

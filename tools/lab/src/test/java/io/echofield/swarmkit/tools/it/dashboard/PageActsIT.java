@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it.dashboard;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
 import io.echofield.swarmkit.tools.it.harness.PageBrowser;
@@ -108,6 +109,7 @@ class PageActsIT {
   }
 
   @Test
+  @Gate
   void aScriptRunsOnTheChosenMachinesAndIsRetried() throws Exception {
     Path full = Files.createFile(fleet.file("van-2", "full"));
     assertThat(logIn()).contains("#login=");

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.it.links;
 
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.it.harness.InLab;
@@ -19,6 +20,7 @@ class NearbyIT extends InLab {
 
   @Test
   @Shows({"N-7", "N-8", "S-6"})
+  @Gate
   void aSecondOperatorGivesOrdersOnSiteAndTheBaseReturnsElsewhere() throws Exception {
     runApart("nearby/dead-base.sh", IDLE_SECONDS_MAX);
   }

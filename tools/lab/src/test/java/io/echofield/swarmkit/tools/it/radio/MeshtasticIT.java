@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it.radio;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.it.harness.InLab;
 import io.echofield.swarmkit.tools.it.harness.Lab;
@@ -52,6 +53,7 @@ class MeshtasticIT extends InLab {
 
   /** With the fastest preset. By hand, the script also runs on LongFast, which takes hours. */
   @Test
+  @Gate
   void twoMachinesOfAClosedSwarmStayInSyncAndStrangersReadNothing() throws Exception {
     String script = Path.of("../radio-trial").toAbsolutePath().toString();
     String program = lab.home().resolve("bin/echofield").toString();

@@ -4,6 +4,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.network.FreePort;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.it.harness.Lab;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Runs every {@code shell} block of a page, in order, as a new user would; each page in a folder of
  * its own.
  */
-@Needs.Nothing
+@Needs.Time
 class ReadmeIT {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```shell\\n(.*?)^```$");
 
@@ -48,6 +49,7 @@ class ReadmeIT {
       """;
 
   @Test
+  @Gate
   void everyCommandOfTheReadmeWorks(@TempDir Path folder) throws Exception {
     run("README.md", folder);
   }
