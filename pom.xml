@@ -82,6 +82,8 @@
     <!-- A module in which no test ran is a failure. Modules with integration tests say true for these, too. -->
     <tests.required>true</tests.required>
     <it.required>false</it.required>
+    <!-- JVMs for a module's unit tests. Few, because each must warm up; modules that the build waits for say 1C. -->
+    <tests.jvms>0.5C</tests.jvms>
     <!-- The tags of tests that "mvn verify" leaves out. -->
     <tests.excluded>system,long</tests.excluded>
 
@@ -90,10 +92,10 @@
     <google-java-format.version>1.28.0</google-java-format.version>
 
     <!--
-      For the JVMs of tests: short runs, so a small compiler and collector, and huge pages where Linux has them.
-      Their agents see an idle machine without an installed service.
+      For the JVMs of tests: short runs, so a small compiler and collector, no verifier, and huge pages where Linux
+      has them. Their agents see an idle machine without an installed service.
     -->
-    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m -Xshare:auto -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:disable -Dechofield.fixed-load=0 -Dechofield.service-folder=/nonexistent/echofield ${test.jvm.access}</test.jvm.flags>
+    <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx768m -Xshare:auto -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:-PrintWarnings -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:disable -Dechofield.fixed-load=0 -Dechofield.service-folder=/nonexistent/echofield ${test.jvm.access}</test.jvm.flags>
     <test.jvm.access/>
     <!-- Lint classes that are noise: no annotation processors, no Java serialization, jars of others. -->
     <lint>-Xlint:all,-processing,-serial,-path,-classfile,-options</lint>
@@ -474,7 +476,8 @@
           <configuration>
             <failIfNoTests>${tests.required}</failIfNoTests>
             <excludedGroups>${tests.excluded}</excludedGroups>
-            <forkCount>1C</forkCount>
+            <forkCount>${tests.jvms}</forkCount>
+            <runOrder>alphabetical</runOrder>
             <argLine>${test.jvm.flags}</argLine>
             <environmentVariables>
               <LC_ALL>C.UTF-8</LC_ALL>

@@ -24,11 +24,12 @@
     <module>runtime</module>
     <module>fixtures</module>
     <module>sim</module>
-    <module>sim-tests</module>
     <module>store</module>
     <module>links</module>
     <module>host</module>
     <module>api</module>
+    <!-- Late, so that its tests use the CPU time that compiling the last modules leaves. -->
+    <module>sim-tests</module>
     <module>features</module>
     <module>app</module>
   </modules>

@@ -16,6 +16,7 @@
 
   <properties>
     <it.required>true</it.required>
+    <tests.jvms>1C</tests.jvms>
   </properties>
 
   <dependencies>

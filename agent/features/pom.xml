@@ -14,6 +14,10 @@
   <name>EchoField features</name>
   <description>What a node does besides checking, repairing and syncing: one folder for each feature.</description>
 
+  <properties>
+    <tests.jvms>1C</tests.jvms>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.echofield.swarmkit</groupId>

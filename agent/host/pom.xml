@@ -14,6 +14,10 @@
   <name>EchoField host</name>
   <description>What touches the machine: health checks, actions and the delivery of alerts.</description>
 
+  <properties>
+    <tests.jvms>1C</tests.jvms>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.echofield.swarmkit</groupId>

@@ -14,6 +14,10 @@
   <name>EchoField runtime</name>
   <description>What runs the core: the ports for links, stores and checks, the wire format, the driver and keys.</description>
 
+  <properties>
+    <tests.jvms>1C</tests.jvms>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.echofield.swarmkit</groupId>

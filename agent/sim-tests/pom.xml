@@ -26,17 +26,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <!-- The other cores are for the other modules. -->
-          <forkCount>0.5C</forkCount>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

@@ -37,6 +37,7 @@
     <!-- The class path of the agent, collected by its module. -->
     <agent.lib>${project.basedir}/../../agent/app/target/lib</agent.lib>
     <dist.keep>false</dist.keep>
+    <tests.jvms>1C</tests.jvms>
   </properties>
 
   <build>

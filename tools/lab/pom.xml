@@ -33,7 +33,7 @@
 
   <properties>
     <it.required>true</it.required>
-    <skipTests>false</skipTests>
+    <tests.jvms>1C</tests.jvms>
     <!-- Made by tools/cli. -->
     <dist>${project.basedir}/../target/dist</dist>
   </properties>
@@ -132,33 +132,8 @@
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- Else the first command of a test would make it in the background, beside the test. -->
-                <id>class-archive</id>
-                <phase>pre-integration-test</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <skip>${skipTests}</skip>
-                  <target>
-                    <exec executable="${dist}/bin/echofield" failonerror="true">
-                      <env key="ECHOFIELD_CLASS_ARCHIVE" value="now"/>
-                      <env key="JAVA_HOME" value="${java.home}"/>
-                    </exec>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
-              <!-- ReadmeIT takes longest, so it must not start last. -->
-              <runOrder>reversealphabetical</runOrder>
               <systemPropertyVariables>
                 <echofield.home>${dist}</echofield.home>
               </systemPropertyVariables>
