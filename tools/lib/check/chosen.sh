@@ -1,17 +1,20 @@
 # Sourced by tools/check: the system tests, the long tests, tests chosen by name or by change, and coverage.
 # tools/lib/testrun runs them, because it starts the longest first and across modules.
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2154
 
 # shellcheck source=tools/lib/check/needs.sh
 source tools/lib/check/needs.sh
 # shellcheck source=tools/lib/container-engine.sh
 source tools/lib/container-engine.sh
+# shellcheck source=tools/lib/check/as-root.sh
+source tools/lib/check/as-root.sh
 
 work=
 testrun_pid=
 
-# run_chosen PART [ARGUMENT...]: PART may be empty.
+# run_chosen BUDGET PART [ARGUMENT...]: BUDGET and PART may be empty.
 run_chosen() {
+  local budget=$1 && shift
   local testrun=(python3 -B "$PWD/tools/lib/testrun" ${1:+"--$1"} "${@:2}") listed tags status=0
   need python3 python3
   need git git
@@ -19,6 +22,7 @@ run_chosen() {
   # First: a wrong name is not worth a build.
   listed=$("${testrun[@]}" --needs)
   read -ra tags <<<"$listed"
+  if ((EUID != 0)) && [[ $listed == *Root* ]]; then again_as_root "${typed[@]}"; fi
   provide "${tags[@]}"
 
   work=$(mktemp -d)
@@ -34,10 +38,14 @@ run_chosen() {
   fi
 
   # In the background, so that a signal to this script ends the tests and the engine immediately.
-  "${testrun[@]}" </dev/null 9<&- &
+  "${testrun[@]}" --counts "$work/counts" </dev/null 9<&- &
   testrun_pid=$!
   wait "$testrun_pid" || status=$?
   testrun_pid=
+  if [[ -e $work/counts ]]; then
+    report_cost check "$budget" "$SECONDS_FILE"
+    cat "$work/counts"
+  fi
   exec 9<&-
   if [[ $1 == long && " ${*:2}" != *' --'* ]]; then benchmark || status=1; fi
   return "$status"

@@ -7,10 +7,7 @@ provide() {
   for tag in "$@"; do
     case $tag in
       Nothing | Time | Ipv6 | Containers) ;; # The engine installs its own packages.
-      Root)
-        as_root true || fail 'some of these tests need root: run them as root, or allow sudo without a password' 77
-        need ip iproute2
-        ;;
+      Root) need ip iproute2 ;;
       Systemd) need systemd-notify systemd ;;
       Browser)
         need chromium chromium

@@ -5,17 +5,19 @@ import random
 import signal
 import sys
 from collections.abc import Sequence
-from contextlib import nullcontext
+from contextlib import nullcontext, redirect_stdout
 from pathlib import Path
 
 from build import Build, BuildFailed
 from changes import NoHistory, breakable, changed_files
+from durations import Shard, longest_first
 from jacoco import measurement
 from pool import Outcome, Pool
 from project import Project, Test, UnknownTest
 
 ROOT = Path(__file__).resolve().parents[3]
-SLOWEST_SHOWN = 5
+# tools/check reports from it.
+SECONDS_FILE = ROOT / "target/test-seconds.txt"
 FULL_SIZE = "echofield.full=true"
 
 
@@ -25,10 +27,13 @@ def main() -> int:
     arguments.add_argument("--test", metavar="NAMES", action="append", help="only these tests")
     arguments.add_argument("--fast", action="store_true", help="no integration tests")
     arguments.add_argument("--system", action="store_true", help="only system tests")
+    arguments.add_argument("--gate", action="store_true", help="only the system tests of the gate")
+    arguments.add_argument("--shard", metavar="N/COUNT", type=Shard.parse, help="only this part of the tests")
     arguments.add_argument("--long", action="store_true", help="only long tests, and campaigns at full size")
     arguments.add_argument("--changed", metavar="COMMIT", nargs="?", const="HEAD", help="only what changes can break")
     arguments.add_argument("--coverage", action="store_true", help="write a report of the lines that ran")
     arguments.add_argument("--needs", action="store_true", help="only print the @Needs tags of the tests")
+    arguments.add_argument("--counts", metavar="FILE", help="write the failures and the last line there instead")
     arguments.add_argument("-D", metavar="NAME=VALUE", dest="properties", action="append", default=[])
     options = arguments.parse_args()
     project = Project(ROOT)
@@ -47,22 +52,30 @@ def main() -> int:
     # For JUnit, which also knows the tags of each method.
     tags = "!long" if options.changed else "any() | none()"
     is_some = bool(options.test or options.changed)
-    is_main = not (is_some or options.system or options.long)
+    is_whole = options.system or options.gate or options.long
+    is_main = not (is_some or is_whole)
     if is_main:
         tests, tags = [test for test in tests if test.is_main], "!system & !long"
     if options.fast:
         tests = [test for test in tests if not test.is_integration]
     elif options.system:
-        tests = [test for test in tests if test.needs - {"Nothing"} or test.has_tag("Shortened", "AlsoAsRoot")]
+        tests = [test for test in tests if test.is_system]
         tags = "(system | shortened | also-as-root) & !long"
+    elif options.gate:
+        tests, tags = [test for test in tests if test.has_tag("Gate")], "gate"
     elif options.long:
         tests, tags = [test for test in tests if test.has_tag("LongOnly", "Campaign")], "long | campaign"
+    if options.shard:
+        tests = options.shard.of(tests)
     if not tests and not options.changed:
-        part = "--fast" if options.fast else "--system" if options.system else "--long"
+        part = next(f"--{name}" for name in ("shard", "fast", "system", "gate", "long") if getattr(options, name))
         print(f"check: {part} leaves none of these tests", file=sys.stderr)
         return 64
     if options.needs:
-        print(*sorted(set().union(*(test.needs for test in tests if not is_main))))
+        needs = set().union(*(test.needs for test in tests if not is_main))
+        if options.system and any(test.has_tag("AlsoAsRoot") for test in tests):
+            needs.add("Root")
+        print(*sorted(needs))
         return 0
     if not tests:
         print("check: nothing that a test uses has changed")
@@ -72,25 +85,32 @@ def main() -> int:
         if signal.getsignal(one) != signal.SIG_IGN:  # as nohup wants it
             signal.signal(one, lambda number, _: sys.exit(128 + number))
     properties = [f"echofield.tags={tags}", *options.properties]
-    if options.system or options.long:
+    if is_whole:
         properties.append("echofield.whole=true")
     if options.long:
         properties += long_properties(options.properties)
+    if not is_some:
+        tests = longest_first(tests)
+    is_some = is_some or options.gate or options.shard is not None
     try:
-        return 0 if run_tests(Build(project), tests, properties, is_some=is_some, is_measured=options.coverage) else 1
+        outcomes = run_tests(Build(project), tests, properties, is_some=is_some, is_measured=options.coverage)
     except BuildFailed:
         print("check: the build failed, its reason is above")
         return 1
+    print()
+    SECONDS_FILE.write_text("".join(f"{one.seconds:.0f} {one.test.name}\n" for one in outcomes), "utf-8")
+    with open(options.counts, "w", encoding="utf-8") if options.counts else nullcontext(sys.stdout) as file:
+        with redirect_stdout(file):
+            return 0 if summarize(outcomes, len(tests)) else 1
 
 
 def run_tests(
     build: Build, tests: Sequence[Test], properties: Sequence[str], *, is_some: bool, is_measured: bool
-) -> bool:
-    """Builds and runs the tests; false unless all passed."""
+) -> list[Outcome]:
+    """Builds and runs the tests."""
     with measurement(build) if is_measured else nullcontext() as coverage:
         flags = [*(f"-D{one}" for one in properties), *(coverage.jvm_flags if coverage else ())]
-        ordered = tests if is_some else longest_first(tests)
-        with Pool(build, ordered, flags, is_long=FULL_SIZE in properties) as pool:
+        with Pool(build, tests, flags, is_long=FULL_SIZE in properties) as pool:
             if is_some:
                 build_some(build, pool, tests)
             else:
@@ -102,7 +122,7 @@ def run_tests(
                 outcomes = pool.finish()
         if coverage:
             coverage.report()
-    return summarize(outcomes, len(tests))
+    return outcomes
 
 
 def build_some(build: Build, pool: Pool, tests: Sequence[Test]) -> None:
@@ -114,7 +134,7 @@ def build_some(build: Build, pool: Pool, tests: Sequence[Test]) -> None:
         build.refresh_distribution()
     else:
         build.refresh(modules[-1])
-    for module in modules:
+    for module in dict.fromkeys(test.module for test in tests):
         pool.admit(module, build.compile_tests(module, [test.source for test in tests if test.module == module]))
 
 
@@ -127,19 +147,8 @@ def long_properties(given: Sequence[str]) -> list[str]:
     return [FULL_SIZE, seed]
 
 
-def longest_first(tests: Sequence[Test]) -> list[Test]:
-    """Those that are known to take long; then module by module."""
-    known = Path(__file__).with_name("longest-tests.txt").read_text("utf-8").split()
-    place = {name: number for number, name in enumerate(known)}
-    return sorted(tests, key=lambda test: place.get(test.name, len(known)))
-
-
 def summarize(outcomes: Sequence[Outcome], wanted: int) -> bool:
     """Prints what failed and how many passed; false unless all did that were wanted."""
-    print()
-    if len(outcomes) > SLOWEST_SHOWN:
-        slowest = sorted(outcomes, key=lambda one: -one.seconds)[:SLOWEST_SHOWN]
-        print("check: longest: " + ", ".join(f"{one.test.name} {one.seconds:.0f} s" for one in slowest))
     for one in outcomes:
         for kind, names in (("failed", one.failed), ("skipped", one.skipped)):
             for name in names:

@@ -11,6 +11,7 @@ from pathlib import Path
 TOP_PACKAGE = "io.echofield.swarmkit"
 METHOD = re.compile(r"^  (?:void|\w+<DynamicTest>) (\w+)\(", re.M)
 NEED = re.compile(r"^ *@Needs\.(\w+)", re.M)
+PARENT = re.compile(r"^[a-z ]*class \w+\s+extends (\w+)", re.M)
 POM = "{http://maven.apache.org/POM/4.0.0}"
 
 
@@ -77,19 +78,35 @@ class Test:
     def is_integration(self) -> bool:
         return self.name.endswith("IT")
 
+    @cached_property
+    def text(self) -> str:
+        """Its source, and that of the test classes that it extends: their tags apply to it, too."""
+        texts = [self.source.read_text("utf-8")]
+        while parent := PARENT.search(texts[-1]):
+            source = next(self.module.test_sources.rglob(f"{parent[1]}.java"), None)
+            if not source:
+                break
+            texts.append(source.read_text("utf-8"))
+        return "".join(texts)
+
     @property
     def needs(self) -> set[str]:
         """The @Needs tags of the class and its methods, such as Mosquitto."""
-        return set(NEED.findall(self.source.read_text("utf-8")))
+        return set(NEED.findall(self.text))
 
     @property
     def is_main(self) -> bool:
         """Whether "mvn verify" runs it, or some of its methods."""
         return not re.search(r"^@Needs\.(?!Nothing)", self.source.read_text("utf-8"), re.M)
 
+    @property
+    def is_system(self) -> bool:
+        """Whether "tools/check --system" runs it, or some of its methods."""
+        return bool(self.needs - {"Nothing"}) or self.has_tag("Shortened", "SeededTest", "AlsoAsRoot")
+
     def has_tag(self, *annotations: str) -> bool:
         """Whether the class or one of its methods has one of these annotations."""
-        return bool(re.search(rf"^ *@[\w.]*\b({'|'.join(annotations)})\b", self.source.read_text("utf-8"), re.M))
+        return bool(re.search(rf"^ *@[\w.]*\b({'|'.join(annotations)})\b", self.text, re.M))
 
     @property
     def checks_all(self) -> bool:
