@@ -7,8 +7,8 @@ from pathlib import Path
 from project import Test
 
 RECORDED = Path(__file__).with_name("durations.txt")
-# For a test that the file does not list.
-DEFAULT_SECONDS = 5
+# The mean of the tests that are too short for the file.
+DEFAULT_SECONDS = 8
 
 
 @dataclass(frozen=True)
@@ -24,14 +24,22 @@ class Shard:
         return Shard(*map(int, text.split("/")))
 
     def of(self, tests: Sequence[Test]) -> list[Test]:
-        """Returns this shard's tests. Each test, the longest first, goes to the shard that has the least to do."""
+        """Returns this shard's tests, the longest first.
+
+        Each recorded test goes to the shard that has the least to do. The others fill the shards in the order of their
+        modules, so that a shard compiles few modules and reuses its JVMs.
+        """
         seconds = _recorded()
+        share = sum(seconds.get(test.name, DEFAULT_SECONDS) for test in tests) / self.count
         loads = [0] * self.count
         own = []
         for test in longest_first(tests):
-            lightest = loads.index(min(loads))
-            loads[lightest] += seconds.get(test.name, DEFAULT_SECONDS)
-            if lightest == self.number - 1:
+            if test.name in seconds:
+                index = loads.index(min(loads))
+            else:
+                index = next(index for index, load in enumerate(loads) if load < share)
+            loads[index] += seconds.get(test.name, DEFAULT_SECONDS)
+            if index == self.number - 1:
                 own.append(test)
         return own
 

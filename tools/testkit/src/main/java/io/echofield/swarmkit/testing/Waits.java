@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.testing;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -98,18 +99,25 @@ public final class Waits {
     // Awaitility's own timeout ends a condition that never returns.
     return wait.atMost(IdleTimeout.backstop(idleMax))
         .conditionEvaluationListener(watch)
-        .failFast(watch::requireTimeLeft);
+        .failFast(watch::pauseOrFail);
   }
 
   private interface ShortWait {
     boolean succeeds() throws InterruptedException;
   }
 
-  /** Keeps the last mismatch for the message of a wait that fails. */
+  /**
+   * Keeps the last mismatch for the message of a wait that fails, and pauses after an expensive
+   * condition, which would take the CPU from what the test is waiting for.
+   */
   private static final class Watch implements ConditionEvaluationListener<Object> {
+    private static final long PAUSE_NANOS_MAX = Duration.ofMillis(500).toNanos();
+
     private final Duration idleMax;
     private IdleTimeout timeout;
     private volatile String last = "";
+    private volatile long askedNanos;
+    private volatile long costNanos;
 
     Watch(Duration idleMax) {
       this.idleMax = idleMax;
@@ -123,6 +131,7 @@ public final class Waits {
     @Override
     public void conditionEvaluated(EvaluatedCondition<Object> condition) {
       last = (condition.hasAlias() ? condition.getAlias() + ": " : "") + condition.getDescription();
+      costNanos = System.nanoTime() - askedNanos;
     }
 
     @Override
@@ -132,10 +141,13 @@ public final class Waits {
       }
     }
 
-    void requireTimeLeft() {
+    /** Awaitility calls this before each evaluation. */
+    void pauseOrFail() throws InterruptedException {
       if (timeout.hasExpired()) {
         throw new AssertionError("no progress, " + timeout + ". " + last);
       }
+      NANOSECONDS.sleep(Math.min(2 * costNanos, PAUSE_NANOS_MAX));
+      askedNanos = System.nanoTime();
     }
   }
 }

@@ -37,8 +37,11 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class Lab implements AutoCloseable {
   public static final Duration START_MAX = Duration.ofSeconds(60);
 
-  /** Programs of tests end soon: with fewer methods compiled they need an eighth less time. */
-  public static final String SHORT_LIFE = "-XX:CompileThresholdScaling=10";
+  /** Programs of tests end soon, so compiling a method pays only if it runs often. */
+  public static final String SHORT_LIFE = "-XX:CompileThresholdScaling=3";
+
+  /** An agent needs a fifth less CPU time to start if its heap need not grow from 4 MB. */
+  private static final String GROWN_HEAP = "-Xms32m -XX:NewSize=12m";
 
   /** The JVM flags of every program of a test. Its agents ignore the load of the host. */
   public static final String JAVA_FLAGS = SHORT_LIFE + " -Dechofield.fixed-load=0";
@@ -52,7 +55,7 @@ public final class Lab implements AutoCloseable {
   private final Path home;
   private final RunningAgents agents;
   private final List<Process> started = new CopyOnWriteArrayList<>();
-  private String javaFlags = (JAVA_FLAGS + " " + COVERAGE).strip();
+  private String javaFlags = String.join(" ", JAVA_FLAGS, GROWN_HEAP, COVERAGE).strip();
 
   // Started by the first command. A command that runs beside another one gets a process instead.
   private final Lock commandLock = new ReentrantLock();
