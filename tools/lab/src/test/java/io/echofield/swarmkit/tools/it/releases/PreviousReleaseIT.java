@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Needs.Releases
 class PreviousReleaseIT extends WithEarlierRelease {
   PreviousReleaseIT() {
-    super("f6852f63", "0\\.2\\.0\\+.+");
+    super(new Release("f6852f63", "0\\.2\\.0\\+.+", "done", /* listsRecords= */ true));
   }
 
   @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Needs.Releases
 class Release3775deddIT extends WithEarlierRelease {
   Release3775deddIT() {
-    super("3775dedd", "0\\.1\\.0");
+    super(new Release("3775dedd", "0\\.1\\.0", "cancelled", /* listsRecords= */ false));
   }
 
   @Test

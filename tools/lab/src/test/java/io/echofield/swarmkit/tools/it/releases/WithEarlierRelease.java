@@ -32,21 +32,27 @@ import org.junit.jupiter.api.BeforeEach;
 
 /** Stories of a whole earlier release, with its broker and libraries, beside today's program. */
 abstract class WithEarlierRelease extends InLab {
-  private final String commit;
-  private final String version;
+  private final Release release;
   Path then;
   Path now;
 
-  /** {@code version}: a pattern for what the release calls itself. */
-  WithEarlierRelease(String commit, String version) {
-    this.commit = commit;
-    this.version = version;
+  /**
+   * A release, and what it does differently.
+   *
+   * @param version a pattern for what it calls itself
+   * @param overtakenPut how a put to it ends if a later one has the same path (Y-7)
+   * @param listsRecords whether {@code task.list} shows typed records
+   */
+  record Release(String commit, String version, String overtakenPut, boolean listsRecords) {}
+
+  WithEarlierRelease(Release release) {
+    this.release = release;
   }
 
   @BeforeEach
   void build() throws Exception {
     Path script = Checkout.ROOT.resolve("tools/lib/check/release.sh");
-    Lab.Result built = lab.runProgram(List.of(script.toString(), commit), 600);
+    Lab.Result built = lab.runProgram(List.of(script.toString(), release.commit()), 600);
     assertThat(built.exit()).as("%s", built).isZero();
     then = Path.of(built.out().strip());
     now = lab.home();
@@ -58,7 +64,7 @@ abstract class WithEarlierRelease extends InLab {
   /** Upgrades a van and the base, and takes the van back to the earlier release. Both still run. */
   final Pair upgradeAnEncryptedSwarmThatForgets() throws Exception {
     String earlier = type(then, "version -o json").json().text("version");
-    assertThat(earlier).matches(version);
+    assertThat(earlier).matches(release.version());
     Lab.Node base = start(then, "base");
     Lab.Node van = start(then, "van");
     int port = FreePort.find();
@@ -108,7 +114,7 @@ abstract class WithEarlierRelease extends InLab {
                     .filter(one -> one.text("subject").endsWith("/version"))
                     .map(one -> one.text("status"))
                     .toList()
-                    .equals(List.of("done", "cancelled")));
+                    .equals(List.of("done", release.overtakenPut())));
     assertThat(maps.resolve("version")).hasContent("newer");
     awaitEqual(base, van);
     return new Pair(base, van);
@@ -189,7 +195,12 @@ abstract class WithEarlierRelease extends InLab {
     Lab.Node again = start(now, "van", link);
     await("the base has the record", Lab.START_MAX)
         .until(() -> base.ask("task.list", parts).docs("tasks").size() == before + 2);
-    assertThat(base.ask("task.list", Map.of()).toString()).doesNotContain("gate");
+    String listed = base.ask("task.list", Map.of()).toString();
+    if (release.listsRecords()) {
+      assertThat(listed).contains("sign gate: a record that this node cannot read");
+    } else {
+      assertThat(listed).doesNotContain("gate");
+    }
 
     String unused = forgetATask(base, again);
     assertThat(again.ask("swarm.keep", Map.of()).number("keep")).isEqualTo(100);
