@@ -110,6 +110,18 @@ public final class Lab implements AutoCloseable {
     return home;
   }
 
+  /**
+   * Returns the launcher of a copy that all users can read: the checkout may be in a private home.
+   */
+  public Path launcherForOthers() throws IOException, InterruptedException {
+    Path copy = folder.resolve("program");
+    Result copied = runProgram(List.of("cp", "-RT", home.toString(), copy.toString()));
+    if (copied.exit() != 0) {
+      throw new AssertionError("cannot copy the distribution: " + copied);
+    }
+    return copy.resolve("bin/echofield");
+  }
+
   /** Copies scripts of these tests: a machine that a test makes may not see the project. */
   public static void copyScripts(Path folder, String... scripts) throws IOException {
     for (String script : scripts) {

@@ -7,7 +7,6 @@ import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.it.harness.InLab;
 import io.echofield.swarmkit.tools.it.harness.Lab;
 import io.echofield.swarmkit.tools.show.AnswerFields;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -42,19 +41,11 @@ class SharedFolderIT extends InLab {
       Files.setAttribute(one, "unix:mode", Integer.parseInt(mode, 8));
       shared.add(one);
     }
-    Path program = program();
+    Path program = lab.launcherForOthers();
 
     assertThat(received(program, "node-a", FIRST_USER, shared)).containsOnly(0L);
     assertThat(received(program, "node-b", SECOND_USER, shared)).allMatch(frames -> frames > 0);
     assertThat(received(program, "node-a", FIRST_USER, shared)).allMatch(frames -> frames > 0);
-  }
-
-  /** A copy that every user can read: the checkout may be in root's home. */
-  private Path program() throws IOException, InterruptedException {
-    Path copy = folder.resolve("program");
-    Lab.Result copied = lab.runProgram(List.of("cp", "-r", lab.home().toString(), copy.toString()));
-    assertThat(copied.exit()).as(copied.toString()).isZero();
-    return copy.resolve("bin/echofield");
   }
 
   /**

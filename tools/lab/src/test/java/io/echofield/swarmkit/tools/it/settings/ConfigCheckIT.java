@@ -51,14 +51,15 @@ class ConfigCheckIT extends InLab {
   }
 
   /** Begins a command of a user without rights, whose home this is. */
-  private List<String> asNobody(Path home) throws IOException {
+  private List<String> asNobody(Path home) throws IOException, InterruptedException {
     Files.createDirectories(home);
     Files.setAttribute(home, "unix:uid", Integer.parseInt(NOBODY));
     List<String> command = new ArrayList<>();
     command.addAll(List.of("setpriv", "--reuid", NOBODY, "--regid", NOBODY, "--clear-groups"));
     command.addAll(List.of("env", "HOME=" + home, "XDG_RUNTIME_DIR="));
+    command.add("ECHOFIELD_CLASS_ARCHIVE=use");
     command.add("ECHOFIELD_JAVA_OPTS=-Duser.home=" + home + " " + Lab.JAVA_FLAGS);
-    command.add(lab.home().resolve("bin/echofield").toString());
+    command.add(lab.launcherForOthers().toString());
     return command;
   }
 

@@ -39,9 +39,13 @@ class RunCommandIT {
 
   @TempDir static Path folder;
   private static OrderedFleet fleet;
+  private static String installation;
 
   @BeforeAll
   static void start() throws Exception {
+    // Its folder would be on the PATH. If the user of commands may not enter it, as below a private
+    // home, the shell reports each missing program as denied.
+    installation = System.clearProperty("echofield.home");
     fleet = new OrderedFleet(folder, 4, "");
     fleet.join("van-1", ACCEPTS);
     fleet.join("van-22", ACCEPTS);
@@ -51,6 +55,7 @@ class RunCommandIT {
 
   @AfterAll
   static void stop() {
+    System.setProperty("echofield.home", installation);
     fleet.close();
   }
 
