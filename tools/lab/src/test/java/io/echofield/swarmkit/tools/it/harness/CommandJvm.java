@@ -12,6 +12,7 @@ import java.net.SocketTimeoutException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -50,6 +51,9 @@ final class CommandJvm implements AutoCloseable {
       launcher.environment().merge("ECHOFIELD_JAVA_OPTS", " @" + file, String::concat);
       process = launcher.start();
       socket = accept(server);
+      // A command may start the launcher again, also as another user; that one must run as usual.
+      Files.writeString(file, "");
+      Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r--r--"));
     }
     socket.setSoTimeout(POLL_MILLIS);
     socket.setTcpNoDelay(true);

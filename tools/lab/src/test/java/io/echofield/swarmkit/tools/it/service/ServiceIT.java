@@ -53,29 +53,30 @@ class ServiceIT extends InLab {
   void aServiceIsCommandedWithoutOptionsAndKeepsItsFiles() throws Exception {
     Process service = service("agent", "run", "-n", NAME, "--data-dir", data);
     await("the service answers", Lab.START_MAX)
-        .until(() -> lab.run("status").out().startsWith(NAME + " is "));
-    String beside = added(lab.run("task", "add", "noop", "--unchecked", "-o", "json"));
-    assertThat(lab.run("ledger", "verify").exit()).isZero();
+        .until(() -> lab.runProcess("status").out().startsWith(NAME + " is "));
+    String beside = added(lab.runProcess("task", "add", "noop", "--unchecked", "-o", "json"));
+    assertThat(lab.runProcess("ledger", "verify").exit()).isZero();
     Path snapshot = folder.resolve("ledger.bundle");
-    assertThat(lab.run("ledger", "snapshot", snapshot.toString()).exit()).isZero();
-    assertThat(lab.run("health", "run").exit()).isZero();
-    assertThat(lab.run("agent", "stop").out()).isEqualTo(NAME + " has stopped\n");
+    assertThat(lab.runProcess("ledger", "snapshot", snapshot.toString()).exit()).isZero();
+    assertThat(lab.runProcess("health", "run").exit()).isZero();
+    assertThat(lab.runProcess("agent", "stop").out()).isEqualTo(NAME + " has stopped\n");
     assertThat(Waits.ends(service, Lab.START_MAX)).isTrue();
     assertThat(lab.service()).isEmptyDirectory();
 
     String[] node = {"-n", NAME, "--data-dir", data};
-    String stopped = added(lab.run(with(node, "task", "add", "noop", "--unchecked", "-o", "json")));
-    assertThat(lab.run(with(node, "ledger", "compact")).exit()).isZero();
+    String stopped =
+        added(lab.runProcess(with(node, "task", "add", "noop", "--unchecked", "-o", "json")));
+    assertThat(lab.runProcess(with(node, "ledger", "compact")).exit()).isZero();
     Lab.Result repaired =
-        lab.run(with(node, "ledger", "repair", "--snapshot", snapshot.toString()));
+        lab.runProcess(with(node, "ledger", "repair", "--snapshot", snapshot.toString()));
     assertThat(repaired.exit()).as(repaired.toString()).isZero();
-    Lab.Result unknown = lab.run(with(node, "task", "show", "ffffffff"));
+    Lab.Result unknown = lab.runProcess(with(node, "task", "show", "ffffffff"));
     assertThat(unknown.exit()).as("the exit code comes through").isEqualTo(1);
     assertThat(ownersBelow(home)).containsOnly(user);
 
-    Lab.Result again = lab.run(with(node, "agent", "once", "-o", "json"));
+    Lab.Result again = lab.runProcess(with(node, "agent", "once", "-o", "json"));
     assertThat(again.json().doc("continuity").text("state")).isEqualTo("whole");
-    assertThat(lab.run(with(node, "task", "list")).out())
+    assertThat(lab.runProcess(with(node, "task", "list")).out())
         .contains(beside.substring(0, 8), stopped.substring(0, 8));
   }
 
@@ -84,7 +85,7 @@ class ServiceIT extends InLab {
     Path log = folder.resolve("run.log");
     Process agent = lab.startCommand(log, log, "agent", "run", "-n", NAME, "--data-dir", data);
     await("the agent answers", Lab.START_MAX)
-        .until(() -> lab.run("status").out().startsWith(NAME + " is "));
+        .until(() -> lab.runProcess("status").out().startsWith(NAME + " is "));
     assertThat(ownersBelow(home)).containsOnly(user);
     agent.destroy();
     assertThat(Waits.ends(agent, Lab.START_MAX)).isTrue();
