@@ -13,15 +13,15 @@ final class SeedProvider implements ArgumentsProvider {
   public Stream<Arguments> provideArguments(
       ParameterDeclarations parameters, ExtensionContext context) {
     SeededTest test = context.getRequiredTestMethod().getAnnotation(SeededTest.class);
-    return seeds(test, Sizes.isWhole()).mapToObj(Arguments::of);
+    return seeds(test.value(), test.count(), Sizes.isWhole()).mapToObj(Arguments::of);
   }
 
-  static LongStream seeds(SeededTest test, boolean isWhole) {
-    boolean isListed = test.value().length > 0;
-    if (isListed == (test.count() > 0)) {
+  static LongStream seeds(long[] listed, int count, boolean isWhole) {
+    boolean isListed = listed.length > 0;
+    if (isListed == (count > 0)) {
       throw new IllegalArgumentException("@SeededTest needs either seeds or a count");
     }
-    long[] all = isListed ? test.value() : LongStream.range(0, test.count()).toArray();
+    long[] all = isListed ? listed : LongStream.range(0, count).toArray();
     return LongStream.of(all).limit(isWhole ? all.length : Math.max(1, all.length / 4));
   }
 }

@@ -176,6 +176,7 @@ class CronLineTest {
   }
 
   @Test
+  @Shortened
   void aDamagedLineIsRefusedWithAdviceOrHasRuns() {
     Random random = new Random(SEED);
     String signs = "*/,-@ \t0123456789a?#$\\\u0663\n";
