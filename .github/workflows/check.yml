@@ -10,17 +10,30 @@ jobs:
   check:
     name: ${{ matrix.part || 'verify' }}, Java ${{ matrix.java }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
-        part: ["", --lint, --system]
+        # The shards include the tests of --gate.
+        part:
+          - ""
+          - --lint
+          - --system --shard 1/10
+          - --system --shard 2/10
+          - --system --shard 3/10
+          - --system --shard 4/10
+          - --system --shard 5/10
+          - --system --shard 6/10
+          - --system --shard 7/10
+          - --system --shard 8/10
+          - --system --shard 9/10
+          - --system --shard 10/10
         java: ["17", "25"]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v5
         with:
-          fetch-depth: 0 # tests build an earlier release
-      - uses: actions/setup-java@v4
+          fetch-depth: 0 # tests build earlier releases
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: ${{ matrix.java }}
@@ -30,14 +43,14 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v4
-      - uses: actions/setup-java@v4
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: "17"
           cache: maven
       - run: tools/package "$RUNNER_TEMP/packages"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v6
         with:
           name: packages
           path: ${{ runner.temp }}/packages
