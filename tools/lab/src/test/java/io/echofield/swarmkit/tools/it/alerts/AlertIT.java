@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
 import io.echofield.swarmkit.core.alert.IncidentSettings;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Sizes;
@@ -22,13 +23,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
 /** Alerts from real agents, to a webhook. {@link IncidentsIT} has the long form. */
-@Needs.Nothing
+@Needs.Time
 class AlertIT extends InLab {
   /** A node sends no alert in the first minute after its link came up. */
   private static final Duration ALERT_MAX = Duration.ofMinutes(2);
 
   @Test
   @Shortened
+  @Gate
   void aRuleAndAKilledNodeEachRaiseAnAlert() throws Exception {
     lab.property(
         "echofield.alert-settle-millis",
