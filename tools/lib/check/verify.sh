@@ -55,6 +55,8 @@ show_errors() {
     END { exit !shown }' "$MAVEN_LOG" || tail -n 20 "$MAVEN_LOG"
 }
 
+# A function of awk that reads an attribute in a line of a report.
+# shellcheck disable=SC2016
 REPORT_ATTRIBUTE='
   function attribute(name) {
     return match($0, " " name "=\"[^\"]*\"") ? substr($0, RSTART + length(name) + 3, RLENGTH - length(name) - 4) : ""
