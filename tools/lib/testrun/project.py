@@ -102,7 +102,7 @@ class Test:
     @property
     def is_system(self) -> bool:
         """Whether "tools/check --system" runs it, or some of its methods."""
-        return bool(self.needs - {"Nothing"}) or self.has_tag("Shortened", "SeededTest", "AlsoAsRoot")
+        return bool(self.needs - {"Nothing"}) or self.has_tag("Shortened", "Seeded", "AlsoAsRoot")
 
     def has_tag(self, *annotations: str) -> bool:
         """Whether the class or one of its methods has one of these annotations."""

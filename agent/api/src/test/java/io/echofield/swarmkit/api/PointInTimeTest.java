@@ -2,7 +2,7 @@ package io.echofield.swarmkit.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -88,7 +88,7 @@ class PointInTimeTest {
     assertThat(PointInTime.parse(text, NOW)).isEmpty();
   }
 
-  @SeededTest({1, 2, 3})
+  @Seeded({1, 2, 3})
   void aWeekdayOrTimeMeansItsNextOccurrence(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < 2_000; i++) {
@@ -132,7 +132,7 @@ class PointInTimeTest {
     return PointInTime.parse(text, now).orElseThrow().atZone(now.getZone());
   }
 
-  @SeededTest({1, 2, 3})
+  @Seeded({1, 2, 3})
   void anyTextIsATimeOrNoneButNeverThrows(long seed) {
     Random random = new Random(seed);
     String[] pieces = {

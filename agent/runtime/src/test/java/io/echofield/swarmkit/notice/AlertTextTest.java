@@ -2,7 +2,7 @@ package io.echofield.swarmkit.notice;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -60,7 +60,7 @@ class AlertTextTest {
           "\\",
           "\"");
 
-  @SeededTest({1, 2, 3})
+  @Seeded({1, 2, 3})
   void anyTextFromAMachineBecomesOneHarmlessLine(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < TEXTS; i++) {

@@ -12,7 +12,7 @@ import io.echofield.swarmkit.core.sync.Digests;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.testing.Campaign;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
@@ -82,7 +82,7 @@ final class FrameCodecTest {
         .isEqualTo(codec.encode(none, Optional.empty()));
   }
 
-  @SeededTest({51, 52, 53, 54})
+  @Seeded({51, 52, 53, 54})
   void aSmallFrameIsFilledUpToItsCompressedSize(long seed) {
     List<Entry> run = ledger(seed).run(40);
     for (FrameWire wire : List.of(codec, codec.compressing())) {
@@ -93,7 +93,7 @@ final class FrameCodecTest {
     }
   }
 
-  @SeededTest({11, 12, 13, 14})
+  @Seeded({11, 12, 13, 14})
   @Shows("F-2")
   void theSenderSignsAllBeforeTheSignature(long seed) {
     RandomMessages messages = new RandomMessages(ledger(seed));
@@ -127,7 +127,7 @@ final class FrameCodecTest {
     }
   }
 
-  @SeededTest({31, 32, 33, 34})
+  @Seeded({31, 32, 33, 34})
   void theSizeOfRangesIsKnownBeforeEncoding(long seed) {
     RandomMessages messages = new RandomMessages(ledger(seed));
     for (int i = 0; i < MESSAGES; i++) {
@@ -161,7 +161,7 @@ final class FrameCodecTest {
     assertThat((double) bytes / count).isLessThanOrEqualTo(most);
   }
 
-  @SeededTest({41, 42})
+  @Seeded({41, 42})
   void aFragmentFrameHasFewBytesBesideItsContent(long seed) {
     RandomMessages messages = new RandomMessages(ledger(seed));
     for (int i = 0; i < MESSAGES; i++) {

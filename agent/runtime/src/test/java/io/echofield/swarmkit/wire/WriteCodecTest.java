@@ -17,7 +17,7 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.tree.IdSum;
 import io.echofield.swarmkit.core.node.event.Write;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +31,7 @@ final class WriteCodecTest {
       new EntryWire(new SwarmHash(new SwarmId(Bytes.copyOf(new byte[16]))));
   private final WriteWire codec = new WriteWire(entries);
 
-  @SeededTest({1, 2, 3, 4})
+  @Seeded({1, 2, 3, 4})
   void everyBatchSurvivesEncodingAndDecoding(long seed) {
     Source source = new Source(seed, entries);
     for (int i = 0; i < BATCHES; i++) {
@@ -42,7 +42,7 @@ final class WriteCodecTest {
     }
   }
 
-  @SeededTest({9, 10})
+  @Seeded({9, 10})
   void aDamagedRecordIsReadOrRefusedButNeverThrows(long seed) {
     Source source = new Source(seed, entries);
     for (int i = 0; i < 4; i++) {

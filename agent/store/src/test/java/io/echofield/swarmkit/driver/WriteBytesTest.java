@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.lab.RandomWrites;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testkit.NodeStoreContract;
 import io.echofield.swarmkit.wire.WriteWire;
 import java.util.List;
@@ -15,7 +15,7 @@ class WriteBytesTest {
 
   private final WriteWire codec = new WriteWire(NodeStoreContract.CODEC);
 
-  @SeededTest({1, 2, 3, 4})
+  @Seeded({1, 2, 3, 4})
   void theEstimateIsAtLeastTheJournalSizeAndNotMuchMore(long seed) {
     RandomWrites source = new RandomWrites(seed, NodeStoreContract.CODEC);
     for (int i = 0; i < BATCHES; i++) {

@@ -20,7 +20,7 @@ import io.echofield.swarmkit.lab.StoreComparison;
 import io.echofield.swarmkit.lab.StoreModel;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.StoreException;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,7 +52,7 @@ public abstract class NodeStoreContract {
   /** A closed store with the same content each time in one test; empty at first. */
   protected abstract NodeStore store();
 
-  @SeededTest({1, 2, 3, 4})
+  @Seeded({1, 2, 3, 4})
   void randomWritesAreAnsweredAsByTheModelAlsoAfterReopening(long seed) throws StoreException {
     RandomWrites source = new RandomWrites(seed, CODEC);
     SplittableRandom random = new SplittableRandom(seed);

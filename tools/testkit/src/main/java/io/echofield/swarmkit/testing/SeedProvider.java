@@ -7,19 +7,19 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.ArgumentsProvider;
 import org.junit.jupiter.params.support.ParameterDeclarations;
 
-/** Provides the seeds of a {@link SeededTest} to JUnit. */
+/** Provides the seeds of a {@link Seeded} to JUnit. */
 final class SeedProvider implements ArgumentsProvider {
   @Override
   public Stream<Arguments> provideArguments(
       ParameterDeclarations parameters, ExtensionContext context) {
-    SeededTest test = context.getRequiredTestMethod().getAnnotation(SeededTest.class);
+    Seeded test = context.getRequiredTestMethod().getAnnotation(Seeded.class);
     return seeds(test.value(), test.count(), Sizes.isWhole()).mapToObj(Arguments::of);
   }
 
   static LongStream seeds(long[] listed, int count, boolean isWhole) {
     boolean isListed = listed.length > 0;
     if (isListed == (count > 0)) {
-      throw new IllegalArgumentException("@SeededTest needs either seeds or a count");
+      throw new IllegalArgumentException("@Seeded needs either seeds or a count");
     }
     long[] all = isListed ? listed : LongStream.range(0, count).toArray();
     return LongStream.of(all).limit(isWhole ? all.length : Math.max(1, all.length / 4));

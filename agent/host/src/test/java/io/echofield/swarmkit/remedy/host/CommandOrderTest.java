@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.machine.process.CommandOutput;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import java.util.List;
 import java.util.Random;
 
@@ -38,7 +38,7 @@ class CommandOrderTest {
     return text.toString();
   }
 
-  @SeededTest({1, 2, 3})
+  @Seeded({1, 2, 3})
   void eitherTheResultOrTheStoredTextRestoresTheOutput(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < 3_000; i++) {

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.remedy.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Sizes;
 import java.io.IOException;
@@ -125,7 +125,7 @@ class NeededFilesTest extends CleaningFixture {
     assertThat(files(program)).containsAll(before);
   }
 
-  @SeededTest({1, 2, 3, 4, 5, 6})
+  @Seeded({1, 2, 3, 4, 5, 6})
   void filesInOrBelowAProtectedFolderStayAndAllOthersAreDeleted(long seed) throws Exception {
     Random random = new Random(seed);
     List<String> layouts = layouts().toList();

@@ -7,7 +7,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.time.HybridTime;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -34,7 +34,7 @@ class FiledTasksLawsTest {
   private TaskHistories histories = new TaskHistories(0);
   private long seq;
 
-  @SeededTest({1, 2, 3, 4, 5, 6, 7, 8})
+  @Seeded({1, 2, 3, 4, 5, 6, 7, 8})
   void noMixOfEntriesStepsCrashesAndDamageChangesTheResult(long seed) {
     histories = new TaskHistories(seed);
     SplittableRandom random = histories.random();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.util.ArrayList;
@@ -27,7 +27,7 @@ class LedgerLawsTest {
     return entries;
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows("E-2")
   void anyOrderAndRepetitionGivesEqualLedgers(long seed) {
     TaskHistories histories = new TaskHistories(seed);
@@ -43,7 +43,7 @@ class LedgerLawsTest {
     assertThat(a.roster.version()).isEqualTo(3);
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void joinIsAssociativeCommutativeAndIdempotent(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<Entry> entries = history(histories);
@@ -59,7 +59,7 @@ class LedgerLawsTest {
         .isEqualTo(new LedgerOnHeap(histories, a).ledger.index().hash());
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows("D-2")
   void theDigestOfLiveMatchesARecomputation(long seed) {
     TaskHistories histories = new TaskHistories(seed);
@@ -76,7 +76,7 @@ class LedgerLawsTest {
     }
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void theCachedHashMatchesARecomputation(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     LedgerOnHeap under = new LedgerOnHeap(histories, List.of());
@@ -93,7 +93,7 @@ class LedgerLawsTest {
     }
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void aLedgerOpenedFromItsStoreIsTheSame(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     LedgerOnHeap before = new LedgerOnHeap(histories, history(histories));
@@ -106,7 +106,7 @@ class LedgerLawsTest {
     assertThat(after.ledger.arrivals()).isEqualTo(before.ledger.arrivals());
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void theLiveEntriesGiveTheStateOfTheWholeHistory(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     LedgerOnHeap under = new LedgerOnHeap(histories, history(histories));

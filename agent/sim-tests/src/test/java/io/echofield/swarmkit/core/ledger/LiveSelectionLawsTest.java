@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ class LiveSelectionLawsTest {
         seed % 3 == 0 ? histories.withCollision(ENTRIES) : histories.ofOneTask(ENTRIES));
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows("M-9")
   void liveEntriesGiveTheStateOfAllEntries(long seed) {
     TaskHistories histories = new TaskHistories(seed);
@@ -35,7 +35,7 @@ class LiveSelectionLawsTest {
     }
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void selectingStepByStepGivesTheSame(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<StoredEntry> all = history(histories, seed);
@@ -49,7 +49,7 @@ class LiveSelectionLawsTest {
     assertThat(step).isSortedAccordingTo((a, b) -> a.entry().id().compareTo(b.entry().id()));
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void addingOneMatchesSelectingAgain(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<StoredEntry> live = List.of();
@@ -77,7 +77,7 @@ class LiveSelectionLawsTest {
     assertThat(live).hasSize(LiveSelection.REMARKS_MAX);
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void joiningSelectionsIsAssociativeCommutativeAndIdempotent(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<StoredEntry> all = history(histories, seed);

@@ -8,7 +8,7 @@ import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.lab.swarm.MemoryStore;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +19,7 @@ class OverlayReaderTest {
   private static final int TASKS = 5;
   private static final int ENTRIES = 60;
 
-  @SeededTest(count = 20)
+  @Seeded(count = 20)
   void itAnswersAsAReaderOfCommittedWrites(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<Entry> entries = new ArrayList<>(histories.ofTasks(TASKS, ENTRIES));

@@ -7,7 +7,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.nio.ByteBuffer;
@@ -91,7 +91,7 @@ class RevokedLogsLawsTest {
     }
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows({"K-2", "K-4"})
   void onlyEntriesBeforeARevokeStayAccepted(long seed) {
     Scene scene = new Scene(seed);
@@ -103,7 +103,7 @@ class RevokedLogsLawsTest {
     }
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows("K-4")
   void orderRepetitionAndRestartsDoNotMatterAlsoWhereEntriesAreMissing(long seed) {
     Scene scene = new Scene(seed);
@@ -123,7 +123,7 @@ class RevokedLogsLawsTest {
     }
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void recalledStatesAreDroppedIfOtherEntriesAreAcceptedNow(long seed) {
     Scene scene = new Scene(seed);
     List<Entry> entries = scene.histories.shuffled(scene.entries);
@@ -139,7 +139,7 @@ class RevokedLogsLawsTest {
         .isEqualTo(new LedgerOnHeap(scene.histories, entries).ledger.index().hash());
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows("K-4")
   void aMergeReportsIfItChangesWhichEntriesAreAccepted(long seed) {
     Scene scene = new Scene(seed);
@@ -156,7 +156,7 @@ class RevokedLogsLawsTest {
     }
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows("K-4")
   void aReadmittedMemberIsFullyAcceptedAgain(long seed) {
     Scene scene = new Scene(seed);

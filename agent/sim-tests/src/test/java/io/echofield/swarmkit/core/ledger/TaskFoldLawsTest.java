@@ -7,7 +7,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.util.ArrayList;
@@ -20,7 +20,7 @@ class TaskFoldLawsTest {
   private static final int SEEDS = 40;
   private static final int ENTRIES = 40;
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows({"M-1", "M-2", "M-3", "M-4", "M-5", "M-6", "M-7", "M-13"})
   void theStateMatchesABruteForceSearch(long seed) {
     TaskHistories histories = new TaskHistories(seed);
@@ -43,7 +43,7 @@ class TaskFoldLawsTest {
     }
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void orderAndRepetitionDoNotMatter(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<StoredEntry> entries =
@@ -57,7 +57,7 @@ class TaskFoldLawsTest {
     }
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void doneIsDisplacedOnlyByReopening(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     Growth growth = new Growth(histories);
@@ -70,7 +70,7 @@ class TaskFoldLawsTest {
         });
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows("M-4")
   void aCancelOfAGenerationNeverResets(long seed) {
     TaskHistories histories = new TaskHistories(seed);
@@ -84,7 +84,7 @@ class TaskFoldLawsTest {
         });
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows("M-8")
   void aLegalStepNeverLowersTheStateThatItSaw(long seed) {
     TaskHistories histories = new TaskHistories(seed);
@@ -113,7 +113,7 @@ class TaskFoldLawsTest {
     }
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void clocksDoNotChangeOutcomes(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<Entry> entries = new ArrayList<>(histories.ofOneTask(ENTRIES));

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -53,7 +53,7 @@ class TaskIndexLawsTest {
     return all;
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void pagesListEveryMatchingTaskOnceAndInOrder(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     LedgerOnHeap under = new LedgerOnHeap(histories, List.of());
@@ -91,7 +91,7 @@ class TaskIndexLawsTest {
     }
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void noTaskIsMissingThoughTasksChangeBetweenPages(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<Entry> entries = histories.shuffled(history(histories));
@@ -112,7 +112,7 @@ class TaskIndexLawsTest {
     assertThat(listed).containsAll(known);
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void recalledStatesAreCorrectAfterLaterEntries(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<Entry> entries = history(histories);
@@ -131,7 +131,7 @@ class TaskIndexLawsTest {
   }
 
   /** As after a repair that found other entries than before. */
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void recalledStatesOfOtherEntriesAreDropped(long seed) {
     TaskHistories histories = new TaskHistories(seed);
     List<Entry> entries = history(histories);

@@ -10,7 +10,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Campaign;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import java.util.SplittableRandom;
@@ -52,7 +52,7 @@ class ConvergenceTest {
     convergesAfterChaos(swarm, seed);
   }
 
-  @SeededTest({1, 2, 3})
+  @Seeded({1, 2, 3})
   void nodesConvergeOverAPermanentlyBadButFairLink(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
     swarm.cell(0).quality = LinkQuality.BAD;
@@ -61,7 +61,7 @@ class ConvergenceTest {
     assertThat(swarm.runUntil(swarm::converged, 4 * HEALED_WITHIN_MILLIS)).isNotNegative();
   }
 
-  @SeededTest({1, 2, 3})
+  @Seeded({1, 2, 3})
   @Shows("X-1")
   void aChainOfCellsConvergesOverItsGateways(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);

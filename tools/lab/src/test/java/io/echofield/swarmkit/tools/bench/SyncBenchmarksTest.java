@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.bench.FrameLog.Kind;
 import io.echofield.swarmkit.tools.measure.Benchmark;
@@ -104,7 +104,7 @@ class SyncBenchmarksTest {
     assertThat(of(RadioIdle.BYTES, RadioIdle.run(9, 3, 24))).isLessThanOrEqualTo(10_000);
   }
 
-  @SeededTest({1, 2, 3})
+  @Seeded({1, 2, 3})
   void aHundredTasksAreEverywhereWithinAnHourOnAThirdOfASlowRadio(long seed) {
     List<Measurement> read = RadioTasks.run(seed, 3, 100);
     assertThat(of(RadioTasks.EQUAL, read)).isLessThanOrEqualTo(3_600);

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
@@ -56,7 +56,7 @@ class BuiltInScenariosTest {
     assertThat(result.trace()).isNotEqualTo(runner.run(plain).trace());
   }
 
-  @SeededTest({1, 2})
+  @Seeded({1, 2})
   void aSeedGivesTheSameRunTwiceAndAsBefore(long seed) throws IOException {
     SimRun runner = SimRun.earnest(Checkers::all);
     Scenario schedule = Schedule.of(seed, Schedule.Nodes.exactly(4), 60);

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
@@ -90,7 +90,7 @@ class ScenarioCampaignTest {
   }
 
   /** A member's answer is lost in a log that ended with a restore or a fork. */
-  @SeededTest({28, 46, 1321, 2190, 2947})
+  @Seeded({28, 46, 1321, 2190, 2947})
   void aRestoredOrClonedMemberDoesNotHoldBackEncryption(long seed) {
     assertThat(EncryptionSchedule.run(seed).violations()).isEmpty();
   }
@@ -150,7 +150,7 @@ class ScenarioCampaignTest {
   }
 
   /** A node starts beside a radio and gets a task before it knows who is behind that. */
-  @SeededTest({1280, 1615, 1622, 880052})
+  @Seeded({1280, 1615, 1622, 880052})
   void aNodeThatHasJustStartedAllowsForUnknownCandidates(long seed) {
     assertThat(ClaimSchedule.run(seed).violations()).isEmpty();
   }
@@ -177,7 +177,7 @@ class ScenarioCampaignTest {
     assertThat(AlertSchedule.run(4_300_079).violations()).isEmpty();
   }
 
-  @SeededTest({4_300_221, 4_500_009})
+  @Seeded({4_300_221, 4_500_009})
   @Needs.Time
   void aSenderWhoseFeedHasEndedUnnoticedRepeatsNoAlert(long seed) {
     assertThat(AlertSchedule.run(seed).violations()).isEmpty();
@@ -189,7 +189,7 @@ class ScenarioCampaignTest {
     assertThat(AlertSchedule.run(4_500_198).violations()).isEmpty();
   }
 
-  @SeededTest({4_200_267, 4_500_145})
+  @Seeded({4_200_267, 4_500_145})
   @Needs.Time
   void aDelayedAllClearIsNotSentForAMachineThatHasDiedMeanwhile(long seed) {
     assertThat(AlertSchedule.run(seed).violations()).isEmpty();

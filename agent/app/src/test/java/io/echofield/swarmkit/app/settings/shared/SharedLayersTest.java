@@ -24,7 +24,7 @@ import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.RemedyMode;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -377,7 +377,7 @@ class SharedLayersTest {
     assertThat(OwnServices.withRestarts(keeps)).isEqualTo(keeps.remediation().actions());
   }
 
-  @SeededTest({1, 2, 3})
+  @Seeded({1, 2, 3})
   void noDamagedTextThrowsOrRunsAProgram(long seed) throws IOException {
     Random random = new Random(seed);
     SettingsResult.Loaded own = over(OWN);

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.core.ledger.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,7 +19,7 @@ final class FingerprintTreeLawsTest {
   private final DumbRecords dumb = new DumbRecords();
   private final FingerprintTree tree = new FingerprintTree(KEY_BYTES);
 
-  @SeededTest({1, 2, 3, 4, 5, 6, 7, 8})
+  @Seeded({1, 2, 3, 4, 5, 6, 7, 8})
   @Shows("D-5")
   void everyRangeMatchesAWalkOverAllRecords(long seed) {
     Random random = new Random(seed);
@@ -42,7 +42,7 @@ final class FingerprintTreeLawsTest {
     CheckedTree.check(tree);
   }
 
-  @SeededTest({11, 12, 13, 14})
+  @Seeded({11, 12, 13, 14})
   void theOrderOfChangesDoesNotMatter(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < 3_000; i++) {

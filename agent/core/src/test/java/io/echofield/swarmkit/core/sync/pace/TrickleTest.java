@@ -3,7 +3,7 @@ package io.echofield.swarmkit.core.sync.pace;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -16,7 +16,7 @@ class TrickleTest {
   private static final int DOUBLINGS = 6;
   private static final long LONGEST = 64_000;
 
-  @SeededTest(count = 20)
+  @Seeded(count = 20)
   void aDigestIsSentOnceInTheSecondHalfOfEachDoublingInterval(long seed) {
     Trickle trickle = new Trickle(new SplittableRandom(seed), SHORTEST, DOUBLINGS, 1, 500);
     long begin = 500;
@@ -79,7 +79,7 @@ class TrickleTest {
     assertThat(trickle.dueMono()).isBetween(late + SHORTEST, late + 2 * SHORTEST - 1);
   }
 
-  @SeededTest(count = 20)
+  @Seeded(count = 20)
   void onlyKOfAHundredNodesSendTheDigestInEachInterval(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     List<Trickle> swarm = new ArrayList<>();

@@ -28,7 +28,7 @@ import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testkit.Messages;
 import java.util.List;
@@ -61,7 +61,7 @@ class LeaseTest {
     return swarm.nodes().stream().filter(other -> !other.equals(node)).toList();
   }
 
-  @SeededTest(count = 6)
+  @Seeded(count = 6)
   @Shows({"C-5", "M-12"})
   void beaconsRenewTheLeaseOfALongAction(long seed) {
     TaskId task = runningTask(seed, 4);
@@ -75,7 +75,7 @@ class LeaseTest {
     assertThat(view(swarm.node(0), task).status()).isEqualTo(TaskStatus.DONE);
   }
 
-  @SeededTest(count = 6)
+  @Seeded(count = 6)
   @Shows({"C-6", "C-7"})
   void aVanishedHolderIsRespectedForALeaseAndAMarginAndThenReplaced(long seed) {
     TaskId task = runningTask(seed, 4);
@@ -141,7 +141,7 @@ class LeaseTest {
         .contains(WaitCode.WAIT_EXCLUSIVE.reason());
   }
 
-  @SeededTest(count = 6)
+  @Seeded(count = 6)
   @Shows("C-10")
   void aRestartedHolderReportsAnUnknownOutcomeForItsRun(long seed) {
     TaskId task = runningTask(seed, 3);
@@ -154,7 +154,7 @@ class LeaseTest {
     assertThat(runs(swarm, task)).isEqualTo(1);
   }
 
-  @SeededTest(count = 6)
+  @Seeded(count = 6)
   @Shows("C-10")
   void aRestartedHolderReleasesClaimsThatItDidNotStart(long seed) {
     swarm = VirtualSwarm.ofOneCell(seed, 3);
@@ -227,7 +227,7 @@ class LeaseTest {
     assertThat(view(node, task).status()).isEqualTo(TaskStatus.DONE);
   }
 
-  @SeededTest(count = 6)
+  @Seeded(count = 6)
   @Shows("C-6")
   void retainedOrRepeatedRenewalsAreIgnored(long seed) {
     TaskId task = runningTask(seed, 2);
@@ -247,7 +247,7 @@ class LeaseTest {
     assertThat(runs(swarm, task)).isEqualTo(2);
   }
 
-  @SeededTest(count = 6)
+  @Seeded(count = 6)
   void renewalsByAnotherNodeAreIgnored(long seed) {
     TaskId task = runningTask(seed, 3);
     VirtualNode holder = holder(task);
@@ -266,7 +266,7 @@ class LeaseTest {
     assertThat(runs(swarm, task)).isEqualTo(2);
   }
 
-  @SeededTest(count = 6)
+  @Seeded(count = 6)
   void aVerifiedRenewalIsAccepted(long seed) {
     TaskId task = runningTask(seed, 2);
     VirtualNode holder = holder(task);
@@ -301,7 +301,7 @@ class LeaseTest {
     return swarm.frames(sender.author()).encode(beacon, Optional.of(sender.keys()));
   }
 
-  @SeededTest(count = 6)
+  @Seeded(count = 6)
   @Shows("C-6")
   void aHolderBehindAGatewayIsGivenTenLeases(long seed) {
     swarm = VirtualSwarm.closed(seed);

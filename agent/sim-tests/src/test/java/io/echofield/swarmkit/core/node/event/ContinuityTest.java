@@ -21,7 +21,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Needs;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -85,7 +85,7 @@ class ContinuityTest {
     assertThat(node.record().orElseThrow().nonce()).isNotEqualTo(kept);
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows("I-4")
   void aStoreRestoredAloneIsNoticedAtTheStartAndReusesNoNumber(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
@@ -105,7 +105,7 @@ class ContinuityTest {
     assertThat(startOf(swarm.node(2), ownLog(node)).cause()).isEqualTo(Body.EpochStart.Cause.NONCE);
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void aStoreRestoredWithoutItsRecordIsNoticedToo(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
     VirtualNode node = swarm.node(0);
@@ -148,7 +148,7 @@ class ContinuityTest {
     assertThat(epochs(node, node)).isEqualTo(2);
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows({"E-11", "I-3"})
   void aRestoredDiskImageIsDetectedOnlyThroughPeersAndBothBranchesStay(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
@@ -169,7 +169,7 @@ class ContinuityTest {
     assertThat(startOf(swarm.node(2), ownLog(node)).cause()).isEqualTo(Body.EpochStart.Cause.SEEN);
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows("I-4")
   void anEmptiedStoreReportsWhereItsLogEndedAndGetsItBack(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);
@@ -329,7 +329,7 @@ class ContinuityTest {
   }
 
   /** This node's own messages cause no alarm when brokers and bridges return them. */
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   void replayedOwnFramesAreNotTakenForADuplicateNode(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 2);
     VirtualNode node = swarm.node(0);
@@ -381,7 +381,7 @@ class ContinuityTest {
   }
 
   /** Each of them respects the other's claims like those of any node. */
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows("C-10")
   void duplicateNodesDoNotTakeTasksFromEachOther(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 2);
@@ -400,7 +400,7 @@ class ContinuityTest {
     }
   }
 
-  @SeededTest(count = SEEDS)
+  @Seeded(count = SEEDS)
   @Shows("C-19")
   void aRestoredNodeRepeatsNoTaskThatItsPeersKnowAsDone(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 3);

@@ -21,7 +21,7 @@ import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ class ReconciliationTest {
   private static final long MINUTE = 60_000;
   private static final long LONG_AGO_MILLIS = 1_700_000_000_000L;
 
-  @SeededTest({1, 2, 3})
+  @Seeded({1, 2, 3})
   @Shows("X-7")
   void liveOnlyNodesConvergeByRangesOfLive(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
@@ -54,7 +54,7 @@ class ReconciliationTest {
     assertThat(cell.frames.get(Channel.SYNC)).isPositive();
   }
 
-  @SeededTest({4, 5})
+  @Seeded({4, 5})
   void manyLogsAreComparedByRangesOfHeads(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
     VirtualCell cell = swarm.cell("lan", LinkSessions.KEEPS_NOTHING);
@@ -70,7 +70,7 @@ class ReconciliationTest {
    * A small frame names only some of the logs, and the missing entries are in one that it never
    * names.
    */
-  @SeededTest({10, 11, 12})
+  @Seeded({10, 11, 12})
   void logsThatDoNotFitOneFrameAreComparedByRanges(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
     VirtualCell cell = swarm.cell("lan", new LinkLimits(300, false, 262_144));
@@ -96,7 +96,7 @@ class ReconciliationTest {
     assertThat(swarm.node(0).core().ledger().logs()).hasSizeGreaterThan(80);
   }
 
-  @SeededTest({7, 8})
+  @Seeded({7, 8})
   void aRadioCarriesEverythingInSmallFrames(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
     VirtualCell radio = swarm.cell("radio", LinkLimits.radio(200, 60));
@@ -111,7 +111,7 @@ class ReconciliationTest {
     assertThat(c.core().ledger().logs().size()).isGreaterThan(3);
   }
 
-  @SeededTest({13, 14})
+  @Seeded({13, 14})
   @Shows("X-7")
   void largeLedgersConvergeByRadioWithoutAnIndexOfLive(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);

@@ -15,7 +15,7 @@ import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.MemoryStore;
 import io.echofield.swarmkit.lab.swarm.SwarmParts;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.wire.FrameWire;
 import java.util.ArrayList;
@@ -47,7 +47,7 @@ class TailRingTest {
   private long arrivals;
   private SeqRanges heard = SeqRanges.NONE;
 
-  @SeededTest(count = 20)
+  @Seeded(count = 20)
   @Shows("X-16")
   void theSlotsHoldThePendingEntries(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
@@ -64,7 +64,7 @@ class TailRingTest {
     }
   }
 
-  @SeededTest(count = 20)
+  @Seeded(count = 20)
   void withoutPeersPendingEntriesSpanBothRings(long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     assertThat(store.open().arrivals()).isZero();
@@ -76,7 +76,7 @@ class TailRingTest {
     }
   }
 
-  @SeededTest(count = 20)
+  @Seeded(count = 20)
   @Shows("X-16")
   void entriesThatCameOverTheLinkAreLeftOut(long seed) {
     SplittableRandom random = new SplittableRandom(seed);

@@ -32,7 +32,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.testing.Campaign;
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
@@ -111,7 +111,7 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
   }
 
   /** The second authority receives only versions that it did not write itself. */
-  @SeededTest({53_000_199, 53_000_209})
+  @Seeded({53_000_199, 53_000_209})
   void anAuthorityThatLacksTheNewestKeyChangesIt(long seed) throws KeyException {
     exactlyTheMembersGetTheKeyAndTheWorkOfALostBaseStays(seed);
   }

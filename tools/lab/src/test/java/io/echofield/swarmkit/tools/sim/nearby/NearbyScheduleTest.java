@@ -2,12 +2,12 @@ package io.echofield.swarmkit.tools.sim.nearby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.testing.SeededTest;
+import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.sim.ScenarioCampaign;
 
 class NearbyScheduleTest {
-  @SeededTest({1, 2, 3, 4, 9, 77})
+  @Seeded({1, 2, 3, 4, 9, 77})
   @Shows({"N-7", "N-9", "N-10", "N-12"})
   void neighboursSyncWithoutTheBase(long seed) {
     ScenarioCampaign.Result result = NearbySchedule.run(seed, 2, 5);

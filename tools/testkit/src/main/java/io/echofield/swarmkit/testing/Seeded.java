@@ -16,8 +16,8 @@ import org.junit.jupiter.params.provider.ArgumentsSource;
 @ParameterizedTest(name = "seed {0}")
 @ArgumentsSource(SeedProvider.class)
 @Shortened
-public @interface SeededTest {
-  /** The seeds, as in {@code @SeededTest({7, 1280})}. */
+public @interface Seeded {
+  /** The seeds, as in {@code @Seeded({7, 1280})}. */
   long[] value() default {};
 
   /** The number of seeds, counted from 0, for a test that lists none. */
