@@ -30,6 +30,7 @@ run_chosen() {
   trap 'exit 130' INT
   trap 'exit 143' TERM
   lock_checkout
+  SECONDS=0 # The budget is not for installing, or for waiting for another run.
   if [[ $listed == *Containers* ]]; then
     engine_start "$work"
     export ECHOFIELD_IT_IMAGE=echofield/mosquitto:test

@@ -5,7 +5,7 @@
 declare -A BUDGET_MINUTES=([main]=6 [gate]=15 [shard]=10 [ci]=35)
 
 # report_cost PREFIX BUDGET [FILE...]: prints the ten most expensive test classes of the files, whose lines are
-# "SECONDS CLASS", and the time since this shell began. BUDGET is a key of BUDGET_MINUTES, or empty.
+# "SECONDS CLASS", and the time that bash has counted. BUDGET is a key of BUDGET_MINUTES, or empty.
 report_cost() {
   local prefix=$1 budget=${2:+${BUDGET_MINUTES[$2]}} classes took
   classes=$(sort -rn "${@:3}" </dev/null 2>/dev/null | awk 'NR <= 10 { printf "%7.0f s  %s\n", $1, $2 }') || true

@@ -12,6 +12,7 @@ verify() {
   if [[ $1 == fast ]]; then goals=(spotless:check package) budget=; fi
   if [[ ${ECHOFIELD_WORDS:-} == codes ]]; then goals+=('-Dtests.excluded=system,long,words'); fi
   lock_checkout
+  SECONDS=0 # The budget is not for installing, or for waiting for another run.
   shopt -s nullglob
   rm -rf {.,agent,tools}/*/target/{surefire,failsafe}-reports
   mkdir -p target
