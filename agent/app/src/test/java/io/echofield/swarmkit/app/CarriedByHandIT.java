@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Machines that no link connects work together by files that somebody carries. */
-@Needs.Nothing
+@Needs.Time
 class CarriedByHandIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
 
@@ -34,7 +34,6 @@ class CarriedByHandIT {
   /** The folder stands for a stick: whoever looks at it finds the other's files. */
   @Test
   @Shows({"B-7", "B-9", "X-44"})
-  @Needs.Time
   void anOfflineMemberRunsATaskFromAStickAndTheStickReturnsTheResult() throws Exception {
     Path stick = Files.createDirectories(folder.resolve("stick/echofield")).getParent();
     try (Agent base = start("base");
@@ -80,7 +79,6 @@ class CarriedByHandIT {
   }
 
   @Test
-  @Needs.Time
   void entriesArePendingForAnAbsentStickButNotForALinkThatIsGone() throws Exception {
     Path stick = Files.createDirectories(folder.resolve("stick/echofield")).getParent();
     try (Agent base = TestAgents.start(folder, "base")) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A running agent applies its changed file, or refuses it and keeps running. */
-@Needs.Nothing
+@Needs.Time
 class ReloadIT {
   @TempDir Path folder;
   @TempDir Path seen;
@@ -104,7 +104,6 @@ class ReloadIT {
   }
 
   @Test
-  @Needs.Time
   void aRunningRepairEndsFirstAndTheNewestFileWinsBeforeTheNextStart() throws Exception {
     Path program = Files.writeString(folder.resolve("slow"), slow());
     Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwx------"));

@@ -82,6 +82,7 @@ final class BundleTest {
 
   @Test
   @Shows("B-3")
+  @Needs.Time
   void aTruncatedBundleGivesItsContent() throws Exception {
     List<Entry> written = entries(1_200);
     byte[] bundle = bundle(written, List.of());

@@ -51,6 +51,7 @@ import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.store.NodeStore;
 import io.echofield.swarmkit.store.StoreException;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.testkit.MemoryKeeper;
@@ -333,6 +334,7 @@ class NodeDriverTest {
   }
 
   @Test
+  @Needs.Time
   void anOversizedCommandIsRefusedWithoutAffectingOthers() throws Exception {
     TaskId before = add();
     assertRefused(() -> resultOf(driver.command(tooLarge())), StoreException.Reason.TOO_LARGE);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.machine.mount.Mounts;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.io.InputStream;
@@ -179,6 +180,7 @@ class CleanDirectoryHandlerTest {
 
   /** Nothing there is old enough, should it delete all the same. */
   @Test
+  @Needs.Time
   void aFolderForPermanentDataNeedsTheSureParameter() throws Exception {
     TreeMap<String, String> parameters =
         new TreeMap<>(Map.of("path", "/var/local", "older_than", "100000d"));

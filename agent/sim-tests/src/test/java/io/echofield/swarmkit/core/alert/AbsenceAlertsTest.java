@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Alerts about machines that fall silent, shut down or stay away. */
 @Campaign
+@Needs.Time
 class AbsenceAlertsTest extends WatchedSwarm {
   @Test
   void aMachineWhoseLossOnlyAGatewayReportsAfterARestartIsMissedAsUsual() {
@@ -287,7 +288,6 @@ class AbsenceAlertsTest extends WatchedSwarm {
   }
 
   @Test
-  @Needs.Time
   void anAnnouncementIsNotLostBehindManyNewerOnes() {
     record("", AlertTasks.presence(mast.author(), Announcement.State.SOMETIMES, 0, 0));
     swarm.run(1_000);
@@ -325,7 +325,6 @@ class AbsenceAlertsTest extends WatchedSwarm {
   }
 
   @Test
-  @Needs.Time
   void aLastingAlarmIsRepeatedOnceADay() {
     start(3);
     mast.crash();
@@ -334,7 +333,6 @@ class AbsenceAlertsTest extends WatchedSwarm {
   }
 
   @Test
-  @Needs.Time
   void aKnownProblemIsNotRepeatedUntilItsAckExpiresButItsEndIsReported() {
     start(3);
     mast.crash();
@@ -374,7 +372,6 @@ class AbsenceAlertsTest extends WatchedSwarm {
   }
 
   @Test
-  @Needs.Time
   void aFlappingMachineIsNotReportedEachTime() {
     for (int i = 0; i < 8; i++) {
       mast.crash();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Alerts about critical readings, and their all-clears. */
 @Campaign
+@Needs.Time
 class ReadingAlertsTest extends WatchedSwarm {
   @Test
   void eachFaultOfAMachineHasItsOwnAlertAndItsOwnDuration() {
@@ -69,7 +70,6 @@ class ReadingAlertsTest extends WatchedSwarm {
   }
 
   @Test
-  @Needs.Time
   void rarePeaksRaiseNoAlert() {
     for (int i = 0; i < 30; i++) {
       reads("load_pct");
@@ -162,7 +162,6 @@ class ReadingAlertsTest extends WatchedSwarm {
   }
 
   @Test
-  @Needs.Time
   void aMachineThatTriesAnotherRepairIsNotHealthyYet() {
     mast.rules =
         List.of(

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testkit.TaskHistories;
 import java.nio.ByteBuffer;
@@ -88,6 +89,7 @@ class FiledTasksLawsTest {
   }
 
   @Test
+  @Needs.Time
   void withoutSavedStatesTheNewestTasksComeFirstAndARestartLosesNoProgress() {
     int tasks = TaskIndex.RECENT_ENTRIES / 2 + 1_500;
     LedgerOnHeap under = restarted(withFinished(tasks), SMALL);

@@ -327,6 +327,7 @@ class HealingTest {
   }
 
   @Test
+  @Needs.Time
   void aRuleThatOnlyReportsTakesEachStepOnce() {
     Web web = new Web();
     VirtualNode node = started(web, "collect-diagnostics", "notify");

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Needs;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -17,6 +18,7 @@ class CorrectnessTest {
   }
 
   @Test
+  @Needs.Time
   void reusedCountersLoseWritesAndContentHashesNeverDo() {
     assertThat(lost(seed -> RestoreSchedule.loses(new VersionVectorReplica(), seed))).isPositive();
     assertThat(lost(seed -> RestoreSchedule.loses(new HashLedgerReplica(), seed))).isZero();

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small runs of the reconciliation benchmarks: they count correctly, and the nodes converge. */
+@Needs.Time
 class SyncBenchmarksTest {
   @Test
   void everyBenchmarkHasANameOfItsOwn() {
@@ -90,7 +91,6 @@ class SyncBenchmarksTest {
   }
 
   @Test
-  @Needs.Time
   void anIdleRadioCellSendsStatusAndDigests() {
     List<Measurement> read = RadioIdle.run(8, 3, 4);
     assertThat(of(RadioIdle.STATUS, read)).isPositive();
@@ -99,7 +99,6 @@ class SyncBenchmarksTest {
   }
 
   @Test
-  @Needs.Time
   void anIdleNodeSendsAtMostTenKilobytesADayByRadio() {
     assertThat(of(RadioIdle.BYTES, RadioIdle.run(9, 3, 24))).isLessThanOrEqualTo(10_000);
   }

@@ -42,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The writes of a node that forgets, on the real store. */
+@Needs.Time
 final class FloorsOnDiskTest {
   private static final int KEEP = 40;
 
@@ -54,7 +55,6 @@ final class FloorsOnDiskTest {
   @Test
   @Shows("O-4")
   @SuppressWarnings("try") // it is closed and opened again
-  @Needs.Time
   void theStoreIsSoundAfterEachCommitOfAFloorAndRaisesItsFormatWithTheFirst() throws Exception {
     forget();
     boolean hasFloor = false;
@@ -84,7 +84,6 @@ final class FloorsOnDiskTest {
   }
 
   @Test
-  @Needs.Time
   void aStoreThatLostItsOldestRunStillCountsFromTheFloor() throws Exception {
     forget();
     try (MapDbStore store = store()) {
@@ -116,7 +115,6 @@ final class FloorsOnDiskTest {
 
   /** A removal takes a few bytes in the journal, whose size otherwise bounds the heap. */
   @Test
-  @Needs.Time
   void removalsDoNotFillTheHeap() throws Exception {
     RandomWrites source = new RandomWrites(1, swarm.parts().codec());
     try (MapDbStore store = store()) {

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Gateways publish the health of nodes that are reachable only by radio. */
 @Shows({"R-4", "R-5"})
+@Needs.Time
 class RadioGatewayTest {
   private static final long MINUTE = 60_000;
   private static final long HOUR = 60 * MINUTE;
@@ -93,7 +94,6 @@ class RadioGatewayTest {
   }
 
   @Test
-  @Needs.Time
   void severalGatewaysPublishEachStatusOnce() {
     for (int i = 0; i < 4; i++) {
       swarm.node("gate-" + i, lan, radio);
@@ -150,7 +150,6 @@ class RadioGatewayTest {
   }
 
   @Test
-  @Needs.Time
   void withoutItsOwnRadioAGatewayReportsNoOtherNodes() {
     VirtualNode gate = swarm.node("gate", lan, radio);
     VirtualNode van = swarm.node("van", radio);

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /**
  * A large cell stays quiet after a burst of tasks, also if its transport is too slow for the burst.
  */
+@Needs.Time
 class CrowdedCellTest {
   private static final int NODES = 40;
   private static final long MINUTE_MILLIS = 60_000;
@@ -52,7 +53,6 @@ class CrowdedCellTest {
   }
 
   @Test
-  @Needs.Time
   void nodesWithoutATaskSendNoHeadEach() {
     VirtualSwarm swarm = cell();
     swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
@@ -69,7 +69,6 @@ class CrowdedCellTest {
   @ParameterizedTest(name = "{0} unread")
   @CsvSource({"0, true", "100, false"})
   @Shows("X-53")
-  @Needs.Time
   void aNodeRequestsLaterWhileManyFramesWaitUnread(int unread, boolean soon) {
     VirtualSwarm swarm = cell();
     VirtualNode slow = swarm.node(1);
@@ -89,7 +88,6 @@ class CrowdedCellTest {
 
   @Test
   @Shows("X-54")
-  @Needs.Time
   void manyEntriesMakeNoMoreMembersReportEarlyThanOneEntry() {
     VirtualSwarm swarm = cell();
     VirtualNode author = swarm.node(0);
@@ -116,7 +114,6 @@ class CrowdedCellTest {
 
   @Test
   @Shows("X-55")
-  @Needs.Time
   void aTaskInABusyGroupCostsItsMemberOneHeadAndNoBeacon() {
     VirtualSwarm swarm = cell();
     swarm.nodes().forEach(node -> node.remedyMillis = 1_000 + 100L * node.number());
@@ -135,7 +132,6 @@ class CrowdedCellTest {
 
   @Test
   @Shows("X-55")
-  @Needs.Time
   void aMemberCatchesUpInAGroupThatStaysBusy() {
     VirtualSwarm swarm = cell();
     VirtualNode away = swarm.node(1);
@@ -157,7 +153,6 @@ class CrowdedCellTest {
   @ParameterizedTest(name = "after {0} min")
   @CsvSource({"0, true", "6, false"})
   @Shows("X-56")
-  @Needs.Time
   void membersThatReconnectSoonAnnounceThemselvesOnce(int minutes, boolean once) {
     VirtualSwarm swarm = cell();
     List<VirtualNode> moved = swarm.nodes().subList(0, 8);
@@ -175,7 +170,6 @@ class CrowdedCellTest {
 
   @Test
   @Shows("X-57")
-  @Needs.Time
   void membersDoNotAllReconcileWhenABurstEnds() {
     VirtualSwarm swarm = cell();
     swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
@@ -220,7 +214,6 @@ class CrowdedCellTest {
 
   @Test
   @Shows("X-51")
-  @Needs.Time
   void aMemberThatMissedAnOrderForAllDoesNotReadAllOldEntries() {
     VirtualSwarm swarm = cell();
     // Fewer tasks with a text take as many bytes.
@@ -307,7 +300,6 @@ class CrowdedCellTest {
 
   @Test
   @Shows({"X-30", "X-58"})
-  @Needs.Time
   void anOrderForAllCostsEachMemberOneSignatureAndAShortHead() {
     VirtualSwarm swarm = cell();
     swarm.nodes().forEach(node -> node.remedyMillis = 1_000);
@@ -337,7 +329,6 @@ class CrowdedCellTest {
   @ParameterizedTest(name = "forwards: {0}")
   @CsvSource({"false, 1", "true, 16"})
   @Shows("X-58")
-  @Needs.Time
   void aHeadListsOtherLogsOnlyIfItsNodeBringsTheirEntries(boolean forwards, int logs) {
     VirtualSwarm swarm = cell();
     swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));
@@ -363,7 +354,6 @@ class CrowdedCellTest {
 
   @Test
   @Shows("X-59")
-  @Needs.Time
   void nobodyRequestsWhatAMemberLostWithItsConnection() {
     VirtualSwarm swarm = cell();
     swarm.nodes().forEach(node -> swarm.node(0).add(node, "noop"));

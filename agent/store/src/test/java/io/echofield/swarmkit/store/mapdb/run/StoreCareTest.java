@@ -28,6 +28,7 @@ import io.echofield.swarmkit.store.mapdb.disk.StoreFolder;
 import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
 import io.echofield.swarmkit.store.mapdb.verify.StoreCheck;
 import io.echofield.swarmkit.store.mapdb.verify.StoreView;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.NodeStoreContract;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,6 +55,7 @@ final class StoreCareTest {
   @TempDir private Path root;
 
   @Test
+  @Needs.Time
   void anIntactStoreHasNoFaultsEvenWhileItIsWritten() throws Exception {
     try (MapDbStore store = store(SMALL)) {
       store.open();

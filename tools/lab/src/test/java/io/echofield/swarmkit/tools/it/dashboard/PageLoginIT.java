@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** What a request to the dashboard can change, by real requests. */
-@Needs.Nothing
+@Needs.Time
 class PageLoginIT extends PageLoginRequests {
   private List<AnswerFields> orders() {
     return fleet.ask("task.list", Map.of("action", "update-maps")).docs("tasks");
