@@ -216,10 +216,8 @@ class CrowdedCellTest {
   @Shows("X-51")
   void aMemberThatMissedAnOrderForAllDoesNotReadAllOldEntries() {
     VirtualSwarm swarm = cell();
-    // Fewer tasks with a text take as many bytes.
-    String text = "x".repeat(0);
     for (int i = 0; i < 60; i++) {
-      swarm.nodes().forEach(node -> addWaiting(node, text));
+      swarm.nodes().forEach(node -> addWaiting(node));
     }
     swarm.run(MINUTE_MILLIS);
     long oldBytes =
@@ -252,8 +250,8 @@ class CrowdedCellTest {
     assertThat(readBytes.get()).isLessThan(oldBytes / 2);
   }
 
-  private static void addWaiting(VirtualNode node, String text) {
-    Spec spec = Spec.of(text.isEmpty() ? Map.of() : Map.of("text", text));
+  private static void addWaiting(VirtualNode node) {
+    Spec spec = Spec.of(Map.of());
     node.command(
         new Command.AddTask(
             new ActionName("wait"),
