@@ -82,6 +82,7 @@ public final class MqttLink extends RecordingLink {
   // fixed, and shared with the sessions
   final Topics topics;
   final SendQueue queue = new SendQueue();
+  final PeerHealthQueue peerDocuments = new PeerHealthQueue(queue);
   final DeniedTopics denials = new DeniedTopics();
   final PeerHealthPermission peerHealth = new PeerHealthPermission();
   final PeerBeacons peerBeacons;
@@ -268,8 +269,17 @@ public final class MqttLink extends RecordingLink {
     boolean allowed = ofSwarm() ? now.gateways() : peerHealth.open();
     boolean fits = now.retains() && json.size() <= now.frameBytesMax();
     if (up && allowed && fits && carriesFurtherDocuments()) {
-      boolean unused = queue.offer(topics.topic(Channel.HEALTH, 0, other), true, true, json);
+      peerDocuments.offer(topics.topic(Channel.HEALTH, 0, other), json);
       thread.wake();
+    }
+  }
+
+  /** Queues the next health document of another node, unless the broker forbids them. */
+  void releasePeerDocument() {
+    if (ofSwarm() || peerHealth.open()) {
+      peerDocuments.release(LinkThread.monoMillis());
+    } else {
+      peerDocuments.clear();
     }
   }
 
@@ -328,6 +338,7 @@ public final class MqttLink extends RecordingLink {
    */
   @Override
   public void clear(NodeId gone) {
+    peerDocuments.withdraw(topics.topic(Channel.HEALTH, 0, gone));
     if (ofSwarm() || settings.radio().isPresent()) {
       return;
     }
@@ -409,6 +420,7 @@ public final class MqttLink extends RecordingLink {
         break;
       }
       int dropped = queue.connectionLost();
+      peerDocuments.clear();
       long stableMillis = isMetered() ? METERED_STABLE_MILLIS : STABLE_MILLIS;
       failures = ending.upMillis() >= stableMillis ? 1 : failures + 1;
       boolean brief = ending.upMillis() > 0 && ending.upMillis() < STABLE_MILLIS;

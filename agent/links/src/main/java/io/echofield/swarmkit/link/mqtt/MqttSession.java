@@ -392,6 +392,7 @@ final class MqttSession implements BrokerConnection.Listener {
       return ROOM_MILLIS;
     }
     long look = link.thread.isStopping() ? LOOK_MILLIS / 50 : LOOK_MILLIS;
+    look = Math.min(look, link.peerDocuments.waitMillis(LinkThread.monoMillis()));
     if (isPaced()) {
       long gapMillis = link.rate.waitMillis(LinkThread.monoMillis());
       look = Math.min(look, gapMillis > 0 ? gapMillis : LOOK_MILLIS / 10);
@@ -414,6 +415,7 @@ final class MqttSession implements BrokerConnection.Listener {
    * client must not be used any more (rule 2).
    */
   private boolean sendAll() {
+    link.releasePeerDocument();
     while (connection.hasRoom()) {
       long now = LinkThread.monoMillis();
       // One at a time behind a rate limit, so that no payload overtakes a refused one.
@@ -476,6 +478,8 @@ final class MqttSession implements BrokerConnection.Listener {
       item.sender().accept(Optional.empty());
       if (isHealthOfPeer(item.topic())) {
         link.peerHealth.taken();
+        link.peerDocuments.accepted(item.topic(), LinkThread.monoMillis());
+        link.thread.wake();
       }
     } else if (reasonCode == DisabledFeatures.PACKET_TOO_LARGE) {
       link.negotiator.concessions().tooLarge(item.payload().size());
@@ -486,10 +490,12 @@ final class MqttSession implements BrokerConnection.Listener {
       denied = true;
       item.sender().accept(Optional.of(MqttFault.ofDeniedPublish(item.topic(), link.parties())));
       if (item.clears()) {
+        link.peerDocuments.refused(item.topic(), LinkThread.monoMillis());
         return; // a broker that protects the topics of others clears them itself
       }
       if (isHealthOfPeer(item.topic())) {
         link.peerHealth.denied();
+        link.peerDocuments.refused(item.topic(), LinkThread.monoMillis());
         return;
       }
       link.recorder.refused(1);
@@ -529,6 +535,7 @@ final class MqttSession implements BrokerConnection.Listener {
     boolean byBroker =
         loss != null && loss.code() != SILENT && !denied && !link.thread.isStopping();
     Optional<SendQueue.Item> oldest = link.queue.oldestInFlight().filter(item -> byBroker);
+    oldest.ifPresent(item -> link.peerDocuments.refused(item.topic(), LinkThread.monoMillis()));
     oldest.filter(SendQueue.Item::clears).ifPresent(item -> link.queue.settle(item.id()));
     if (oldest.filter(item -> !item.clears() && isHealthOfPeer(item.topic())).isPresent()) {
       link.peerHealth.suspected();

@@ -36,7 +36,8 @@ final class Receiver {
       link.recorder.refused(1);
       return;
     }
-    if (payload.length == 0) { // a retained topic was cleared
+    boolean health = place.get().channel() == Channel.HEALTH;
+    if (payload.length == 0 && !health) { // a retained topic was cleared
       return;
     }
     Bytes bytes = Bytes.copyOf(payload);
@@ -45,10 +46,10 @@ final class Receiver {
     }
     // MQTT 3.1.1 has no no-local, so drop the link's own messages here. The node needs two kinds:
     // retained ones, which show how old they are, and beacons with its name, because only the node
-    // can tell that another one sent them.
+    // can tell that another one sent them. It also checks its health, which a bridge may put back.
     boolean own = place.get().writer().filter(self::equals).isPresent();
     boolean echo = own && !retained && echoes.contains(bytes);
-    if (echo && place.get().channel() != Channel.BEACON) {
+    if (echo && !health && place.get().channel() != Channel.BEACON) {
       return;
     }
     if (place.get().channel() == Channel.SYNC
@@ -56,8 +57,11 @@ final class Receiver {
         && !EnrolWire.isEnrolment(bytes)) {
       return; // answering the requests of others would cost money
     }
+    if (health) {
+      link.peerDocuments.withdraw(topic);
+    }
     Runnable delivery =
-        place.get().channel() == Channel.HEALTH
+        health
             ? () -> health(place.get(), retained, bytes)
             : () -> deliver(place.get(), retained, bytes, echo);
     if (!gate.pass(delivery, payload.length)) {

@@ -1,0 +1,118 @@
+package io.echofield.swarmkit.link.mqtt;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Holds back the health documents of other nodes, and passes them to the send queue one at a time.
+ * So they never delay the ledger, and a broker that forbids them refuses only one. Any thread.
+ */
+final class PeerHealthQueue {
+  /** The pause after a document, as a multiple of the time until the broker accepted it. */
+  private static final int PAUSE_FACTOR = 4;
+
+  private static final long PAUSE_MILLIS_MAX = 60_000;
+
+  /** Backoff for a refused topic, since each refusal may close the connection. */
+  private static final long RETRY_MILLIS_MIN = 60_000;
+
+  private static final long RETRY_MILLIS_MAX = 86_400_000;
+  private static final int RETRY_FACTOR = 8;
+
+  private record Retry(long delayMillis, long atMillis) {}
+
+  // fixed
+  private final SendQueue queue;
+
+  // while the link runs
+  private final Map<String, Retry> refused = new HashMap<>();
+
+  // during one connection; at most one document for each peer
+  private final Map<String, Bytes> waiting = new LinkedHashMap<>();
+  private Optional<String> inFlight = Optional.empty();
+  private long sentMillis;
+  private long nextMillis = Long.MIN_VALUE;
+
+  PeerHealthQueue(SendQueue queue) {
+    this.queue = queue;
+  }
+
+  /** Adds a document, or replaces the one that waits for this topic. */
+  synchronized void offer(String topic, Bytes json) {
+    waiting.put(topic, json);
+  }
+
+  /** Drops a waiting document, because its topic has changed meanwhile. */
+  synchronized void withdraw(String topic) {
+    waiting.remove(topic);
+  }
+
+  /** Passes the next document to the send queue if it is due. */
+  synchronized void release(long nowMillis) {
+    Optional<String> next = next(nowMillis).filter(any -> nowMillis >= nextMillis);
+    if (next.isPresent()) {
+      Bytes json = waiting.get(next.get());
+      if (queue.offer(next.get(), true, !json.isEmpty(), json)) {
+        waiting.remove(next.get());
+        inFlight = next;
+        sentMillis = nowMillis;
+      } else {
+        nextMillis = nowMillis + PAUSE_MILLIS_MAX;
+      }
+    }
+  }
+
+  /** Returns the time until the next document is due; the greatest number if none is ready. */
+  synchronized long waitMillis(long nowMillis) {
+    return next(nowMillis).isPresent()
+        ? Math.max(nextMillis, nowMillis) - nowMillis
+        : Long.MAX_VALUE;
+  }
+
+  private Optional<String> next(long nowMillis) {
+    return inFlight.isPresent()
+        ? Optional.empty()
+        : waiting.keySet().stream()
+            .filter(
+                topic -> !refused.containsKey(topic) || nowMillis >= refused.get(topic).atMillis())
+            .findFirst();
+  }
+
+  /** Reports that the broker accepted a message on any topic. */
+  synchronized void accepted(String topic, long nowMillis) {
+    if (end(topic)) {
+      refused.remove(topic);
+      nextMillis = nowMillis + Math.min(PAUSE_FACTOR * (nowMillis - sentMillis), PAUSE_MILLIS_MAX);
+    }
+  }
+
+  /** Reports that the broker denied a message on any topic, or closed the connection after it. */
+  synchronized void refused(String topic, long nowMillis) {
+    if (end(topic)) {
+      Retry last = refused.get(topic);
+      long delayMillis =
+          last == null
+              ? RETRY_MILLIS_MIN
+              : Math.min(RETRY_FACTOR * last.delayMillis(), RETRY_MILLIS_MAX);
+      refused.put(topic, new Retry(delayMillis, nowMillis + delayMillis));
+    }
+  }
+
+  private boolean end(String topic) {
+    boolean ours = inFlight.filter(topic::equals).isPresent();
+    if (ours) {
+      inFlight = Optional.empty();
+    }
+    return ours;
+  }
+
+  /** Drops all unsent documents. After a lost connection they may no longer be true. */
+  synchronized void clear() {
+    inFlight.ifPresent(queue::forget);
+    inFlight = Optional.empty();
+    waiting.clear();
+  }
+}
