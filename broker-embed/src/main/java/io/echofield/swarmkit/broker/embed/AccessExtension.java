@@ -64,7 +64,11 @@ final class AccessExtension implements ExtensionMain {
     Services.securityRegistry().setAuthorizerProvider(provider -> authorizer);
     Services.securityRegistry().setAuthenticatorProvider(provider -> authenticator);
     Services.initializerRegistry()
-        .setClientInitializer((client, context) -> context.addPublishInboundInterceptor(relay));
+        .setClientInitializer(
+            (client, context) -> {
+              context.addPublishInboundInterceptor(relay);
+              tolerateBursts(client.getClientInformation().getClientId());
+            });
     long startNanos = System.nanoTime();
     eviction =
         new Eviction(
@@ -74,6 +78,15 @@ final class AccessExtension implements ExtensionMain {
             Services.retainedMessageStore(),
             () -> TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos));
     admin = Services.adminService();
+  }
+
+  /** A tool that connects before the start has ended gets this with its next connection. */
+  private void tolerateBursts(String clientId) {
+    if (ClientIds.isTool(clientId)) {
+      Optional.ofNullable(internals)
+          .map(parts -> parts.connections().get(clientId))
+          .ifPresent(connection -> PublishBackpressure.install(connection.getChannel()));
+    }
   }
 
   @Override

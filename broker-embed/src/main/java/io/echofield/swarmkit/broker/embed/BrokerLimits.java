@@ -40,7 +40,7 @@ final class BrokerLimits {
 
   /**
    * Unacknowledged publishes that a client may send, as reported in CONNACK. A further one closes
-   * the connection.
+   * the connection of a node; for tools see {@link PublishBackpressure}.
    */
   static final int RECEIVE_MAXIMUM = 100;
 
