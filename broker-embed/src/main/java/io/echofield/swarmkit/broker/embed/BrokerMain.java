@@ -42,10 +42,12 @@ final class BrokerMain {
     FileOutputStream agent = new FileOutputStream(FileDescriptor.out);
     System.setOut(new PrintStream(System.err, true, UTF_8));
     ChildLogging.install();
+    DisconnectLog.install(details -> report(agent, ChildProtocol.closed(details)));
     InputStream orders = System.in;
     BrokerSettings settings = ChildProtocol.decode(orders);
     InProcessBroker broker =
-        new InProcessBroker(settings, configuration -> {}, step -> report(agent, step));
+        new InProcessBroker(
+            settings, configuration -> {}, step -> report(agent, ChildProtocol.awaits(step)));
     Daemons.start("agent-watch", () -> obey(orders, broker));
     try {
       agent.write(ChildProtocol.ready(broker.start(state -> {})));
@@ -59,12 +61,12 @@ final class BrokerMain {
     }
   }
 
-  private static void report(OutputStream agent, String step) {
+  private static void report(OutputStream agent, byte[] line) {
     try {
-      agent.write(ChildProtocol.awaits(step));
+      agent.write(line);
     } catch (IOException e) {
       // The agent is gone, which ends this process soon.
-      LoggerFactory.getLogger(BrokerMain.class).debug("step={} not reported", step, e);
+      LoggerFactory.getLogger(BrokerMain.class).debug("cannot report to the agent", e);
     }
   }
 

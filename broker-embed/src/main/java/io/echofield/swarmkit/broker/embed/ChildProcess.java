@@ -220,7 +220,9 @@ final class ChildProcess {
     failed.ifPresent(ready::completeExceptionally);
     Optional<String> step = ChildProtocol.parseAwaits(line);
     step.ifPresent(next -> awaited = next);
-    if (listening.isEmpty() && failed.isEmpty() && step.isEmpty()) {
+    Optional<String> closed = ChildProtocol.parseClosed(line);
+    closed.ifPresent(details -> LOG.info("broker connection=closed {}", details));
+    if (listening.isEmpty() && failed.isEmpty() && step.isEmpty() && closed.isEmpty()) {
       lastLines.add(line);
     }
   }

@@ -23,14 +23,15 @@ import java.util.Optional;
  * <p>The agent sends the settings once, then orders: {@link #ADMIT} with a new table of accounts,
  * or {@link #STOP} for a clean stop. The end of the stream means that the agent is gone. The child
  * sends lines {@code awaits STEP} during its start, then one {@code ready HOST PORT PID TLS_PORT}
- * or {@code failed REASON MESSAGE}. All other lines are log output. Both sides always have the same
- * version.
+ * or {@code failed REASON MESSAGE}, and {@code closed DETAILS} when it closes a connection. All
+ * other lines are log output. Both sides always have the same version.
  */
 final class ChildProtocol {
   static final int STOP = 'S';
   static final int ADMIT = 'A';
 
   private static final String AWAITS = "swarmkit-broker awaits ";
+  private static final String CLOSED = "swarmkit-broker closed ";
   private static final String READY = "swarmkit-broker ready ";
   private static final String NO_PORT = "-";
   private static final String FAILED = "swarmkit-broker failed ";
@@ -100,6 +101,11 @@ final class ChildProtocol {
     return line(AWAITS + step);
   }
 
+  /** Reports a line of {@link DisconnectLog}. */
+  static byte[] closed(String details) {
+    return line(CLOSED + details);
+  }
+
   static byte[] ready(BrokerEndpoints endpoints) {
     String tlsPort = endpoints.tlsPort().map(String::valueOf).orElse(NO_PORT);
     return line(
@@ -111,6 +117,13 @@ final class ChildProtocol {
   static byte[] failed(BrokerException failure) {
     return line(
         FAILED + failure.reason() + " " + failure.getMessage().lines().findFirst().orElse(""));
+  }
+
+  /** Returns the details; empty for any other line. */
+  static Optional<String> parseClosed(String line) {
+    return line.startsWith(CLOSED)
+        ? Optional.of(line.substring(CLOSED.length()))
+        : Optional.empty();
   }
 
   /** Returns the step; empty for any other line. */

@@ -19,13 +19,15 @@ import java.util.concurrent.TimeUnit;
  * The broker refuses it like any stranger.
  */
 final class ListenerProbe {
+  static final String ID_PREFIX = "-probe-";
+
   private static final int WAIT_MILLIS_MAX = 5_000;
   private static final int KEEP_ALIVE_SECONDS = 10;
 
   /** Neither the name of a node nor of a tool. */
   private static final String USER_NAME = "-";
 
-  private final String clientId = UUID.randomUUID().toString();
+  private final String clientId = ID_PREFIX + UUID.randomUUID();
   private final CountDownLatch arrived = new CountDownLatch(1);
 
   /** Called for each client that connects to this broker. */

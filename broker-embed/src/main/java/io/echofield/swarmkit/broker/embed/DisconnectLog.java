@@ -1,0 +1,92 @@
+package io.echofield.swarmkit.broker.embed;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import com.hivemq.logging.EventLog;
+import io.echofield.swarmkit.core.text.Texts;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports why the broker refuses or closes a connection, which an MQTT 3.1.1 client is never told.
+ *
+ * <p>It reads HiveMQ's event log, because extensions learn nothing of a failed TLS handshake or an
+ * unsupported protocol. Logback calls it from one thread at a time.
+ */
+final class DisconnectLog extends AppenderBase<ILoggingEvent> {
+  /** A reason is reported once in this time for each account and address. */
+  static final long WINDOW_MILLIS = 60_000;
+
+  /** Lines in that time about tools, and as many about other clients; further ones are dropped. */
+  static final int LINES_MAX = 20;
+
+  private static final int TEXT_CHARACTERS_MAX = 300;
+
+  /** The format of {@link EventLog#clientWasDisconnected}. */
+  private static final String CLOSED_BY_BROKER =
+      "Client ID: {}, IP: {} was disconnected. reason: {}.";
+
+  private final Consumer<String> lines;
+  private final LongSupplier monoMillis;
+
+  // When each was reported. Separate, so that a port scanner cannot crowd out the tools.
+  private final Map<String, Long> tools = new HashMap<>();
+  private final Map<String, Long> others = new HashMap<>();
+
+  DisconnectLog(Consumer<String> lines, LongSupplier monoMillis) {
+    this.lines = lines;
+    this.monoMillis = monoMillis;
+  }
+
+  /** Reports for this JVM's broker. Call it after {@link ChildLogging#install}. */
+  static void install(Consumer<String> lines) {
+    Logger events = (Logger) LoggerFactory.getLogger(EventLog.EVENT_CLIENT_DISCONNECTED);
+    DisconnectLog log =
+        new DisconnectLog(lines, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    log.setContext(events.getLoggerContext());
+    log.start();
+    events.setAdditive(false);
+    events.setLevel(Level.DEBUG);
+    events.addAppender(log);
+  }
+
+  @Override
+  protected void append(ILoggingEvent event) {
+    if (CLOSED_BY_BROKER.equals(event.getMessage())) {
+      Object[] values = event.getArgumentArray();
+      closed(String.valueOf(values[0]), String.valueOf(values[1]), String.valueOf(values[2]));
+    }
+  }
+
+  /** {@code clientId}: with the mark of {@link ClientIds}. */
+  void closed(String clientId, String address, String reason) {
+    // A client with an ID is past the handshake. HiveMQ also says this when such a client hangs up.
+    boolean hungUp = !clientId.equals("UNKNOWN") && reason.startsWith("SSL handshake failed");
+    if (hungUp || clientId.startsWith(ListenerProbe.ID_PREFIX)) {
+      return;
+    }
+    boolean tool = ClientIds.isTool(clientId);
+    String who =
+        tool ? "account=" + quoted(ClientIds.ownerOf(clientId)) : "client=" + quoted(clientId);
+    String what = " from=" + address + " reason=" + quoted(reason);
+    Map<String, Long> recent = tool ? tools : others;
+    long now = monoMillis.getAsLong();
+    recent.values().removeIf(reported -> now - reported >= WINDOW_MILLIS);
+    // Many clients choose a new ID for each attempt.
+    if (recent.size() < LINES_MAX && recent.putIfAbsent(tool ? who + what : what, now) == null) {
+      lines.accept(who + what);
+    }
+  }
+
+  /** The client chooses its ID and topics. */
+  private static String quoted(String text) {
+    String cut = text.substring(0, Math.min(text.length(), TEXT_CHARACTERS_MAX));
+    return '"' + Texts.withoutControls(cut).replace('"', '\'') + '"';
+  }
+}
