@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link.nearby;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.machine.KernelFiles;
+import io.echofield.swarmkit.machine.network.OwnNetworks;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.Inet4Address;
@@ -19,7 +20,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -37,7 +40,7 @@ public final class Broadcasts implements AutoCloseable {
   private static final int BYTES_MAX = 512;
 
   /** Most interfaces that are used, because containers may create any number. */
-  private static final int INTERFACES_MAX = 8;
+  private static final int INTERFACES_MAX = 16;
 
   /** A smaller IPv4 network has no broadcast address. */
   private static final int PREFIX_BITS_MAX = 30;
@@ -99,7 +102,7 @@ public final class Broadcasts implements AutoCloseable {
       }
     }
     devices.sort(Comparator.comparingInt(NetworkInterface::getIndex));
-    for (NetworkInterface device : devices.subList(0, Math.min(INTERFACES_MAX, devices.size()))) {
+    for (NetworkInterface device : best(devices)) {
       for (InterfaceAddress own : device.getInterfaceAddresses()) {
         if (own.getAddress() instanceof Inet4Address
             && own.getNetworkPrefixLength() <= PREFIX_BITS_MAX) {
@@ -111,6 +114,19 @@ public final class Broadcasts implements AutoCloseable {
       }
     }
     places = now;
+  }
+
+  /** If there are too many, leaves out those of containers first, however old they are. */
+  private static List<NetworkInterface> best(List<NetworkInterface> devices) {
+    if (devices.size() <= INTERFACES_MAX) {
+      return devices;
+    }
+    Map<String, NetworkInterface> byName = new HashMap<>();
+    devices.forEach(device -> byName.put(device.getName(), device));
+    return OwnNetworks.now(network -> byName.containsKey(network.device())).bestFirst().stream()
+        .limit(INTERFACES_MAX)
+        .map(network -> byName.get(network.device()))
+        .toList();
   }
 
   /** Modems, VPNs and the ports of a bridge may look like Ethernet; only Linux tells them apart. */

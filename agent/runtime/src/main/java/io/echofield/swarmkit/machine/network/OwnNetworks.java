@@ -56,6 +56,7 @@ public final class OwnNetworks {
   private static final Comparator<Ranked> BEST_FIRST =
       Comparator.comparing(Ranked::reach)
           .thenComparing(Ranked::metric)
+          .thenComparing(ranked -> !hasAddress(ranked.network()))
           .thenComparing(ranked -> ranked.network().index());
 
   private final Path root;
@@ -75,6 +76,12 @@ public final class OwnNetworks {
 
   /** Reads the present networks of this machine. There are none if the system does not tell. */
   public static OwnNetworks now() {
+    // Each container adds an interface without an address of its own.
+    return now(OwnNetworks::hasAddress);
+  }
+
+  /** Reads the networks that {@code wanted} accepts, also those with only a link-local address. */
+  public static OwnNetworks now(Predicate<OwnNetwork> wanted) {
     List<OwnNetwork> networks = new ArrayList<>();
     try {
       for (NetworkInterface each : Collections.list(NetworkInterface.getNetworkInterfaces())) {
@@ -85,11 +92,12 @@ public final class OwnNetworks {
     } catch (SocketException e) {
       networks.clear();
     }
-    // Each container adds an interface without an address of its own.
-    networks.removeIf(
-        network ->
-            network.addresses().stream().noneMatch(one -> one.isPlain() || one.isVersion4()));
+    networks.removeIf(wanted.negate());
     return new OwnNetworks(Path.of("/"), networks);
+  }
+
+  private static boolean hasAddress(OwnNetwork network) {
+    return network.addresses().stream().anyMatch(one -> one.isPlain() || one.isVersion4());
   }
 
   private static OwnNetwork read(NetworkInterface device) throws SocketException {
