@@ -36,13 +36,15 @@ public final class Mdns implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Mdns.class);
   private static final String TYPE = "_mqtt._tcp.local.";
+  private static final String TLS_TYPE = "_secure-mqtt._tcp.local.";
+  private static final int TLS_PORT = 8883;
 
   // fixed
   private final NodeId node;
   private final BiPredicate<TxtRecord, Integer> vouched;
 
   // the calling thread
-  private final Map<Network, Speaker> speakers = new LinkedHashMap<>();
+  private final Map<Attachment, Speaker> speakers = new LinkedHashMap<>();
   private Optional<MdnsAdvertisement> announced = Optional.empty();
 
   /**
@@ -59,16 +61,20 @@ public final class Mdns implements AutoCloseable {
    * regularly.
    */
   public void look(Optional<MdnsAdvertisement> own) {
-    List<Network> networks = Network.all();
-    List<Network> over = new ArrayList<>(speakers.keySet());
-    over.removeIf(network -> networks.contains(network) && !speakers.get(network).isFlooded());
-    for (Network network : over) {
-      speakers.remove(network).close();
-      LOG.info("mdns={} state=ended", network.own().getHostAddress());
+    List<Attachment> present = Attachment.all();
+    List<Network> closing = new ArrayList<>();
+    for (Attachment old : List.copyOf(speakers.keySet())) {
+      if (!present.contains(old) || speakers.get(old).needsRestart()) {
+        speakers.remove(old).close();
+        closing.add(old.network());
+        LOG.info("mdns={} state=ended", old.network().own().getHostAddress());
+      }
     }
-    for (Network network : networks) {
-      if (!speakers.containsKey(network)) {
-        open(network);
+    for (Attachment attachment : present) {
+      // Wait for the next look, or the withdrawal of the old announcement may cancel the new one.
+      boolean withdrawing = announced.isPresent() && closing.contains(attachment.network());
+      if (!speakers.containsKey(attachment) && !withdrawing) {
+        open(attachment);
       }
     }
     for (Speaker speaker : speakers.values()) {
@@ -80,9 +86,10 @@ public final class Mdns implements AutoCloseable {
     }
   }
 
-  private void open(Network network) {
+  private void open(Attachment attachment) {
+    Network network = attachment.network();
     try {
-      speakers.put(network, new Speaker(network));
+      speakers.put(attachment, new Speaker(network));
       LOG.info("mdns={} state=up", network.own().getHostAddress());
     } catch (IOException e) {
       LOG.debug("mdns={} reason=\"{}\"", network.own().getHostAddress(), e.getMessage());
@@ -108,6 +115,10 @@ public final class Mdns implements AutoCloseable {
     speakers.clear();
   }
 
+  private static String key(ServiceEvent event) {
+    return event.getName() + "." + event.getType();
+  }
+
   /** Multicast DNS on one network. The library calls the listener on threads of its own. */
   private final class Speaker implements ServiceListener {
     private final Network network;
@@ -122,6 +133,7 @@ public final class Mdns implements AutoCloseable {
       InetAddress own = InetAddress.getByAddress(host, network.own().getAddress());
       this.library = JmDNS.create(own, host);
       library.addServiceListener(TYPE, this);
+      library.addServiceListener(TLS_TYPE, this);
     }
 
     void announce(Optional<MdnsAdvertisement> own) {
@@ -141,8 +153,12 @@ public final class Mdns implements AutoCloseable {
       }
     }
 
-    boolean isFlooded() {
-      return library instanceof JmDNSImpl known && known.getCache().size() > NAMES_MAX;
+    /** The library gives up if it cannot reopen its socket after an error. */
+    boolean needsRestart() {
+      return library instanceof JmDNSImpl known
+          && (known.isCanceled()
+              || known.getSocket() == null
+              || known.getCache().size() > NAMES_MAX);
     }
 
     @Override
@@ -152,7 +168,7 @@ public final class Mdns implements AutoCloseable {
 
     @Override
     public void serviceRemoved(ServiceEvent event) {
-      seen.remove(event.getName());
+      seen.remove(key(event));
     }
 
     @Override
@@ -166,16 +182,17 @@ public final class Mdns implements AutoCloseable {
       }
       LOG.debug("mdns seen={} at={} port={}", event.getName(), addresses, info.getPort());
       if (addresses.isEmpty() || info.getPort() < 1 || info.getPort() > 65_535) {
-        seen.remove(event.getName());
+        seen.remove(key(event));
         return;
       }
       Optional<TxtRecord> claim = TxtRecord.read(info::getPropertyString);
       boolean isVouched = claim.filter(one -> vouched.test(one, info.getPort())).isPresent();
-      if (seen.containsKey(event.getName()) || hasRoom(isVouched)) {
+      if (seen.containsKey(key(event)) || hasRoom(isVouched)) {
         String host = NodeId.nearest(info.getServer().replaceFirst("[.].*", "")).text();
+        boolean tls = TLS_TYPE.equalsIgnoreCase(event.getType()) || info.getPort() == TLS_PORT;
         seen.put(
-            event.getName(),
-            new DiscoveredBroker(event.getName(), host, addresses, info.getPort(), claim));
+            key(event),
+            new DiscoveredBroker(key(event), host, addresses, info.getPort(), tls, claim));
       }
     }
 

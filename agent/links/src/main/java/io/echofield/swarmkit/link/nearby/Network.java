@@ -1,11 +1,8 @@
 package io.echofield.swarmkit.link.nearby;
 
-import io.echofield.swarmkit.machine.network.OwnNetworks;
 import java.math.BigInteger;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.util.Comparator;
-import java.util.List;
 
 /**
  * A local network that this machine is on.
@@ -14,30 +11,8 @@ import java.util.List;
  * @param prefixBits how many bits all addresses in it have in common
  */
 record Network(InetAddress own, int prefixBits) {
-  /** Most interfaces that are used, because containers may create any number. */
-  static final int NETWORKS_MAX = 4;
-
-  /**
-   * Returns one network for each interface that is up and supports multicast, with its IPv4 address
-   * if it has one. Real networks come first; bridges to containers and virtual machines on this
-   * machine use only the remaining places. Leaves out point-to-point lines such as modems.
-   */
-  static List<Network> all() {
-    return OwnNetworks.now().bestFirst().stream()
-        .filter(network -> network.multicast() && !network.pointToPoint())
-        .flatMap(
-            network ->
-                network.addresses().stream()
-                    .filter(one -> isPlain(one.address()))
-                    .min(Comparator.comparing(one -> one.address().getAddress().length))
-                    .stream())
-        .map(one -> new Network(one.address(), one.prefixBits()))
-        .limit(NETWORKS_MAX)
-        .toList();
-  }
-
   /** IPv6 addresses of one line need a zone, which no announcement has. */
-  private static boolean isPlain(InetAddress address) {
+  static boolean isPlain(InetAddress address) {
     return address instanceof Inet4Address || !address.isLinkLocalAddress();
   }
 
