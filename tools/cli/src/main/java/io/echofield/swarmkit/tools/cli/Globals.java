@@ -128,6 +128,9 @@ public final class Globals implements Runnable {
   @Override
   public void run() {
     terminal.out().print(overview());
+    if (nodeId().isPresent() || config().isPresent() || dataDir().isPresent()) {
+      terminal.err().println("To start this node, type echofield agent run OPTIONS");
+    }
   }
 
   /** Returns the commands of a first day, on one screen. */

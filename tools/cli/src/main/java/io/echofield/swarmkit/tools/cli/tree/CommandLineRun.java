@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli.tree;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.DidYouMean;
+import io.echofield.swarmkit.tools.cli.AgentOptions;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DurationArgument;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -181,6 +182,15 @@ public final class CommandLineRun {
   private static int refuse(Globals globals, ParameterException thrown) {
     CommandSpec spec = thrown.getCommandLine().getCommandSpec();
     String name = spec.qualifiedName();
+    if (thrown instanceof UnmatchedArgumentException unknown && lacksAgentRun(unknown)) {
+      return AnswerPrinter.print(
+          globals,
+          new Failure(
+              Exit.USAGE,
+              "no command",
+              "to start a node, type echofield agent run OPTIONS",
+              thrown));
+    }
     String line =
         thrown instanceof UnmatchedArgumentException unmatched
             ? unmatched(spec, unmatched)
@@ -196,6 +206,15 @@ public final class CommandLineRun {
     }
     return AnswerPrinter.print(
         globals, new Failure(Exit.USAGE, line, "see " + name + " --help", thrown));
+  }
+
+  /** Whether an option of {@code agent run} was typed without that command. */
+  private static boolean lacksAgentRun(UnmatchedArgumentException thrown) {
+    String command = thrown.getCommandLine().getCommandSpec().qualifiedName();
+    String flag = thrown.getUnmatched().get(0).split("=", 2)[0];
+    return List.of("echofield", "echofield agent").contains(command)
+        && CommandSpec.forAnnotatedObject(new AgentOptions()).optionsMap().containsKey(flag)
+        && !thrown.getCommandLine().getParseResult().hasSubcommand();
   }
 
   private static String unmatched(CommandSpec spec, UnmatchedArgumentException thrown) {

@@ -184,6 +184,11 @@ class CommandParsingTest {
     "status --node-di x, did you mean \"--node-id\"?",
     "task add x --any --on node-b, for one node or for any",
     "task add x --idempotent --exclusive, contradict each other",
+    "--node-id a --sync-path /srv/sync, echofield agent run",
+    "--link=mqtt://192.0.2.7, echofield agent run",
+    "agent -n a --broker, echofield agent run",
+    "status --sync-path /srv/sync, unknown option",
+    "--insecure status, unknown option",
     "task retry, task retry needs ID",
     "status extra, unexpected word \"extra\"",
     "task add, task add needs ACTION",
@@ -420,5 +425,11 @@ class CommandParsingTest {
     public void close() {
       // nothing to close
     }
+  }
+
+  @Test
+  void aNodeWithoutACommandGetsTheOverviewAndTheCommandThatStartsIt() {
+    assertThat(run("--node-id", "a")).isZero();
+    assertThat(err()).contains("echofield agent run");
   }
 }
