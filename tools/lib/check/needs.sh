@@ -27,6 +27,7 @@ provide() {
         need_file /usr/lib/python3/dist-packages/jinja2 python3-jinja2
         ;;
       Servers)
+        need avahi-daemon avahi-daemon
         need nats-server nats-server
         need nginx nginx-light
         need prometheus prometheus

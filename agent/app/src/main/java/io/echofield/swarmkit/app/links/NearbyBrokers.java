@@ -5,6 +5,7 @@ import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.links.DiscoveryFields.UnusedBroker;
 import io.echofield.swarmkit.app.membership.Identity;
 import io.echofield.swarmkit.app.settings.links.BrokerSelection;
 import io.echofield.swarmkit.app.settings.links.BrokerSelection.Candidate;
@@ -30,6 +31,7 @@ import io.echofield.swarmkit.wire.FrameKeys;
 import io.echofield.swarmkit.wire.FrameWire;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -61,6 +64,9 @@ public final class NearbyBrokers implements AutoCloseable {
   /** Addresses of one broker that are tried in one examination. */
   private static final int PLACES_MAX = 4;
 
+  /** Unused brokers that are listed, and that one run logs: anybody can announce any number. */
+  private static final int UNUSED_MAX = 16;
+
   // fixed
   private final Settings settings;
   private final Identity identity;
@@ -75,10 +81,12 @@ public final class NearbyBrokers implements AutoCloseable {
   private final Mdns mdns;
   private final BrokerSelection found;
   private final Map<LinkName, CompletableFuture<Void>> leaving = new TreeMap<>();
+  private final Set<UnusedBroker> logged = new HashSet<>();
   private int looks;
 
   // any thread reads
   private volatile List<DiscoveredBroker> sightings = List.of();
+  private volatile List<UnusedBroker> unusedBrokers = List.of();
 
   /**
    * The node's own broker as others can reach it.
@@ -124,6 +132,11 @@ public final class NearbyBrokers implements AutoCloseable {
         .filter(one -> one.claim().filter(claim -> claim.pin().startsWith(pin)).isPresent())
         .flatMap(one -> places(one).stream())
         .toList();
+  }
+
+  /** Returns the announced brokers that the node cannot use automatically. Any thread. */
+  public DiscoveryFields fields() {
+    return new DiscoveryFields(unusedBrokers);
   }
 
   private void look() {
@@ -181,6 +194,49 @@ public final class NearbyBrokers implements AutoCloseable {
     step.end().forEach(this::end);
     step.begin().forEach(this::begin);
     step.examine().ifPresent(candidate -> examiner.execute(() -> examine(candidate)));
+    noteUnused(states);
+  }
+
+  private void noteUnused(Map<LinkName, LinkStatus> states) {
+    unusedBrokers =
+        sightings.stream()
+            .filter(sighting -> !isCovered(sighting, states))
+            .flatMap(sighting -> asUnused(sighting).stream())
+            .distinct()
+            .sorted(Comparator.comparing(UnusedBroker::cause))
+            .limit(UNUSED_MAX)
+            .toList();
+    for (UnusedBroker broker : unusedBrokers) {
+      if (broker.cause().equals(DiscoveryFields.OTHER_PORT)
+          && logged.size() < UNUSED_MAX
+          && logged.add(broker)) {
+        LOG.info("mdns=not-used broker={} next=\"echofield doctor\"", broker.link());
+      }
+    }
+  }
+
+  private Optional<UnusedBroker> asUnused(DiscoveredBroker sighting) {
+    HostPort place = places(sighting).get(0);
+    BiFunction<String, String, UnusedBroker> row =
+        (cause, link) -> new UnusedBroker(sighting.host(), place.text(), cause, link);
+    Optional<Candidate> candidate = candidate(sighting);
+    if (candidate.isPresent()) {
+      return candidate
+          .filter(found::isUnproven)
+          .map(
+              one ->
+                  row.apply(
+                      one.stranger() ? DiscoveryFields.NO_BEACON : DiscoveryFields.NO_ANSWER,
+                      one.link(place)));
+    }
+    if (sighting.claim().isEmpty()) {
+      String scheme = sighting.tls() ? "mqtts://" : "mqtt://";
+      return Optional.of(row.apply(DiscoveryFields.OTHER_PORT, scheme + place.text()));
+    }
+    return sighting
+        .claim()
+        .filter(claim -> !isOurs(claim, sighting.port()))
+        .map(claim -> row.apply(DiscoveryFields.OTHER_SWARM, ""));
   }
 
   /** Joins two announcements of one broker on different networks. */
@@ -214,7 +270,7 @@ public final class NearbyBrokers implements AutoCloseable {
     List<HostPort> places = places(sighting);
     if (sighting.claim().isEmpty()) {
       // Anybody can announce any port of another machine, so only the default port is tried.
-      return sighting.port() == MqttLinkSetting.PORT_DEFAULT
+      return sighting.port() == MqttLinkSetting.PORT_DEFAULT && !sighting.tls()
           ? Optional.of(
               new Candidate(
                   places.get(0).text(),

@@ -74,6 +74,7 @@ public final class NearbyFeature implements Feature {
   private volatile boolean cutOff;
   private volatile boolean quiet;
   private volatile List<String> heard = List.of();
+  private volatile List<NearbyFields.Unreachable> unreachable = List.of();
   private volatile String fault = "";
 
   /** {@code brokerPort}: where the node's broker listens for other machines now; else 0. */
@@ -148,6 +149,7 @@ public final class NearbyFeature implements Feature {
       networksMillis = now;
       network.refresh();
     }
+    List<NearbyFields.Unreachable> logged = unreachable;
     Neighbours.Step step =
         driver
             .query(
@@ -155,9 +157,16 @@ public final class NearbyFeature implements Feature {
                   heard = neighbours.announced().stream().map(node::nameOf).sorted().toList();
                   Neighbours.Step next = neighbours.look(node, broker != 0, now);
                   quiet = neighbours.isQuiet(now);
+                  unreachable = neighbours.unreachable(node, now);
                   return next;
                 })
             .join();
+    for (NearbyFields.Unreachable one : unreachable) {
+      if (!logged.contains(one)) {
+        LOG.warn(
+            "nearby=unreachable node={} host={} tcp_port={}", one.node(), one.host(), one.port());
+      }
+    }
     if (step.open() != cutOff) {
       cutOff = step.open();
       LOG.info("nearby={}", cutOff ? "cut-off" : "connected");
@@ -243,7 +252,8 @@ public final class NearbyFeature implements Feature {
     }
     List<String> networks = socket.map(Broadcasts::networks).orElse(List.of());
     return Optional.of(
-        new NearbyFields(Optional.of(new NearbyFields.Search(cutOff, networks, heard, fault))));
+        new NearbyFields(
+            Optional.of(new NearbyFields.Search(cutOff, networks, heard, fault, unreachable))));
   }
 
   /** Keeps the links, which belong to the node, but adds none after its return. */

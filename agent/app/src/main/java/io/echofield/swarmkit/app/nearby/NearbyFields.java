@@ -11,5 +11,13 @@ public record NearbyFields(Optional<Search> nearby) {
    * @param heard the members whose announcements arrive
    * @param fault empty if it works
    */
-  public record Search(boolean cutOff, List<String> networks, List<String> heard, String fault) {}
+  public record Search(
+      boolean cutOff,
+      List<String> networks,
+      List<String> heard,
+      String fault,
+      List<Unreachable> unreachable) {}
+
+  /** A member that is heard, but cannot be called at the TCP port that it announces. */
+  public record Unreachable(String node, String host, int port) {}
 }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -44,6 +45,9 @@ public final class Neighbours {
 
   private static final long REST_MILLIS = 2_000;
   private static final long REST_MILLIS_MAX = 30_000;
+
+  /** Longer than a rest and the next call; after that the node no longer needs this hub. */
+  private static final long FAILURE_SHOWN_MILLIS = 2 * (REST_MILLIS_MAX + PATIENCE_MILLIS);
 
   /** Metered nodes wait up to this time, so that mostly one of them pays for a neighbour. */
   private static final long METERED_WAIT_MILLIS = 20_000;
@@ -91,6 +95,9 @@ public final class Neighbours {
     long servedMillis;
     long restUntilMillis = Long.MIN_VALUE;
     int failures;
+
+    /** When a call to the hub itself last failed; empty once any call is up. */
+    OptionalLong failedMillis = OptionalLong.empty();
 
     Author member() {
       return notice.member();
@@ -163,6 +170,18 @@ public final class Neighbours {
     return List.copyOf(hubs.keySet());
   }
 
+  /** Returns the hubs that are heard although calls to them fail. */
+  List<NearbyFields.Unreachable> unreachable(SwarmNode node, long nowMillis) {
+    return hubs.values().stream()
+        .filter(hub -> hub.failedMillis.isPresent())
+        .filter(hub -> nowMillis - hub.failedMillis.getAsLong() < FAILURE_SHOWN_MILLIS)
+        .map(
+            hub ->
+                new NearbyFields.Unreachable(
+                    node.nameOf(hub.member()), hub.places.firstKey().host(), hub.notice.port()))
+        .toList();
+  }
+
   /** Returns what to do now. {@code ownBroker}: whether this node would announce a broker. */
   public Step look(SwarmNode node, boolean ownBroker, long nowMillis) {
     contact.update(node, nowMillis);
@@ -208,6 +227,7 @@ public final class Neighbours {
     if (up.isPresent()) {
       hub.upMillis = now;
       hub.failures = 0;
+      hub.failedMillis = OptionalLong.empty();
     }
     // A broker stops announcing itself once its callers have ended its own isolation.
     if (up.filter(Call::broker).isEmpty() || !contact.isCutOff()) {
@@ -226,6 +246,12 @@ public final class Neighbours {
       metMillis.put(hub.member(), now);
     }
     if (hub.call.isPresent() && now - hub.upMillis >= PATIENCE_MILLIS) {
+      // A neighbour that has left stopped announcing itself when the call went down.
+      boolean stillHeard =
+          hub.places.values().stream().anyMatch(heard -> heard - hub.upMillis > NOTICE_MILLIS);
+      if (stillHeard && !hub.call.get().broker()) {
+        hub.failedMillis = OptionalLong.of(now);
+      }
       hub.restUntilMillis = now + Backoff.delayMillis(++hub.failures, REST_MILLIS, REST_MILLIS_MAX);
       return hangUp(hub);
     }

@@ -99,7 +99,7 @@ public final class AgentNode implements AutoCloseable {
   private final List<Runnable> closers = new ArrayList<>();
 
   private volatile Optional<BrokerHost> broker = Optional.empty();
-  private Optional<NearbyBrokers> nearby = Optional.empty();
+  private volatile Optional<NearbyBrokers> nearby = Optional.empty();
   private Optional<HubHost> hub = Optional.empty();
   private Optional<TaskIndexFile> foldedTasks = Optional.empty();
   private boolean running;

@@ -4,6 +4,7 @@ import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.api.DataUseSource;
+import io.echofield.swarmkit.api.node.LinkList;
 import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.LinkSetting;
@@ -94,6 +95,16 @@ final class FeaturePorts extends AbstractModule {
                 .flatMap(BrokerHost::reachable)
                 .map(NearbyBrokers.OwnBroker::port)
                 .orElse(0));
+  }
+
+  @ProvidesIntoSet
+  Feature unusedBrokers() {
+    return new Feature() {
+      @Override
+      public Optional<Record> addition(Record answer) {
+        return node.nearby().filter(any -> answer instanceof LinkList).map(NearbyBrokers::fields);
+      }
+    };
   }
 
   @ProvidesIntoSet

@@ -127,4 +127,29 @@ class NeighboursTest {
 
     assertThat(neighbours.isQuiet(Contact.REGAINED_MILLIS)).isFalse();
   }
+
+  @Test
+  void aHubThatIsHeardButNeverAnswersIsNamedUntilItLeaves() {
+    for (long now = 0; now <= 300_000; now += Neighbours.LOOK_MILLIS) {
+      hear(stations.get(0), "eth0", 1, 0, false, now);
+      begun(now);
+      assertThat(neighbours.unreachable(van.core(), now)).hasSize(now < 12_000 ? 0 : 1);
+    }
+    assertThat(neighbours.unreachable(van.core(), 300_000))
+        .containsExactly(
+            new NearbyFields.Unreachable(van.core().nameOf(stations.get(0)), "192.0.2.7", 8480));
+
+    begun(322_000);
+
+    assertThat(neighbours.unreachable(van.core(), 322_000)).isEmpty();
+  }
+
+  @Test
+  void aHubThatLeavesDuringTheCallIsNotNamed() {
+    hear(stations.get(0), "eth0", 1, 0, false, 0);
+    begun(0);
+    begun(12_000);
+
+    assertThat(neighbours.unreachable(van.core(), 12_000)).isEmpty();
+  }
 }

@@ -10,7 +10,6 @@ import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.node.ReadingRow;
 import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.app.links.AddressFields;
-import io.echofield.swarmkit.app.nearby.NearbyFields;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.text.Texts;
@@ -28,7 +27,6 @@ import java.util.stream.Collectors;
 public final class AgentDiagnoses {
   private static final String BROKER = "broker";
   private static final String CLOCK = "clock";
-  private static final String NEARBY = "nearby";
   private static final String ADDRESS = "address";
 
   private AgentDiagnoses() {}
@@ -54,7 +52,7 @@ public final class AgentDiagnoses {
     status.broker().ifPresent(state -> exams.add(broker(state, problems)));
     exams.add(clock(health.readingsAndDetails(), nowMillis));
     exams.addAll(links(links));
-    linkList.as(NearbyFields.class).nearby().ifPresent(search -> exams.add(nearby(search, links)));
+    exams.addAll(NearbyDiagnoses.of(linkList, links));
     linkList
         .as(AddressFields.class)
         .addressChanged()
@@ -163,29 +161,6 @@ public final class AgentDiagnoses {
             found + "; " + MessageCatalog.names(gone) + " may still dial the old one",
             "a member without the new address needs a new invitation",
             "echofield swarm invite " + gone.get(0)));
-  }
-
-  /** Discovery fails silently, so this says what the node hears. */
-  private static Diagnosis nearby(NearbyFields.Search nearby, List<LinkRow> links) {
-    List<String> heard = nearby.heard();
-    String networks = String.join(", ", nearby.networks());
-    String found =
-        (nearby.cutOff() ? "cut off, announces itself on " : "listens on ")
-            + networks
-            + (heard.isEmpty() ? "" : "; hears " + MessageCatalog.names(heard));
-    boolean met = links.stream().anyMatch(link -> !link.listeners().isEmpty());
-    if (!nearby.fault().isEmpty()) {
-      return Diagnosis.fix(NEARBY, nearby.fault(), "neighbours cannot sync with it", "");
-    } else if (networks.isEmpty()) {
-      return Diagnosis.note(NEARBY, "this machine is on no local network", "", "");
-    }
-    return nearby.cutOff() && !met
-        ? Diagnosis.note(
-            NEARBY,
-            found + "; no neighbour is connected",
-            "neighbours need the consent nearby too, and firewalls must let UDP and TCP port 8480 pass",
-            "")
-        : Diagnosis.ok(NEARBY, found);
   }
 
   /** Returns the first machine that should be back by now. */

@@ -98,6 +98,7 @@ public final class Lists {
     List<LinkRow> links = answer.as(LinkList.class).links();
     return new Lines()
         .all(links(links, colours, now))
+        .section(NeighbourLines.of(answer))
         .section(DataUseLines.table(links, colours))
         .fit(colours);
   }

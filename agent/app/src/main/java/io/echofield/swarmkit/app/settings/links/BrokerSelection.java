@@ -61,7 +61,8 @@ public final class BrokerSelection {
       places = List.copyOf(places);
     }
 
-    String link(HostPort place) {
+    /** Returns the link to one of its addresses. */
+    public String link(HostPort place) {
       return form.formatted(place.text());
     }
 
@@ -220,6 +221,12 @@ public final class BrokerSelection {
         broker.rest(nowMillis);
       }
     }
+  }
+
+  /** Whether a broker has not passed an examination; one of the swarm must have failed one. */
+  public boolean isUnproven(Candidate candidate) {
+    Known broker = known.get(candidate.id());
+    return broker != null && broker.good.isEmpty() && (candidate.stranger() || broker.rests > 0);
   }
 
   /** Returns whether there is room for a broker; one of the swarm displaces a stranger's. */

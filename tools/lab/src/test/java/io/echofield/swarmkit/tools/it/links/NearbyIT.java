@@ -24,4 +24,16 @@ class NearbyIT extends InLab {
   void aSecondOperatorGivesOrdersOnSiteAndTheBaseReturnsElsewhere() throws Exception {
     runApart("nearby/dead-base.sh", IDLE_SECONDS_MAX);
   }
+
+  @Test
+  void aNeighbourIsFoundBehindContainerNetworksAndNamedWhileItsPortIsBlocked() throws Exception {
+    runApart("nearby/late-adapter.sh", IDLE_SECONDS_MAX);
+  }
+
+  @Test
+  @Needs.Mosquitto
+  @Needs.Servers
+  void afterAnAdapterResetDoctorNamesAnnouncedBrokersWithALinkThatWorks() throws Exception {
+    runApart("nearby/announced-brokers.sh", IDLE_SECONDS_MAX);
+  }
 }

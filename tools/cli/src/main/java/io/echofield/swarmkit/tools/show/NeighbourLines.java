@@ -1,0 +1,21 @@
+package io.echofield.swarmkit.tools.show;
+
+import io.echofield.swarmkit.app.nearby.NearbyFields;
+import io.echofield.swarmkit.core.text.Texts;
+import java.util.List;
+
+/** Names the neighbours that cannot be called. Between two attempts they have no link to list. */
+final class NeighbourLines {
+  private NeighbourLines() {}
+
+  static List<String> of(AnswerFields linkList) {
+    return linkList.as(NearbyFields.class).nearby().stream()
+        .flatMap(search -> search.unreachable().stream())
+        .map(
+            one ->
+                Texts.format(
+                    "%s is heard at %s, but cannot be called: open TCP port %d there",
+                    one.node(), one.host(), one.port()))
+        .toList();
+  }
+}
