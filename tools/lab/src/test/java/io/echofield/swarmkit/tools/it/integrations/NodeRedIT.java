@@ -31,7 +31,7 @@ class NodeRedIT extends InLab {
   private static final Path FLOW = Path.of("../../docs/examples/node-red-flow.json");
 
   @Test
-  void theFlowReportsCriticalStatesAndFailures() throws Exception {
+  void theFlowReportsCriticalAndDeadMachinesAndFailures() throws Exception {
     Path red = Files.createDirectory(folder.resolve("node-red"));
     Path source = Path.of("src/test/node-red");
     for (String file : List.of("package.json", "package-lock.json", ".npmrc", "settings.js")) {
@@ -44,7 +44,11 @@ class NodeRedIT extends InLab {
             log,
             log);
     Lab.Node base = critical(); // meanwhile
-    base.brokerPort();
+    int tlsPort = FreePort.find();
+    type("swarm", "create", "North Sea", "--port", "" + tlsPort, "--yes", "-n", "base");
+    Lab.Node van = lab.agent("van");
+    String code = type("swarm", "invite", "van", "-n", "base").strip().replaceFirst(".* ", "");
+    type("join", code, "--link", "mqtts://127.0.0.1:" + tlsPort, "-n", "van");
     assertThat(Waits.ends(npm, INSTALL_MAX)).as("npm ends").isTrue();
     assertThat(npm.exitValue()).as(Files.readString(log)).isZero();
     int port = FreePort.find();
@@ -59,12 +63,23 @@ class NodeRedIT extends InLab {
         log,
         log);
     await("Node-RED", SOON).until(() -> Files.readString(log).contains("Server now running"));
-    load(port, flow(base));
+    load(port, flow(base, tlsPort));
     await("a critical machine", SOON)
         .until(() -> Files.readString(log).contains("base is critical."));
     base.ask("task.add", Map.of("action", "pump"));
     await("a failed task", SOON)
         .until(() -> Files.readString(log).contains("pump failed on base: "));
+    await("the van", SOON).until(() -> van.sees("base").equals("critical"));
+    int before = Files.readString(log).length();
+    van.kill9();
+    await("a dead machine", SOON)
+        .until(() -> Files.readString(log).substring(before).contains("van is offline."));
+  }
+
+  private String type(String... words) throws Exception {
+    Lab.Result result = lab.run(words);
+    assertThat(result.exit()).as("%s", result).isZero();
+    return result.out();
   }
 
   /** A machine whose disk must be empty. */
@@ -80,12 +95,14 @@ class NodeRedIT extends InLab {
               actions:
                 pump: {handler: command, command: /bin/false}
             """);
-    return lab.agent("base", "-c", config.toString(), "--broker");
+    return lab.agent("base", "-c", config.toString());
   }
 
-  /** As a person fills it in who has an account. */
+  /** Returns the flow with the account and certificate that the manual asks for. */
   @SuppressWarnings("unchecked")
-  private static List<Object> flow(Lab.Node base) throws IOException {
+  private List<Object> flow(Lab.Node base, int tlsPort) throws Exception {
+    Path certificate = folder.resolve("base.pem");
+    type("broker", "certificate", certificate.toString(), "-n", "base");
     String password =
         base.ask(
                 "broker.account.add",
@@ -95,8 +112,10 @@ class NodeRedIT extends InLab {
     for (Object node : flow) {
       Map<String, Object> fields = (Map<String, Object>) node;
       if (fields.get("type").equals("mqtt-broker")) {
-        fields.put("port", "" + base.brokerPort());
+        assertThat(fields.put("port", "" + tlsPort)).isEqualTo("8883");
         fields.put("credentials", Map.of("user", "red", "password", password));
+      } else if (fields.get("type").equals("tls-config")) {
+        fields.put("credentials", Map.of("cadata", Files.readString(certificate)));
       }
     }
     return flow;
