@@ -61,6 +61,9 @@ public final class NearbyBrokers implements AutoCloseable {
   /** Announcements are renewed after this many looks: interfaces and keys change rarely. */
   private static final int LOOKS_A_REFRESH = 10;
 
+  /** A node without a peer asks for brokers again after this many looks. */
+  private static final int LOOKS_A_QUERY = 60;
+
   /** Addresses of one broker that are tried in one examination. */
   private static final int PLACES_MAX = 4;
 
@@ -144,11 +147,24 @@ public final class NearbyBrokers implements AutoCloseable {
       if (looks++ % LOOKS_A_REFRESH == 0 || own.get().isPresent() != mdns.isAnnouncing()) {
         mdns.look(own.get().map(this::announcement));
       }
+      if (looks % LOOKS_A_QUERY == 0 && isAlone()) {
+        mdns.askAgain();
+      }
       sightings = mdns.sightings();
       follow();
     } catch (RuntimeException e) {
       LOG.warn("mdns reason=\"{}\"", e.toString(), e);
     }
+  }
+
+  private boolean isAlone() {
+    return driver
+        .query(
+            node ->
+                node.links().stream()
+                    .filter(link -> link.up() && !node.isRadio(link.name()))
+                    .allMatch(link -> link.peers().isEmpty()))
+        .join();
   }
 
   private MdnsAdvertisement announcement(OwnBroker broker) {

@@ -96,6 +96,11 @@ public final class Mdns implements AutoCloseable {
     }
   }
 
+  /** Asks for brokers again. The library asks only at its start, and announcements can be lost. */
+  public void askAgain() {
+    speakers.values().forEach(Speaker::ask);
+  }
+
   /** Whether a broker of this node is announced. */
   public boolean isAnnouncing() {
     return announced.isPresent();
@@ -150,6 +155,13 @@ public final class Mdns implements AutoCloseable {
         } catch (IOException e) {
           LOG.warn("mdns=not-announced reason=\"{}\"", e.getMessage());
         }
+      }
+    }
+
+    void ask() {
+      if (library instanceof JmDNSImpl known) {
+        known.startServiceResolver(TYPE);
+        known.startServiceResolver(TLS_TYPE);
       }
     }
 

@@ -36,4 +36,9 @@ class NearbyIT extends InLab {
   void afterAnAdapterResetDoctorNamesAnnouncedBrokersWithALinkThatWorks() throws Exception {
     runApart("nearby/announced-brokers.sh", IDLE_SECONDS_MAX);
   }
+
+  @Test
+  void aNodeWithoutPeersAsksForABrokerWhoseAnnouncementItMissed() throws Exception {
+    runApart("nearby/missed-announcement.sh", IDLE_SECONDS_MAX);
+  }
 }
