@@ -94,7 +94,7 @@ final class AccessPolicy {
 
   /**
    * Whether a node may publish the health of another member as its gateway. The document must name
-   * the gateway, and must not look like the will of that member.
+   * the gateway, and must not look like the will of that member. An empty payload deletes it.
    */
   boolean mayShow(Account account, String topic, Bytes payload) {
     AccessTable now = table;
@@ -102,11 +102,12 @@ final class AccessPolicy {
     return account.kind() == Kind.NODE
         && now.keeps(account)
         && shown.filter(now::hasMember).isPresent()
-        && HealthJson.via(payload)
-            .filter(health -> health.via().text().equals(account.name()))
-            .filter(health -> health.node().text().equals(shown.get()))
-            .filter(health -> !health.offline() || health.session() == 0)
-            .isPresent();
+        && (payload.isEmpty()
+            || HealthJson.via(payload)
+                .filter(health -> health.via().text().equals(account.name()))
+                .filter(health -> health.node().text().equals(shown.get()))
+                .filter(health -> !health.offline() || health.session() == 0)
+                .isPresent());
   }
 
   boolean isPacket(String topic) {

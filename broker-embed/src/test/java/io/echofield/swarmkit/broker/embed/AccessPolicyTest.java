@@ -85,6 +85,14 @@ class AccessPolicyTest {
   }
 
   @Test
+  void aGatewayDeletesNothingButHealth() {
+    assertThat(policy.mayShow(N1, "swarm/health/n2", Bytes.EMPTY)).isTrue();
+    assertThat(policy.mayShow(N1, "swarm/beacon/n2", Bytes.EMPTY)).isFalse();
+    assertThat(policy.mayShow(N1, "swarm/health/n2/x", Bytes.EMPTY)).isFalse();
+    assertThat(policy.mayShow(Account.ANONYMOUS, "swarm/health/n2", Bytes.EMPTY)).isFalse();
+  }
+
+  @Test
   void aGatewayPublishesNoWillForAnotherNode() {
     assertThat(policy.mayShow(N1, "swarm/health/n2", document("n2", "n1", "offline", 7))).isFalse();
     assertThat(policy.mayShow(N1, "swarm/health/n2", document("n2", "n1", "ok", 7))).isTrue();
