@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.HealthDocument;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
@@ -95,14 +96,11 @@ record LinkEventAdapter(
 
   @Override
   public void published(NodeId node, boolean retained, Bytes health) {
-    Optional<HealthJson.Via> shown = HealthJson.via(health).filter(far -> far.node().equals(node));
-    if (shown.isPresent()) {
-      HealthJson.Via far = shown.get();
+    Optional<HealthDocument> document = HealthJson.document(node, health);
+    if (document.isPresent() || health.isEmpty()) {
       boolean unused =
           offer(
-              now ->
-                  new Event.NodeShown(
-                      now, link.name(), node, far.via(), far.wallMillis(), far.offline(), retained),
+              now -> new Event.NodeShown(now, link.name(), node, document, retained),
               health.size());
     }
   }

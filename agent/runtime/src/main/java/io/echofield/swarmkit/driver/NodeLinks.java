@@ -124,7 +124,16 @@ final class NodeLinks {
 
   private void send(Send send, Link link) {
     if (send instanceof Send.OfFarNode far) {
-      link.show(far.node().node(), healthText.renderFar(far.node()));
+      Bytes json =
+          HealthJson.within(healthText.renderFar(far.node()), link.limits().frameBytesMax());
+      // Shortened too much, it would pass for the node's own document.
+      if (HealthJson.via(json).isPresent()) {
+        link.show(far.node().node(), json);
+      }
+      return;
+    }
+    if (send instanceof Send.OfClearedHealth cleared) {
+      link.show(cleared.node(), Bytes.EMPTY);
       return;
     }
     if (send instanceof Send.OfListening listening) {

@@ -52,7 +52,7 @@ public interface Link {
    * blocks and never throws. Does nothing on a link that has no place for it, or where this node
    * may not write there.
    *
-   * @param json UTF-8
+   * @param json UTF-8; empty to delete the document
    */
   default void show(NodeId other, Bytes json) {}
 

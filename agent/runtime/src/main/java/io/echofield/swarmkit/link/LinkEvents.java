@@ -51,7 +51,7 @@ public interface LinkEvents {
    * written it.
    *
    * @param retained whether the transport stored it, so it may be stale
-   * @param health the unchecked payload, normally JSON
+   * @param health the unchecked payload, normally JSON; empty if the document was deleted
    */
   default void published(NodeId node, boolean retained, Bytes health) {}
 }

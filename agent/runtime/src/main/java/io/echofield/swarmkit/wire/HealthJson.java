@@ -9,17 +9,20 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.node.event.HealthDocument;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The flat JSON on the health topic, for people and standard tools. No node decides anything by it;
@@ -208,6 +211,20 @@ public final class HealthJson {
                                 read.session())));
   }
 
+  /** Reads a document about this node, whoever wrote it; empty for anything else. */
+  public static Optional<HealthDocument> document(NodeId node, Bytes json) {
+    return read(json).filter(read -> read.node().equals(node.text())).flatMap(HealthJson::document);
+  }
+
+  private static Optional<HealthDocument> document(Read read) {
+    Optional<NodeId> via = Optional.of(read.via()).filter(NodeId::isLegal).map(NodeId::new);
+    return Stream.of(HealthState.values())
+        .filter(state -> state.word().equals(read.state()))
+        .findFirst()
+        .flatMap(
+            state -> wallMillis(read.ts()).map(millis -> HealthDocument.of(via, millis, state)));
+  }
+
   private static Optional<Long> wallMillis(String ts) {
     try {
       return Optional.of(Instant.parse(ts).toEpochMilli());
@@ -282,7 +299,8 @@ public final class HealthJson {
       json.writeStartObject();
       json.writeNumberField("v", VERSION);
       json.writeStringField("node", node.text());
-      json.writeStringField("ts", Instant.ofEpochMilli(wallMillis).toString());
+      json.writeStringField(
+          "ts", Instant.ofEpochMilli(wallMillis).truncatedTo(ChronoUnit.SECONDS).toString());
       json.writeStringField("state", state.word());
       json.writeNumberField("score", score);
       further.writeTo(json);

@@ -64,6 +64,7 @@ final class PartsWire {
             .setOutbox(Limits.uint32(report.outbox(), "outbox"))
             .setTasksOpen(Limits.uint32(report.tasksOpen(), "open tasks"))
             .setLedger(report.ledgerPrefix())
+            .setConfidential(report.confidential())
             .setPeers(Limits.uint32(report.peers(), "peers"));
     for (Reading reading : report.readings()) {
       proto.addReadings(
@@ -94,7 +95,8 @@ final class PartsWire {
         Limits.unsigned(proto.getOutbox()),
         Limits.unsigned(proto.getTasksOpen()),
         proto.getLedger(),
-        Limits.between(proto.getPeers(), 0, Integer.MAX_VALUE, "peers"));
+        Limits.between(proto.getPeers(), 0, Integer.MAX_VALUE, "peers"),
+        proto.getConfidential());
   }
 
   private static io.echofield.swarmkit.wire.v1.HealthState toProto(HealthState state) {

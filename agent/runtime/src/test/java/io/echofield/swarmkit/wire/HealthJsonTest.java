@@ -8,10 +8,12 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.node.event.HealthDocument;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.testing.Shows;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -96,6 +98,16 @@ final class HealthJsonTest {
             " {\"x\":[{\"y\":[1,2]}],\"session\":3,\"state\":\"offline\",\"v\":9,\"node\":\"a\"} ");
     assertThat(HealthJson.offlineHint(later))
         .contains(new HealthJson.OfflineHint(new NodeId("a"), 3));
+  }
+
+  @Test
+  @Shows("T-5")
+  void aWillHasWholeSecondsAndIsReadOnlyOnItsOwnTopic() {
+    Bytes will = HealthJson.offline(NODE, 7, 1_790_000_000_999L);
+    assertThat(will).isEqualTo(HealthJson.offline(NODE, 7, 1_790_000_000_000L));
+    assertThat(HealthJson.document(NODE, will))
+        .contains(new HealthDocument(Optional.empty(), 1_790_000_000L, HealthState.OFFLINE));
+    assertThat(HealthJson.document(new NodeId("other"), will)).isEmpty();
   }
 
   @Test

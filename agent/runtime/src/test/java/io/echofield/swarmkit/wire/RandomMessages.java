@@ -66,7 +66,8 @@ public final class RandomMessages {
         uint32(),
         uint32(),
         random.nextLong(),
-        (int) ledger.number(0, Integer.MAX_VALUE));
+        (int) ledger.number(0, Integer.MAX_VALUE),
+        random.nextBoolean());
   }
 
   public HeadSig headSig() {

@@ -232,7 +232,7 @@ class ProblemsTest {
     assertThat(rows().get(1))
         .containsEntry("why", "The link reports: connection refused.")
         .extractingByKey("what", STRING)
-        .matches("\\w+, \\w+ and \\w+ are cut off because the link ridge is down\\.");
+        .isEqualTo("hut-1, hut-2 and hut-3 are cut off because the link ridge is down.");
   }
 
   @Test

@@ -3,6 +3,8 @@ package io.echofield.swarmkit.app.node;
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.ProcessMark;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
@@ -121,7 +123,11 @@ public final class CoreModule extends AbstractModule {
             settings.syncIntervalMillis(),
             settings.maxAgeMillis(),
             false,
-            settings.tools().healthAlways()),
+            settings.tools().healthAlways(),
+            settings.links().stream()
+                .filter(link -> link instanceof MqttLinkSetting mqtt && !mqtt.documents())
+                .map(LinkSetting::name)
+                .toList()),
         settings.peers(),
         LinkNames.all(settings),
         settings.remediation().rules(),

@@ -454,6 +454,14 @@ public final class HealthBoard {
                     : unheard.view(author, nowWallMillis));
   }
 
+  /** Returns the view of the peer with this name; of several, the one that was heard last. */
+  public Optional<PeerView> viewByName(NodeId name, long nowWallMillis) {
+    return named(name.text()).stream()
+        .map(known::get)
+        .max(Comparator.comparingLong(each -> each.peer().heardWallMillis()))
+        .map(peer -> judge.view(peer, nowWallMillis));
+  }
+
   /** Returns the view of a peer, unless it is missing or unknown. */
   public Optional<PeerView> viewIfThere(Author author, long nowWallMillis) {
     return view(author, nowWallMillis).filter(view -> view.state().isThere());

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  *
  * @param score 0 worst to 100 best
  * @param ledgerPrefix the first 8 bytes of the ledger hash, big-endian
+ * @param confidential whether other nodes must not publish it as a health document
  */
 public record HealthReport(
     HealthState state,
@@ -25,7 +26,8 @@ public record HealthReport(
     long outbox,
     long tasksOpen,
     long ledgerPrefix,
-    int peers) {
+    int peers,
+    boolean confidential) {
   /**
    * Most readings in one report; of more, the worst are kept, and among equals the first by name.
    */
@@ -49,6 +51,27 @@ public record HealthReport(
 
   public HealthReport {
     readings = List.copyOf(readings);
+  }
+
+  /** Creates a report that other nodes may publish. */
+  public HealthReport(
+      HealthState state,
+      int score,
+      HybridTime time,
+      List<Reading> readings,
+      long uptimeSeconds,
+      long outbox,
+      long tasksOpen,
+      long ledgerPrefix,
+      int peers) {
+    this(
+        state, score, time, readings, uptimeSeconds, outbox, tasksOpen, ledgerPrefix, peers, false);
+  }
+
+  /** Returns a copy that other nodes must not publish. */
+  public HealthReport asConfidential() {
+    return new HealthReport(
+        state, score, time, readings, uptimeSeconds, outbox, tasksOpen, ledgerPrefix, peers, true);
   }
 
   /** Returns the readings that are not OK, by name. */
@@ -95,7 +118,8 @@ public record HealthReport(
         outbox,
         tasksOpen,
         ledgerPrefix,
-        peers);
+        peers,
+        confidential);
   }
 
   /** Whether this is the shutdown notice of a node that nobody told to stop. */
@@ -118,7 +142,8 @@ public record HealthReport(
         outbox,
         other.tasksOpen,
         other.ledgerPrefix,
-        peers);
+        peers,
+        confidential);
   }
 
   /** Returns a copy for small frames, with only the worst readings and those that are marks. */
@@ -178,12 +203,22 @@ public record HealthReport(
         outbox,
         tasksOpen,
         ledgerPrefix,
-        peers);
+        peers,
+        confidential);
   }
 
   /** Returns a copy with other readings. */
   public HealthReport with(List<Reading> others) {
     return new HealthReport(
-        state, score, time, others, uptimeSeconds, outbox, tasksOpen, ledgerPrefix, peers);
+        state,
+        score,
+        time,
+        others,
+        uptimeSeconds,
+        outbox,
+        tasksOpen,
+        ledgerPrefix,
+        peers,
+        confidential);
   }
 }

@@ -111,4 +111,9 @@ public record Peer(
   public boolean hasFirstVersion() {
     return version.startsWith("0.1.");
   }
+
+  /** Whether its release is known to send {@link HealthReport#confidential}. */
+  public boolean marksConfidential() {
+    return !version.isEmpty() && !hasFirstVersion() && !version.startsWith("0.2.");
+  }
 }

@@ -43,7 +43,8 @@ record EventHandler(NodeCore core, NodeContext node) implements Event.Visitor {
         && !core.gateway.isRadio(linkDown.link())) {
       core.writer.runner().claims().backlog().cutOff(linkDown.link());
     }
-    core.gateway.linkDown(linkDown.link());
+    core.gateway.linkDown(linkDown.link(), linkDown.broken());
+    core.reporter.linkDown(linkDown.link());
     core.far.linkDown(linkDown.link());
     core.feeds.linkDown(linkDown.link());
     node.engine.announce().beaconSoon(node.now.monoMillis());
@@ -64,6 +65,8 @@ record EventHandler(NodeCore core, NodeContext node) implements Event.Visitor {
   public void linkRemoved(Event.LinkRemoved linkRemoved) {
     node.engine.remove(linkRemoved.link());
     core.far.linkRemoved(linkRemoved.link());
+    core.gateway.linkRemoved(linkRemoved.link());
+    core.reporter.linkDown(linkRemoved.link());
     cutOff();
   }
 
@@ -125,7 +128,11 @@ record EventHandler(NodeCore core, NodeContext node) implements Event.Visitor {
 
   @Override
   public void shown(Event.NodeShown shown) {
-    core.gateway.seen(shown);
+    if (shown.node().equals(node.settings.node())) {
+      core.reporter.seen(shown);
+    } else {
+      core.gateway.seen(shown);
+    }
   }
 
   @Override

@@ -65,6 +65,7 @@ final class HealthReporter {
   private long begunMono;
   private long dueMono;
   private final SortedMap<LinkName, Published> published = new TreeMap<>();
+  private final SortedMap<LinkName, OwnDocumentRepair> replaced = new TreeMap<>();
   private long ledgerChangedMono;
   private long ledgerDueMono = Long.MAX_VALUE;
 
@@ -132,7 +133,8 @@ final class HealthReporter {
         node.engine.pending(),
         numbers.openTasks(),
         numbers.hashPrefix(),
-        old.peers());
+        old.peers(),
+        old.confidential());
   }
 
   /** Whether a cycle has ended. */
@@ -155,7 +157,11 @@ final class HealthReporter {
 
   /** Returns when {@link #pump} has something to do. */
   long wakeMono(Now now) {
-    return numbers.isFolding() ? now.monoMillis() : Math.min(dueMono(), ledgerDueMono);
+    long wake = Math.min(dueMono(), ledgerDueMono);
+    for (OwnDocumentRepair repair : replaced.values()) {
+      wake = Math.min(wake, repair.dueMono());
+    }
+    return numbers.isFolding() ? now.monoMillis() : wake;
   }
 
   void checkSoon(Now now) {
@@ -168,6 +174,12 @@ final class HealthReporter {
       numbers.foldNext();
     }
     followLedger(now);
+    replaced.forEach(
+        (link, repair) -> {
+          if (now.monoMillis() >= repair.dueMono()) {
+            publish(link, report, now.monoMillis());
+          }
+        });
     if (now.monoMillis() >= dueMono()) {
       checking = true;
       begunMono = now.monoMillis();
@@ -315,6 +327,21 @@ final class HealthReporter {
   private void publish(LinkName link, Optional<HealthReport> shown, long nowMono) {
     node.out.send(new Send.OfHealth(link, node.engine.session(), shown));
     shown.ifPresent(newest -> published.put(link, new Published(newest, nowMono)));
+    Optional.ofNullable(replaced.get(link)).ifPresent(OwnDocumentRepair::published);
+  }
+
+  /** Takes a message on this node's own health topic. {@link #linkUp} replaces a retained one. */
+  void seen(Event.NodeShown shown) {
+    Published last = published.get(shown.link());
+    if (last != null && !shown.retained() && shown.document().isPresent()) {
+      replaced
+          .computeIfAbsent(shown.link(), link -> new OwnDocumentRepair())
+          .seen(shown.document().get(), last.report(), shown.now().monoMillis());
+    }
+  }
+
+  void linkDown(LinkName link) {
+    replaced.remove(link);
   }
 
   /** Publishes the newest report on a link that came up. */
@@ -350,6 +377,7 @@ final class HealthReporter {
         node.engine.pending(),
         numbers.openTasks(),
         numbers.hashPrefix(),
-        node.board.present(wallMillis).size());
+        node.board.present(wallMillis).size(),
+        node.settings.sync().confidential());
   }
 }

@@ -10,8 +10,8 @@ import io.echofield.swarmkit.core.ledger.HeadSig;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.node.peer.FeedSummary;
+import io.echofield.swarmkit.core.node.peer.HealthGateway;
 import io.echofield.swarmkit.core.node.peer.PeerTracker;
-import io.echofield.swarmkit.core.node.peer.RadioGateway;
 import io.echofield.swarmkit.core.node.peer.RelayedNodeMonitor;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Frame;
@@ -40,7 +40,7 @@ final class MessageHandler {
   private final LedgerWriter writer;
   private final PeerTracker peers;
   private final HealthReporter reporter;
-  private final RadioGateway gateway;
+  private final HealthGateway gateway;
   private final RelayedNodeMonitor far;
   private final FeedSummary feeds;
 
@@ -52,7 +52,7 @@ final class MessageHandler {
       LedgerWriter writer,
       PeerTracker peers,
       HealthReporter reporter,
-      RadioGateway gateway,
+      HealthGateway gateway,
       RelayedNodeMonitor far,
       FeedSummary feeds) {
     this.node = node;
@@ -147,6 +147,7 @@ final class MessageHandler {
         if (newer && live) {
           feeds.heard(received.link(), sender, beacon.manner().feeding());
         }
+        gateway.heard(received.link(), sender);
         far.spoke(received.link(), sender, beacon, node.now);
         beacon.far().forEach(other -> far(sender, beacon, other));
         boolean equal = link.beacon(sender, beacon, live, node.now.monoMillis());
@@ -173,6 +174,7 @@ final class MessageHandler {
         // The feed only repeats what this node reported, and would keep the report young for ever.
         boolean fed = received.channel() == Channel.FEED && !far.carries(other.author());
         peers.reportedBy(member, beacon, other, goodbye, received.retained(), fed);
+        gateway.reported(other.author());
         far.reportedBy(received.link(), other, node.now);
         writer.runner().claims().distances().reported(claimLink(), member, beacon, other);
         if (fed) {
@@ -193,7 +195,6 @@ final class MessageHandler {
     /** Takes a live beacon: the leases in it are renewed from now on. */
     private void liveBeacon(Author sender, Message.Beacon beacon) {
       writer.runner().claims().heard(claimLink(), sender, beacon);
-      gateway.heard(received.link(), sender, node.now.monoMillis());
       beacon.health().ifPresent(report -> reporter.heard(sender, report, 0));
       if (!beacon.leases().isEmpty() && signed(sender)) {
         writer.runner().claims().renewed(sender, beacon.leases(), node.now);

@@ -9,9 +9,9 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.ContinuityFound;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.peer.FeedSummary;
+import io.echofield.swarmkit.core.node.peer.HealthGateway;
 import io.echofield.swarmkit.core.node.peer.PeerTracker;
 import io.echofield.swarmkit.core.node.peer.ProfileMonitor;
-import io.echofield.swarmkit.core.node.peer.RadioGateway;
 import io.echofield.swarmkit.core.node.peer.RelayedNodeMonitor;
 import java.util.Optional;
 
@@ -28,7 +28,7 @@ final class NodeCore {
   final RepairRecorder repairs;
   final HealthReporter reporter;
   final PeerTracker peers;
-  final RadioGateway gateway;
+  final HealthGateway gateway;
   final RelayedNodeMonitor far;
   final FeedSummary feeds;
   final MessageHandler messages;
@@ -49,7 +49,7 @@ final class NodeCore {
     floors = new FloorFollower(node, writer, restored.floor());
     continuity = new ContinuityMonitor(node, restored, found);
     reporter = new HealthReporter(node, writer, repairs);
-    gateway = new RadioGateway(node, this::nameOf);
+    gateway = new HealthGateway(node);
     peers = new PeerTracker(node, gateway::isRadio);
     feeds = new FeedSummary(settings, node.board, node.engine);
     far =

@@ -201,6 +201,7 @@ public final class SwarmNode {
     node.board.resume(earlier.node.board);
     core.peers.dropRemoved();
     earlier.node.board.peers().forEach(peer -> core.writer.keysMayHaveChanged(peer.publicKey()));
+    core.gateway.resume(earlier.gateway);
     core.reporter.resume(earlier.reporter);
     node.mode.resume(earlier.node.mode);
     node.limits.resume(earlier.node.limits);

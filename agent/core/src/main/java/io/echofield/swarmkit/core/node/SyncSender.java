@@ -103,7 +103,9 @@ record SyncSender(NodeCore core) implements SyncHost {
   private Optional<HealthReport> health() {
     Optional<HealthReport> current = core.reporter.current(core.node.now);
     if (core.leaving && !core.leavesAsPlanned && current.isEmpty()) {
-      current = Optional.of(HealthReport.blank(HybridTime.ofWall(core.node.now.wallMillis())));
+      HealthReport blank = HealthReport.blank(HybridTime.ofWall(core.node.now.wallMillis()));
+      current =
+          Optional.of(core.node.settings.sync().confidential() ? blank.asConfidential() : blank);
     }
     return current.map(report -> core.leaving ? report.offline(core.leavesAsPlanned) : report);
   }

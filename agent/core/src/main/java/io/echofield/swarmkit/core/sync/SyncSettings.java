@@ -1,5 +1,8 @@
 package io.echofield.swarmkit.core.sync;
 
+import io.echofield.swarmkit.core.id.LinkName;
+import java.util.List;
+
 /**
  * Times of the sync engine, in monotonic milliseconds, and what a node stores.
  *
@@ -9,12 +12,29 @@ package io.echofield.swarmkit.core.sync;
  *     HEADS, and is in sync if LIVE is equal
  * @param everyDocument whether links that are not metered get the health document after each health
  *     check, even without news
+ * @param withoutDocuments the links that are configured to carry no readable documents
  */
 public record SyncSettings(
-    long beaconMillis, long healthMaxAgeMillis, boolean liveOnly, boolean everyDocument) {
+    long beaconMillis,
+    long healthMaxAgeMillis,
+    boolean liveOnly,
+    boolean everyDocument,
+    List<LinkName> withoutDocuments) {
+  /** Creates the settings of a node that allows documents on all links. */
+  public SyncSettings(
+      long beaconMillis, long healthMaxAgeMillis, boolean liveOnly, boolean everyDocument) {
+    this(beaconMillis, healthMaxAgeMillis, liveOnly, everyDocument, List.of());
+  }
+
   public SyncSettings {
+    withoutDocuments = List.copyOf(withoutDocuments);
     if (beaconMillis < 100 || healthMaxAgeMillis < 1_000) {
       throw new IllegalArgumentException("beacon interval must be >= 0.1 s and max age >= 1 s");
     }
+  }
+
+  /** Whether other nodes must not publish the health of this one. */
+  public boolean confidential() {
+    return !withoutDocuments.isEmpty();
   }
 }

@@ -20,6 +20,7 @@ import io.echofield.swarmkit.wire.EntryWire;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The parts of a test swarm: hashes, codec, keys, an authority and roster entries. One thread. */
 public final class SwarmParts {
@@ -80,11 +81,17 @@ public final class SwarmParts {
    * operators.
    */
   public List<Entry> roster(int version, List<? extends Signer> members, int operators) {
+    return roster(version, members, operators, member -> new NodeId("n" + member.author()));
+  }
+
+  /** Returns such a version in which the members have these names. */
+  List<Entry> roster(
+      int version, List<? extends Signer> members, int operators, Function<Signer, NodeId> names) {
     List<Entry> entries = new ArrayList<>();
     for (Signer member : members) {
       Body.RosterItem.Item item =
           new Body.RosterItem.Member(
-              new NodeId("n" + member.author()),
+              names.apply(member),
               member.publicKey(),
               entries.size() < operators
                   ? List.of(Capability.R0, Capability.R1, Capability.OPERATOR)

@@ -3,6 +3,8 @@ package io.echofield.swarmkit.lab.swarm;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.lab.swarm.VirtualHealthTopics.Payload;
+import java.util.List;
 
 /**
  * Joins two brokers by a bridge that does not interpret its traffic: each forwards what it
@@ -37,6 +39,9 @@ public final class VirtualBridge {
     if (!up) {
       up = true;
       VirtualCell.exchange(one, other);
+      List<Payload> ofOther = other.health.retained();
+      one.health.retained().forEach(payload -> other.health.bridged(this, payload));
+      ofOther.forEach(payload -> one.health.bridged(this, payload));
     }
   }
 

@@ -1,14 +1,17 @@
 package io.echofield.swarmkit.lab.swarm;
 
 import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.node.event.HealthDocument;
 import io.echofield.swarmkit.core.node.event.RelayedNode;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.TailFilter;
+import io.echofield.swarmkit.lab.swarm.VirtualHealthTopics.Payload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +43,11 @@ public final class VirtualCell {
 
   /** Whether nodes learn that another one's process died, as from a broker. */
   public boolean wills;
+
+  /** Whether it is an HTTP hub, which has no health topics. */
+  public boolean http;
+
+  public final VirtualHealthTopics health;
 
   /** Whether it is a local network, which costs nothing even for a metered node. */
   public boolean free;
@@ -89,6 +97,7 @@ public final class VirtualCell {
     this.swarm = swarm;
     this.name = name;
     this.limits = limits;
+    this.health = new VirtualHealthTopics(swarm, this);
   }
 
   public LinkName name() {
@@ -149,6 +158,7 @@ public final class VirtualCell {
 
   /** Forgets the retained frames, as on an operator's request or after expiry. */
   public void wipe() {
+    health.wipe();
     retained.clear();
   }
 
@@ -226,9 +236,11 @@ public final class VirtualCell {
 
   void show(VirtualNode gateway, RelayedNode far) {
     views.add(new View(swarm.nowMillis(), gateway.id(), far));
-    // Its writer receives it too, as from an MQTT 3.1.1 broker.
-    connected()
-        .forEach(node -> swarm.plan(1, () -> node.links().shown(this, far, gateway.id(), false)));
+    health.publish(gateway, Payload.of(far.node(), far.via(gateway.id())));
+  }
+
+  List<VirtualBridge> bridges() {
+    return bridges;
   }
 
   public long framesTotal() {
@@ -255,11 +267,7 @@ public final class VirtualCell {
             swarm.deliver(node, this, topic.channel(), topic.writer(), true, kept.frame());
           }
         });
-    for (VirtualNode far : swarm.nodes()) {
-      view(far)
-          .ifPresent(
-              kept -> swarm.plan(1, () -> node.links().shown(this, kept.far(), kept.via(), true)));
-    }
+    health.subscribe(node);
   }
 
   /** Delivers the retained frames of one channel to a node that has subscribed to it just now. */
@@ -309,11 +317,11 @@ public final class VirtualCell {
   /** Announces that a node's connection broke, whether true or not. */
   public void will(VirtualNode node, long session) {
     if (wills) {
-      for (VirtualNode other : connected()) {
-        if (!other.id().equals(node.id()) && !deaf(other)) {
-          swarm.plan(1, () -> other.links().vanished(this, node, session));
-        }
-      }
+      HealthDocument offline =
+          HealthDocument.of(
+              Optional.empty(), node.links().connectedWallMillis(this), HealthState.OFFLINE);
+      boolean retain = !http && !node.withoutDocuments.contains(name);
+      health.publish(new Payload(node.id(), Optional.of(offline), session, retain));
     }
   }
 
@@ -405,6 +413,18 @@ public final class VirtualCell {
         bridge.forward(this, writer, channel, slot, frame);
       }
     }
+  }
+
+  /** Whether a node is connected to this broker, or to one behind bridges that are up. */
+  public boolean isReachedBy(VirtualNode node) {
+    return isReachedBy(node, null);
+  }
+
+  private boolean isReachedBy(VirtualNode node, VirtualBridge but) {
+    return connected(node)
+        || bridges.stream()
+            .filter(bridge -> bridge != but && bridge.up())
+            .anyMatch(bridge -> bridge.opposite(this).isReachedBy(node, bridge));
   }
 
   /** Whether bridges lead from here to there without a given one. */

@@ -3,11 +3,11 @@ package io.echofield.swarmkit.lab.swarm;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.node.event.Now;
-import io.echofield.swarmkit.core.node.event.RelayedNode;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.core.sync.TailFilter;
+import io.echofield.swarmkit.lab.swarm.VirtualHealthTopics.Payload;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,6 +30,8 @@ final class VirtualLinks {
 
   /** Which tails the other links receive. */
   private final Map<VirtualCell, List<TailFilter>> tails = new HashMap<>();
+
+  private final Map<VirtualCell, Long> connectedWallMillis = new HashMap<>();
 
   VirtualLinks(VirtualNode node) {
     this.node = node;
@@ -140,6 +142,7 @@ final class VirtualLinks {
     VirtualProcess connecting = node.process();
     listening.remove(cell);
     tails.remove(cell);
+    connectedWallMillis.put(cell, node.wallMillis());
     cell.air.ifPresent(air -> air.connect(node));
     if (node.metered && !cell.free && !cell.limits().radio()) {
       listening.put(cell, Listening.FEED);
@@ -165,34 +168,31 @@ final class VirtualLinks {
     event(cell, now -> new Event.LinkRefused(now, cell.name()));
   }
 
-  /** The broker reports that a peer's process died. A member has the name of the roster. */
-  void vanished(VirtualCell cell, VirtualNode peer, long session) {
-    if (listening.containsKey(cell)) {
-      return; // a metered link does not read the documents for people
-    }
-    event(
-        cell,
-        now ->
-            new Event.PeerVanished(
-                now, cell.name(), new NodeId(node.core().nameOf(peer.author())), session));
+  /** Returns the time in the will of the latest connection to a cell. */
+  long connectedWallMillis(VirtualCell cell) {
+    return connectedWallMillis.getOrDefault(cell, 0L);
   }
 
-  /** A gateway's document about another node arrives. */
-  void shown(VirtualCell cell, RelayedNode far, NodeId via, boolean retained) {
-    if (listening.containsKey(cell)) {
+  /** A message on a health topic arrives. A metered link does not subscribe to them. */
+  void shown(VirtualCell cell, Payload payload, boolean retained) {
+    if (listening.containsKey(cell) || !node.running()) {
       return;
     }
-    event(
-        cell,
-        now ->
-            new Event.NodeShown(
-                now,
-                cell.name(),
-                far.node(),
-                via,
-                far.wallMillis(),
-                far.report().isEmpty(),
-                retained));
+    if (node.suspended()) {
+      node.process().unlessSuspended(() -> shown(cell, payload, retained));
+      return;
+    }
+    if (payload.endedSession() > 0 && !cell.deaf(node) && !payload.node().equals(node.id())) {
+      event(
+          cell,
+          now -> new Event.PeerVanished(now, cell.name(), payload.node(), payload.endedSession()));
+    }
+    if (!node.earlier && !cell.http) {
+      event(
+          cell,
+          now ->
+              new Event.NodeShown(now, cell.name(), payload.node(), payload.document(), retained));
+    }
   }
 
   private void event(VirtualCell cell, Function<Now, Event> making) {

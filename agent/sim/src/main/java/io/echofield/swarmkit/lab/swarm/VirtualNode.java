@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.health.Usage;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -77,6 +78,9 @@ public final class VirtualNode implements Comparable<VirtualNode> {
 
   /** Whether it publishes its health after each check; applies from its next start. */
   public boolean everyDocument;
+
+  /** Its links with {@code documents: false}; applies from its next start. */
+  public List<LinkName> withoutDocuments = List.of();
 
   /** The node crashes at the next of each of these points, once per point. */
   public final Set<CrashPoint> crashes = EnumSet.noneOf(CrashPoint.class);
@@ -343,6 +347,21 @@ public final class VirtualNode implements Comparable<VirtualNode> {
   /** Takes the link to this cell down; the node notices. */
   public void cut(VirtualCell cell) {
     links.cut(cell);
+  }
+
+  /** Cuts the link. The broker publishes the will after this time, unless the node is back. */
+  public void cutWithWill(VirtualCell cell, long afterMillis) {
+    if (cell.connected(this)) {
+      long session = core().session();
+      swarm.plan(
+          afterMillis,
+          () -> {
+            if (cell.up() && !cell.connected(this)) {
+              cell.will(this, session);
+            }
+          });
+    }
+    cut(cell);
   }
 
   /** Gives the running node a further link, which stays down until {@link #heal}. */

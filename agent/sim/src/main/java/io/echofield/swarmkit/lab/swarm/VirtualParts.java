@@ -31,7 +31,11 @@ final class VirtualParts {
         swarm.settings().healthMillis(),
         maxAge,
         new SyncSettings(
-            swarm.settings().beaconMillis(), maxAge, node.liveOnly, node.everyDocument),
+            swarm.settings().beaconMillis(),
+            maxAge,
+            node.liveOnly,
+            node.everyDocument,
+            node.earlier ? List.of() : node.withoutDocuments),
         List.of(),
         node.cells().stream().map(VirtualCell::name).toList(),
         node.rules,

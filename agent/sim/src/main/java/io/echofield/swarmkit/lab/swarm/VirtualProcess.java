@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.lab.swarm;
 
 import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.RepairNote;
@@ -8,6 +10,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Continuity;
 import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.HealthDocument;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.node.event.Outcome;
@@ -16,6 +19,7 @@ import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Send;
 import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.lab.swarm.VirtualHealthTopics.Payload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -253,16 +257,29 @@ final class VirtualProcess {
       VirtualCell cell = cell(frame.link());
       swarm.send(node, cell, frame.channel(), frame.slot(), frame.frame());
     } else if (send instanceof Send.OfFarNode far) {
-      cell(far.link()).show(node, far.node());
+      if (!node.earlier) {
+        cell(far.link()).show(node, far.node());
+      }
+    } else if (send instanceof Send.OfClearedHealth cleared) {
+      cell(cleared.link()).health.publish(node, Payload.clearing(cleared.node()));
     } else if (send instanceof Send.OfListening heard) {
       node.links().listen(cell(heard.link()), heard.listening());
     } else if (send instanceof Send.OfTailFilters tails) {
       node.links().readTails(cell(tails.link()), tails.filters());
-    } else {
-      VirtualCell cell = cell(send.link());
-      cell.count(Channel.HEALTH, Bytes.EMPTY);
-      cell.documents.compute(node.id(), (id, old) -> ((Send.OfHealth) send).report().orElse(null));
+    } else if (!node.withoutDocuments.contains(send.link())) {
+      publish(cell(send.link()), ((Send.OfHealth) send).report());
     }
+  }
+
+  private void publish(VirtualCell cell, Optional<HealthReport> report) {
+    cell.count(Channel.HEALTH, Bytes.EMPTY);
+    cell.documents.compute(node.id(), (id, old) -> report.orElse(null));
+    HealthDocument document =
+        HealthDocument.of(
+            Optional.empty(),
+            report.map(own -> own.time().wallMillis()).orElseGet(node::wallMillis),
+            report.map(HealthReport::state).orElse(HealthState.OFFLINE));
+    cell.health.publish(node, Payload.of(node.id(), document));
   }
 
   private VirtualCell cell(LinkName name) {

@@ -17,8 +17,10 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
 
@@ -220,9 +222,12 @@ public final class VirtualSwarm {
    * Returns the roster of version 1 for new stores; it has all members at the time of the first
    * call.
    */
-  List<Entry> roster() {
+  public List<Entry> roster() {
     if (roster.isEmpty()) {
-      roster = parts.roster(1, members(), 1);
+      Map<Author, NodeId> names = new TreeMap<>();
+      guests.forEach(guest -> names.put(guest.author(), new NodeId("n" + guest.author())));
+      nodes.forEach(node -> names.put(node.author(), node.id()));
+      roster = parts.roster(1, members(), 1, member -> names.get(member.author()));
     }
     return roster;
   }

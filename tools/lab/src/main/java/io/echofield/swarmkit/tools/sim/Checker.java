@@ -19,7 +19,7 @@ public abstract class Checker implements SwarmWatcher {
     return getClass().getSimpleName();
   }
 
-  /** The invariant's number in PROTOCOL.md, section 9: 1 to 18; 0 if it has none. */
+  /** The invariant's number in PROTOCOL.md, section 9; 0 if it has none. */
   public abstract int invariant();
 
   /** A statement of the scenario was carried out. */

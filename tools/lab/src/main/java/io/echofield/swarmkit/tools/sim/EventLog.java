@@ -31,6 +31,9 @@ final class EventLog implements SwarmWatcher, SimRun.Onlooker {
 
   private Simulation simulation;
 
+  /** The traffic at the end of the scenario, without what checkers cause afterwards. */
+  private Optional<List<String>> totals = Optional.empty();
+
   /** Formatted when they are read: by then each task has its name. */
   private final List<Line> lines = new ArrayList<>();
 
@@ -42,6 +45,17 @@ final class EventLog implements SwarmWatcher, SimRun.Onlooker {
     lines.stream()
         .filter(line -> line.task().filter(simulation::isOneOfMany).isEmpty())
         .forEach(line -> all.add(line.text().get()));
+    all.addAll(totals.orElseGet(this::traffic));
+    return all;
+  }
+
+  @Override
+  public void ends() {
+    totals = Optional.of(traffic());
+  }
+
+  private List<String> traffic() {
+    List<String> all = new ArrayList<>();
     for (Map.Entry<String, VirtualCell> cell : simulation.cells().entrySet()) {
       String frames = cell.getValue().frames.toString();
       all.add(cell.getKey() + " carried " + cell.getValue().bytes + " bytes in frames " + frames);

@@ -20,6 +20,9 @@ final class NetworkStatements {
   /** A node's share of a radio channel unless the scenario sets another, in bytes per second. */
   private static final int RADIO_SHARE = 200;
 
+  /** A broker notices a lost connection after one and a half keep-alive intervals. */
+  private static final long WILL_MILLIS = 15_000;
+
   private static final int PRESET_HZ = 250_000;
   private static final int PRESET_CODING_RATE = 5;
   private static final Map<String, Integer> SPREAD_FACTORS =
@@ -111,7 +114,7 @@ final class NetworkStatements {
     if (s.word(1).equals("bridge")) {
       Optional.ofNullable(simulation.bridges().get(s.word(2))).ifPresent(bridge -> bridge.cut());
     } else {
-      simulation.node(s.word(1)).cut(simulation.cell(s.word(2)));
+      simulation.node(s.word(1)).cutWithWill(simulation.cell(s.word(2)), WILL_MILLIS);
     }
   }
 

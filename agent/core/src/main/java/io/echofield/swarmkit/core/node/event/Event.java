@@ -176,21 +176,13 @@ public sealed interface Event {
   }
 
   /**
-   * A gateway's document arrived about a node that is not reachable on this link.
+   * A message arrived on the health topic of a node, which may be this one.
    *
-   * @param via the gateway
-   * @param wallMillis time of the newest report in it
-   * @param offline whether the node is offline according to it
-   * @param retained whether the transport retained it, so that it may be out of date
+   * @param document empty if the topic was cleared
+   * @param retained whether it was published before the link came up
    */
   record NodeShown(
-      Now now,
-      LinkName link,
-      NodeId node,
-      NodeId via,
-      long wallMillis,
-      boolean offline,
-      boolean retained)
+      Now now, LinkName link, NodeId node, Optional<HealthDocument> document, boolean retained)
       implements Event {
     @Override
     public void accept(Visitor visitor) {

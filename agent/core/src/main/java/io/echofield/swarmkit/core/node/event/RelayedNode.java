@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.node.event;
 
 import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.id.NodeId;
 import java.util.Optional;
 
@@ -13,4 +14,13 @@ import java.util.Optional;
  * @param version of its program; may be empty
  */
 public record RelayedNode(
-    NodeId node, long wallMillis, long session, Optional<HealthReport> report, String version) {}
+    NodeId node, long wallMillis, long session, Optional<HealthReport> report, String version) {
+
+  /** Returns the document as readers see it if this gateway writes it. */
+  public HealthDocument via(NodeId gateway) {
+    return HealthDocument.of(
+        Optional.of(gateway),
+        wallMillis,
+        report.map(HealthReport::state).orElse(HealthState.OFFLINE));
+  }
+}

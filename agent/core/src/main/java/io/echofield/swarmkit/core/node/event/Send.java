@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.node.event;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.core.sync.TailFilter;
@@ -24,6 +25,9 @@ public sealed interface Send {
 
   /** The health document of another node that only this one can publish there. */
   record OfFarNode(LinkName link, RelayedNode node) implements Send {}
+
+  /** Deletes the health document that a gateway published for another node. */
+  record OfClearedHealth(LinkName link, NodeId node) implements Send {}
 
   /** This node's health document; without a report the node goes offline. */
   record OfHealth(LinkName link, long session, Optional<HealthReport> report) implements Send {}

@@ -179,7 +179,8 @@ public final class PeerTracker {
             node.roster.publicKey(far.author()).orElse(Bytes.EMPTY),
             far.stamp().session(),
             far.stamp().counter(),
-            far.health(),
+            far.health()
+                .map(report -> staysConfidential(far, member) ? report.asConfidential() : report),
             heardWallMillis(beacon, retained) - far.ageSeconds() * 1_000,
             goodbye,
             far.version(),
@@ -192,6 +193,18 @@ public final class PeerTracker {
     if (!retained && !far.suspect()) {
       node.board.heardOf(far.author(), fed);
     }
+  }
+
+  /** Earlier releases drop the mark when they pass a report on. */
+  private boolean staysConfidential(Message.Beacon.Far far, Author member) {
+    return node.board
+        .peer(far.author())
+        .filter(known -> known.report().filter(HealthReport::confidential).isPresent())
+        .filter(
+            known ->
+                known.session() == far.stamp().session()
+                    || node.board.peer(member).filter(Peer::marksConfidential).isEmpty())
+        .isPresent();
   }
 
   private boolean isOld(Author author, Message.Stamp stamp) {

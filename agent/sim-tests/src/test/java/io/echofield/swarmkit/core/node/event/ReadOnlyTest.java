@@ -19,7 +19,6 @@ import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.lab.swarm.LinkQuality;
-import io.echofield.swarmkit.lab.swarm.SwarmParts;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
@@ -71,10 +70,7 @@ class ReadOnlyTest {
     node.start();
     node.diskFull = true;
     assertThat(node.add(node, "noop")).isEmpty();
-    List<VirtualNode> members = young.nodes();
-    Command again =
-        new Command.ImportEntries(
-            new SwarmParts().roster(1, members.stream().map(VirtualNode::keys).toList(), 1));
+    Command again = new Command.ImportEntries(young.roster());
     assertThat(node.command(again)).get().isInstanceOf(Reply.Accepted.class);
   }
 

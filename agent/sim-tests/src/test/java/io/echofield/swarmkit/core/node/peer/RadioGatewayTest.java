@@ -12,7 +12,6 @@ import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Gateways publish the health of nodes that are reachable only by radio. */
@@ -150,17 +149,18 @@ class RadioGatewayTest {
   }
 
   @Test
-  void withoutItsOwnRadioAGatewayReportsNoOtherNodes() {
+  void withoutItsOwnRadioAGatewayReportsTheNodesBehindItAsOffline() {
     VirtualNode gate = swarm.node("gate", lan, radio);
     VirtualNode van = swarm.node("van", radio);
     swarm.startAll();
     swarm.run(HOUR);
     gate.cut(radio);
-    swarm.run(10 * HOUR);
-    assertThat(present(van)).as("nobody knows better").isTrue();
+    swarm.run(MINUTE);
+    assertThat(present(van)).isFalse();
     gate.heal(radio);
-    swarm.run(10 * HOUR);
-    assertThat(lan.views).extracting(view -> view.far().report()).noneMatch(Optional::isEmpty);
+    swarm.run(20 * MINUTE);
+    assertThat(present(van)).isTrue();
+    assertThat(lan.views).filteredOn(view -> view.far().report().isEmpty()).hasSize(1);
   }
 
   private boolean present(VirtualNode node) {

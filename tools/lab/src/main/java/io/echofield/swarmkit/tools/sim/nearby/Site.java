@@ -67,6 +67,7 @@ final class Site {
         any -> {
           VirtualCell hub = swarm.cell("hub-" + node.number());
           hub.wills = true;
+          hub.http = true;
           hub.free = true;
           return new Machine(node, hub);
         });

@@ -99,7 +99,7 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
     settle();
     if (lost) {
       VirtualNode repaired = machine(west);
-      invite(second, new NodeId("n" + base.author()), repaired);
+      invite(second, base.id(), repaired);
       settle();
     }
 

@@ -1,0 +1,50 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.node.event.HealthDocument;
+import java.util.Optional;
+
+/**
+ * Decides when a node publishes its health again on one link, after a late will, a gateway or a
+ * bridge has replaced the document (T-10). One thread.
+ */
+final class OwnDocumentRepair {
+  private static final long NEVER = Long.MAX_VALUE;
+
+  /** The first delay. Each repair doubles it, because a duplicate node may answer every one. */
+  private static final long DELAY_MILLIS_MIN = 500;
+
+  private static final long DELAY_MILLIS_MAX = 600_000;
+
+  /** The backoff ends if a repair lasts this much longer than the next delay. */
+  private static final long CALM_MILLIS = 30_000;
+
+  private long delayMillis = DELAY_MILLIS_MIN;
+  private long calmMono = Long.MIN_VALUE;
+  private long dueMono = NEVER;
+
+  /** Compares a document on the node's topic with the report that the node published last. */
+  void seen(HealthDocument document, HealthReport published, long nowMono) {
+    HealthDocument own =
+        HealthDocument.of(Optional.empty(), published.time().wallMillis(), published.state());
+    if (document.via().isEmpty()
+        && document.state() == own.state()
+        && document.second() >= own.second()) {
+      dueMono = NEVER;
+    } else if (dueMono == NEVER) {
+      delayMillis =
+          nowMono >= calmMono ? DELAY_MILLIS_MIN : Math.min(2 * delayMillis, DELAY_MILLIS_MAX);
+      dueMono = nowMono + delayMillis;
+      calmMono = dueMono + 2 * delayMillis + CALM_MILLIS;
+    }
+  }
+
+  /** Call when the node has published its document, for any reason. */
+  void published() {
+    dueMono = NEVER;
+  }
+
+  long dueMono() {
+    return dueMono;
+  }
+}

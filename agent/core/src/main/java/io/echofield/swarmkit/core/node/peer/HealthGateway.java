@@ -1,0 +1,322 @@
+package io.echofield.swarmkit.core.node.peer;
+
+import io.echofield.swarmkit.core.health.HealthBoard;
+import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.HealthDocument;
+import io.echofield.swarmkit.core.node.event.RelayedNode;
+import io.echofield.swarmkit.core.node.event.Send;
+import io.echofield.swarmkit.core.sync.LinkLimits;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Publishes the health of peers whose topic on a broker is missing or wrong (R-4, R-5).
+ *
+ * <p>Nodes do not elect a gateway. Each waits for a different time, and {@link HealthTopic} leaves
+ * the topic to the first one. One thread.
+ */
+public final class HealthGateway {
+  /** Time for the peer itself, or for its current gateway, to write first. */
+  private static final long WAIT_MILLIS = 5_000;
+
+  /** Each node waits up to this much longer, depending on its key. */
+  private static final int SPREAD_MILLIS = 15_000;
+
+  /** Time for a relay that has just connected to hear the peer again and to write. */
+  private static final long RELAY_MILLIS = 60_000;
+
+  /** Shortest time between two scans for silent peers. The node never wakes for one. */
+  private static final long SCAN_MILLIS = 5_000;
+
+  /** Added for each peer, so that scans cost a large swarm no more CPU time than a small one. */
+  private static final long SCAN_MILLIS_PER_PEER = 100;
+
+  // fixed
+  private final NodeContext node;
+  private final NodeId self;
+  private final long waitMillis;
+
+  // while the process runs
+  private final SortedMap<LinkName, HealthTopics> links = new TreeMap<>();
+  private final SortedSet<NodeId> heardOf = new TreeSet<>();
+  private final SortedSet<NodeId> changed = new TreeSet<>();
+  private final SortedSet<NodeId> waiting = new TreeSet<>();
+  private long scanMono = Long.MIN_VALUE;
+  private long dueMono = HealthTopic.NEVER;
+
+  // while the links are up
+  private final SortedSet<LinkName> radios = new TreeSet<>();
+
+  public HealthGateway(NodeContext node) {
+    this.node = node;
+    this.self = node.settings.node();
+    this.waitMillis = WAIT_MILLIS + Math.floorMod(node.self.toString().hashCode(), SPREAD_MILLIS);
+  }
+
+  /** Keeps what an earlier core of this process knew, since its connections continue. */
+  public void resume(HealthGateway earlier) {
+    links.putAll(earlier.links);
+    links.values().forEach(topics -> topics.linkDown(false));
+    heardOf.addAll(earlier.heardOf);
+  }
+
+  public void linkUp(LinkName link, LinkLimits limits, long nowMono) {
+    linkDown(link, false);
+    if (limits.radio()) {
+      radios.add(link);
+    } else if (limits.retained() && limits.medium() == LinkLimits.Medium.LAN) {
+      boolean documents = !node.settings.sync().withoutDocuments().contains(link);
+      links.computeIfAbsent(link, any -> new HealthTopics(self)).linkUp(documents, nowMono);
+    }
+  }
+
+  public void linkDown(LinkName link, boolean broken) {
+    radios.remove(link);
+    topics(link).ifPresent(topics -> topics.linkDown(broken));
+  }
+
+  public void linkRemoved(LinkName link) {
+    radios.remove(link);
+    links.remove(link);
+  }
+
+  public boolean isRadio(LinkName link) {
+    return radios.contains(link);
+  }
+
+  /** Call for each beacon of a peer, after the board has taken it. */
+  public void heard(LinkName link, Author sender) {
+    node.board
+        .peer(sender)
+        .flatMap(this::name)
+        .ifPresent(
+            name -> {
+              topics(link).ifPresent(topics -> topics.beacon(name));
+              reported(name);
+            });
+  }
+
+  /** Call for each report that a member passes on, after the board has taken it. */
+  public void reported(Author peer) {
+    node.board.peer(peer).flatMap(this::name).ifPresent(this::reported);
+  }
+
+  private void reported(NodeId name) {
+    changed.add(name);
+    if (heardOf.size() < HealthBoard.PEERS_MAX) {
+      heardOf.add(name);
+    }
+  }
+
+  /** Takes a message on the health topic of another node. */
+  public void seen(Event.NodeShown shown) {
+    topics(shown.link()).ifPresent(topics -> topics.seen(shown));
+    changed.add(shown.node());
+  }
+
+  /** Returns when {@link #pump} has something to do. */
+  public long dueMono() {
+    return dueMono;
+  }
+
+  /** Writes the documents that are due. */
+  public void pump(long nowMono) {
+    if (nowMono >= dueMono) {
+      changed.addAll(waiting);
+      waiting.clear();
+      dueMono = HealthTopic.NEVER;
+    }
+    if (nowMono >= scanMono && !links.isEmpty()) {
+      node.board.peers().forEach(peer -> name(peer).ifPresent(changed::add));
+      scanMono = nowMono + SCAN_MILLIS + SCAN_MILLIS_PER_PEER * changed.size();
+    }
+    changed.forEach(this::update);
+    changed.clear();
+  }
+
+  private void update(NodeId name) {
+    Optional<PeerView> view =
+        node.board.viewByName(name, node.now.wallMillis()).filter(this::isMember);
+    for (Map.Entry<LinkName, HealthTopics> link : links.entrySet()) {
+      if (view.isPresent() && link.getValue().isWritable()) {
+        link.getValue().of(name).ifPresent(topic -> update(link.getKey(), topic, name, view.get()));
+      }
+    }
+  }
+
+  private void update(LinkName link, HealthTopic topic, NodeId name, PeerView view) {
+    long nowMono = node.now.monoMillis();
+    HealthTopics topics = links.get(link);
+    if (isConfidential(name, view, topics)) {
+      topic.cancel();
+      if (topic.current().flatMap(HealthDocument::via).isPresent() && isMarked(view)) {
+        topics.cleared(name, nowMono);
+        node.out.send(new Send.OfClearedHealth(link, name));
+      }
+      return;
+    }
+    topic.writerReachable(isWriterReachable(link, topic, view), nowMono);
+    Optional<RelayedNode> wanted =
+        document(name, view, topic).filter(document -> isNeeded(link, topic, document, view));
+    if (wanted.isEmpty() || handsOver(link, topic, view)) {
+      topic.cancel();
+      return;
+    }
+    long fromMono = topic.current().isEmpty() ? Math.max(nowMono, topics.settledMono()) : nowMono;
+    long atMono = Math.max(fromMono, topic.plan(fromMono + delayMillis(link, topic, view)));
+    if (atMono <= nowMono) {
+      topic.wrote(wanted.get().via(self), nowMono);
+      node.out.send(new Send.OfFarNode(link, wanted.get()));
+    } else {
+      waiting.add(name);
+      dueMono = Math.min(dueMono, atMono);
+    }
+  }
+
+  /** Returns the document that matches this node's view; empty if it cannot tell. */
+  private Optional<RelayedNode> document(NodeId name, PeerView view, HealthTopic topic) {
+    Peer peer = view.peer().orElseThrow();
+    Optional<Long> reportMillis = peer.report().map(report -> report.time().wallMillis());
+    if (view.state().isThere()) {
+      return reportMillis.map(
+          at -> new RelayedNode(name, at, peer.session(), peer.report(), peer.version()));
+    }
+    boolean starting =
+        peer.report().isEmpty() && node.engine.reach().hears(peer.author(), node.now.monoMillis());
+    // A peer that is known only from the store may have been forgotten on another node.
+    boolean bygone = topic.current().isEmpty() && !heardOf.contains(name);
+    if (bygone || ((isOnRadio(view) || starting) && !peer.hasLeft())) {
+      return Optional.empty();
+    }
+    return reportMillis
+        .or(() -> topic.current().map(shown -> shown.second() * 1_000))
+        .map(at -> new RelayedNode(name, at, 0, Optional.empty(), ""));
+  }
+
+  private boolean isNeeded(LinkName link, HealthTopic topic, RelayedNode document, PeerView view) {
+    long nowMono = node.now.monoMillis();
+    long quietMillis = node.now.wallMillis() - view.peer().orElseThrow().heardWallMillis();
+    long heardMono = nowMono - Math.abs(quietMillis);
+    long reportedMono = nowMono - Math.abs(node.now.wallMillis() - view.reportedWallMillis());
+    long renewMillis = node.engine.reach().documentMillis(link, false);
+    long patienceMillis =
+        node.engine.reach().silenceMillisMax(radios.isEmpty() ? link : radios.first());
+    return !links.get(link).wasClearedSince(document.node(), heardMono)
+        && topic.isOutdated(
+            new HealthTopic.Knowledge(
+                document.via(self),
+                heardMono,
+                reportedMono,
+                view.via().isPresent(),
+                renewMillis,
+                patienceMillis),
+            nowMono);
+  }
+
+  /** Whether a peer has moved from the range of this node's radio to that of another gateway. */
+  private boolean handsOver(LinkName link, HealthTopic topic, PeerView view) {
+    return isOnRadio(view)
+        && topic.current().map(HealthDocument::state).equals(view.report().map(HealthReport::state))
+        && view.via()
+            .filter(via -> node.engine.reach().hears(link, via, node.now.monoMillis()))
+            .isPresent();
+  }
+
+  private boolean isOnRadio(PeerView view) {
+    return radios.stream().anyMatch(radio -> hears(radio, view));
+  }
+
+  /** A node that hears the peer itself goes first, because it has all the readings. */
+  private long delayMillis(LinkName link, HealthTopic topic, PeerView view) {
+    boolean vacant = topic.current().map(HealthDocument::offline).orElse(true);
+    if (vacant && view.state().isThere() && mayRelayWrite(link, view)) {
+      return waitMillis + RELAY_MILLIS;
+    } else if (topic.isMine()) {
+      return view.state().isThere() ? 0 : WAIT_MILLIS;
+    }
+    return waitMillis + (view.via().isPresent() ? SPREAD_MILLIS : 0);
+  }
+
+  /** Whether the member that relayed a peer's report may be a gateway on this link itself. */
+  private boolean mayRelayWrite(LinkName link, PeerView view) {
+    return view.via()
+        .flatMap(via -> node.board.viewIfThere(via, node.now.wallMillis()))
+        .filter(relay -> hears(link, relay) && !isMetered(link, relay))
+        .flatMap(PeerView::peer)
+        .filter(Peer::marksConfidential)
+        .isPresent();
+  }
+
+  private boolean isWriterReachable(LinkName link, HealthTopic topic, PeerView peer) {
+    if (topic.isMine()) {
+      return peer.state().isThere();
+    }
+    Optional<NodeId> gateway = topic.current().flatMap(HealthDocument::via);
+    Optional<PeerView> writer =
+        gateway.isPresent()
+            ? node.board
+                .viewByName(gateway.get(), node.now.wallMillis())
+                .filter(view -> !isMetered(link, view))
+            : Optional.of(peer);
+    return writer.filter(view -> view.state().isThere() && hears(link, view)).isPresent();
+  }
+
+  /**
+   * Whether a peer has set {@code documents: false}. Earlier releases neither send nor relay that
+   * mark; with them, a beacon without a document on a broker is the only sign.
+   */
+  private boolean isConfidential(NodeId name, PeerView view, HealthTopics here) {
+    boolean certain =
+        view.peer().orElseThrow().marksConfidential()
+            && view.via().flatMap(node.board::peer).map(Peer::marksConfidential).orElse(true);
+    return isMarked(view)
+        || (!certain
+            && links.values().stream()
+                .anyMatch(link -> link.isWithheld(name) && (link.equals(here) || link.isBroker())));
+  }
+
+  private static boolean isMarked(PeerView view) {
+    return view.report().filter(HealthReport::confidential).isPresent();
+  }
+
+  private boolean isMember(PeerView view) {
+    return node.roster.open()
+        || (node.roster.member(node.self).isPresent()
+            && view.author().flatMap(node.roster::member).isPresent());
+  }
+
+  /** A gateway stops writing when its own end of the link becomes metered. */
+  private boolean isMetered(LinkName link, PeerView view) {
+    return node.engine
+        .claimLink(link)
+        .filter(up -> up.peers().needsFeed(view.author().orElseThrow()))
+        .isPresent();
+  }
+
+  private boolean hears(LinkName link, PeerView view) {
+    return node.engine.reach().hears(link, view.author().orElseThrow(), node.now.monoMillis());
+  }
+
+  private Optional<HealthTopics> topics(LinkName link) {
+    return Optional.ofNullable(links.get(link));
+  }
+
+  /** Returns the name in a peer's topic; empty if it has none, or that of this node. */
+  private Optional<NodeId> name(Peer peer) {
+    return Optional.of(peer.name())
+        .filter(NodeId::isLegal)
+        .map(NodeId::new)
+        .filter(name -> !name.equals(self));
+  }
+}
