@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Phase;
+import io.echofield.swarmkit.core.node.event.Send;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.tools.sim.check.Checkers;
@@ -297,7 +298,23 @@ class MutationsTest {
             "one event writes a thing without end",
             "EverythingBounded",
             Planted.writesEndlessly(),
-            WORK));
+            WORK),
+        new Mutation(
+            "nobody writes for a node behind a broken bridge",
+            "HealthTopicsAreTrue",
+            Planted.sends(MutationsTest::ownHealthOnly),
+            lines("cell hq", "cell site", "bridge line hq site", "node a on hq", "node b on site")
+                + lines("start all", "wait 1m", "cut bridge line", "wait 7m")),
+        new Mutation(
+            "nobody writes for a node on another link",
+            "HealthTopicsAreTrue",
+            Planted.sends(MutationsTest::ownHealthOnly),
+            lines("cell hq", "cell site", "node a on hq site", "node b on site")
+                + lines("start all", "wait 6m")));
+  }
+
+  private static List<Send> ownHealthOnly(List<Send> sends) {
+    return sends.stream().filter(send -> !(send instanceof Send.OfFarNode)).toList();
   }
 
   private static String lines(String... statements) {

@@ -27,6 +27,7 @@ public final class Checkers {
         new FramesFit(),
         new UnprovenNeverActs(),
         new ForeignNeverCounts(),
-        new EverythingBounded());
+        new EverythingBounded(),
+        new HealthTopicsAreTrue());
   }
 }
