@@ -17,14 +17,17 @@ public final class LabMosquitto {
   private final Lab lab;
   private final String name;
   private final int port;
+  private final List<String> lines;
   private Process process;
 
   /**
    * Starts one on a free port.
    *
    * @param name of its files in the lab
+   * @param lines further lines of its configuration
    */
-  public LabMosquitto(Lab lab, String name) throws IOException {
+  public LabMosquitto(Lab lab, String name, String... lines) throws IOException {
+    this.lines = List.of(lines);
     this.lab = lab;
     this.name = name;
     this.port = FreePort.find();
@@ -38,7 +41,13 @@ public final class LabMosquitto {
   /** Returns when it listens. */
   public void start() throws IOException {
     Path config = lab.folder().resolve(name + ".conf");
-    Files.writeString(config, "listener " + port + " 127.0.0.1\nallow_anonymous true\n");
+    Files.writeString(
+        config,
+        "listener "
+            + port
+            + " 127.0.0.1\nallow_anonymous true\n"
+            + String.join("\n", lines)
+            + "\n");
     // Debian has it in sbin, which is not on everybody's PATH.
     String program =
         Stream.of("/usr/sbin/mosquitto", "/usr/local/sbin/mosquitto")
@@ -54,6 +63,10 @@ public final class LabMosquitto {
               new Socket(InetAddress.getLoopbackAddress(), port).close();
               return true;
             });
+  }
+
+  public String log() throws IOException {
+    return Files.readString(lab.folder().resolve(name + ".log"));
   }
 
   public void kill() throws InterruptedException {
