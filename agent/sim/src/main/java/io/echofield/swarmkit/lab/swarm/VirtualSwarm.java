@@ -146,6 +146,7 @@ public final class VirtualSwarm {
   public VirtualNode copyOf(VirtualNode original, VirtualCell... onCells) {
     VirtualNode copy = new VirtualNode(this, nodes.size(), original.id(), List.of(onCells));
     copy.copyFrom(original);
+    copy.earlier = original.earlier;
     nodes.add(copy);
     return copy;
   }

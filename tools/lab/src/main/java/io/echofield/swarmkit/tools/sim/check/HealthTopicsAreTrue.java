@@ -193,7 +193,7 @@ final class HealthTopicsAreTrue extends Checker {
     return node.core()
         .board()
         .view(peer.author(), node.wallMillis())
-        .filter(view -> view.peer().isPresent())
+        .filter(view -> view.report().isPresent())
         .map(PeerView::state)
         .map(state -> state.isThere() ? state.word() : OFFLINE)
         .orElse("");
