@@ -95,6 +95,7 @@ final class BrokerConfiguration {
     values.put(listener + "bind-address", bind);
     values.put(listener + "port", text(tls.port()));
     values.put(listener + "tls/cipher-suites/cipher-suite", CIPHER_SUITES);
+    values.put(listener + "tls/handshake-timeout", text(BrokerLimits.CONNECT_WAIT_MILLIS));
     values.put(listener + "tls/keystore/path", tls.keyStore().toString());
     values.put(listener + "tls/keystore/password", tls.password());
     values.put(listener + "tls/keystore/private-key-password", tls.password());

@@ -9,6 +9,7 @@ import com.hivemq.persistence.connection.ConnectionPersistence;
 import com.hivemq.persistence.payload.PublishPayloadPersistence;
 import com.hivemq.persistence.retained.RetainedMessagePersistence;
 import io.echofield.swarmkit.broker.BrokerException;
+import io.netty.channel.group.ChannelGroup;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 
@@ -16,7 +17,8 @@ import java.lang.reflect.Method;
 record BrokerInternals(
     LocalTopicTree subscriptions,
     ConnectionPersistence connections,
-    RetainedMessagePersistence retained) {
+    RetainedMessagePersistence retained,
+    ChannelGroup channels) {
   /** Finds the parts, and makes the queues of clients use {@link QueuedPayloads}. */
   static BrokerInternals of(EmbeddedHiveMQ started) throws BrokerException {
     try {
@@ -30,7 +32,8 @@ record BrokerInternals(
       return new BrokerInternals(
           parts.getInstance(LocalTopicTree.class),
           parts.getInstance(ConnectionPersistence.class),
-          parts.getInstance(RetainedMessagePersistence.class));
+          parts.getInstance(RetainedMessagePersistence.class),
+          parts.getInstance(ChannelGroup.class));
     } catch (ReflectiveOperationException e) {
       throw new BrokerException(BrokerException.Reason.FAILED, "this HiveMQ is not supported", e);
     }

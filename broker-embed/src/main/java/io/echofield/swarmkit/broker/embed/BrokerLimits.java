@@ -20,8 +20,17 @@ final class BrokerLimits {
   /** A further connection is closed immediately. */
   static final int CONNECTIONS_MAX = 1_000;
 
-  /** A connection that has not sent CONNECT by then is closed. */
-  static final int CONNECT_WAIT_MILLIS = 5_000;
+  /**
+   * A connection is closed if its TLS handshake takes longer, or its CONNECT after that. Both need
+   * up to a minute on a slow line.
+   */
+  static final int CONNECT_WAIT_MILLIS = 120_000;
+
+  /** Connections that may use all of that time together; see {@link StalledLogins}. */
+  static final int SLOW_LOGINS_MAX = 100;
+
+  /** The time that further connections have to log in. */
+  static final int CROWDED_WAIT_MILLIS = 4_000;
 
   /**
    * An MQTT 5 client with a longer keep-alive must use this one. An MQTT 3.1.1 client with a longer

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -55,7 +56,8 @@ public final class InProcessBroker implements LocalBroker {
   private record Gate(AccessPolicy policy, Optional<Bytes> ownPin) {}
 
   /** A broker that listens. */
-  private record Running(EmbeddedHiveMQ broker, AccessExtension extension) {}
+  private record Running(
+      EmbeddedHiveMQ broker, AccessExtension extension, ExecutorService loginTimer) {}
 
   public InProcessBroker(BrokerSettings settings) {
     this(settings, configuration -> {});
@@ -102,12 +104,13 @@ public final class InProcessBroker implements LocalBroker {
     try {
       steps.accept("its program and stored messages");
       startWithin(broker, asked);
-      extension.attach(BrokerInternals.of(broker));
+      BrokerInternals internals = BrokerInternals.of(broker);
+      extension.attach(internals);
       steps.accept("an answer on its own port");
       BrokerEndpoints endpoints = asked.requireLive(listeners(extension), extension.probe());
       steps.accept("the removal of former accounts");
       extension.evict();
-      running = new Running(broker, extension);
+      running = new Running(broker, extension, StalledLogins.watch(internals.channels()));
       listener = onChange;
       return endpoints;
     } catch (BrokerException e) {
@@ -150,6 +153,7 @@ public final class InProcessBroker implements LocalBroker {
       return;
     }
     EmbeddedHiveMQ broker = running.broker();
+    running.loginTimer().shutdownNow();
     running = null;
     close(broker);
     listener.accept(BrokerState.STOPPED);

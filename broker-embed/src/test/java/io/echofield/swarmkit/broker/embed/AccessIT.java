@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AccessIT {
   private static final int NOT_AUTHORIZED = 0x87;
   private static final int BAD_CLIENT_ID = 0x85;
+  private static final int CONNECT_WAIT_MILLIS = 5_000;
 
   @TempDir static Path folder;
   private static InProcessBroker broker;
@@ -36,7 +37,12 @@ class AccessIT {
 
   @BeforeAll
   static void start() throws Exception {
-    broker = new InProcessBroker(Swarm.settings(folder, 0));
+    broker =
+        new InProcessBroker(
+            Swarm.settings(folder, 0),
+            values ->
+                values.replace(
+                    "restrictions/no-connect-idle-timeout", String.valueOf(CONNECT_WAIT_MILLIS)));
     port = broker.start(state -> {}).port();
   }
 
@@ -251,7 +257,7 @@ class AccessIT {
   private static byte[] readUntilClosed(Socket socket) throws Exception {
     FutureTask<byte[]> read = new FutureTask<>(() -> socket.getInputStream().readAllBytes());
     new Thread(read, "reader").start();
-    return Waits.resultOf(read, Duration.ofMillis(2L * BrokerLimits.CONNECT_WAIT_MILLIS));
+    return Waits.resultOf(read, Duration.ofMillis(2L * CONNECT_WAIT_MILLIS));
   }
 
   private static void refused(int code, ThrowingCallable connect) {
