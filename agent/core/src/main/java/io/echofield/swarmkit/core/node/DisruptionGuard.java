@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.context.NextStep;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.sync.SlowLine;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.List;
@@ -171,7 +172,10 @@ final class DisruptionGuard {
       become(Turn.WANTS);
       wantedMono = mono;
     }
-    long settled = wantedMono + node.settings.sync().beaconMillis();
+    boolean slow =
+        node.engine.claimLinks().stream().anyMatch(link -> link.up() && link.onSlowLine());
+    long settled =
+        wantedMono + node.settings.sync().beaconMillis() + (slow ? SlowLine.DELAY_MILLIS : 0);
     boolean linked = cutMono == Long.MAX_VALUE;
     if (mono < settled && (linked || !reports.isEmpty())) {
       return Optional.of(new NextStep.WaitsUntil(WaitCode.WAIT_REPAIR_TURN.reason(), settled));

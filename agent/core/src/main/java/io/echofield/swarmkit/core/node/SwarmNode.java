@@ -42,6 +42,7 @@ import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.PendingEntries;
+import io.echofield.swarmkit.core.sync.SlowLine;
 import io.echofield.swarmkit.core.sync.engine.Reachability;
 import io.echofield.swarmkit.core.sync.engine.SyncEngine;
 import io.echofield.swarmkit.core.text.Reason;
@@ -282,6 +283,12 @@ public final class SwarmNode {
   /** {@link Reachability#hopTo(Author, Predicate, long)}. */
   public Optional<Hop> hopTo(Author member, Predicate<LinkName> usable) {
     return node.engine.reach().hopTo(member, usable, node.now.monoMillis());
+  }
+
+  /** Whether messages to a member may need a minute, as over a slow line anywhere on the way. */
+  public boolean isSlowToReach(Author member) {
+    return core.writer.runner().claims().distances().of(member).delayMillis()
+        >= SlowLine.DELAY_MILLIS;
   }
 
   /** Whether a link is a radio that is up. */

@@ -12,6 +12,8 @@ public record Hop(LinkName link, Channel channel, Author next, int frameBytesMax
   /** What the frame costs either side; the cheapest comes first. */
   public enum Cost {
     NONE,
+    /** The line is slow. */
+    TIME,
     MONEY,
     AIRTIME
   }

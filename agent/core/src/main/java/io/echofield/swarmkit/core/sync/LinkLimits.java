@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param feeds whether the transport carries {@link Channel#FEED} from this node to others
  * @param air the share of a radio that tells its time on the air; it replaces {@code
  *     bytesPerSecond}
+ * @param slowLine present if the round trip takes seconds; the medium is then {@link
+ *     Medium#METERED}
  */
 public record LinkLimits(
     int frameBytesMax,
@@ -22,7 +24,8 @@ public record LinkLimits(
     Medium medium,
     int bytesPerSecond,
     boolean feeds,
-    Optional<AirShare> air) {
+    Optional<AirShare> air,
+    Optional<SlowLine> slowLine) {
   public static final long BURST_PAUSE_MILLIS = 200;
 
   /**
@@ -47,7 +50,7 @@ public record LinkLimits(
     LAN,
     /** The same in files: each one that is not retained must be written and cleaned up. */
     FOLDER,
-    /** Enough time, but each byte costs money, whether sent or received. */
+    /** Each byte counts, whether sent or received: it costs money, or the line is slow. */
     METERED,
     /**
      * Little time: digests by Trickle, health on its own timer, nothing retained, the live set
@@ -76,6 +79,18 @@ public record LinkLimits(
       int bytesPerSecond,
       boolean feeds) {
     this(frameBytesMax, retained, burstBytes, medium, bytesPerSecond, feeds, Optional.empty());
+  }
+
+  /** Creates the limits of a link that is not on a slow line. */
+  public LinkLimits(
+      int frameBytesMax,
+      boolean retained,
+      int burstBytes,
+      Medium medium,
+      int bytesPerSecond,
+      boolean feeds,
+      Optional<AirShare> air) {
+    this(frameBytesMax, retained, burstBytes, medium, bytesPerSecond, feeds, air, Optional.empty());
   }
 
   public LinkLimits {
@@ -111,6 +126,14 @@ public record LinkLimits(
     return new LinkLimits(frameBytesMax, retained, burstBytes, Medium.METERED, 0);
   }
 
+  /** Returns the limits of the same link on a slow line. */
+  public LinkLimits onSlowLine(boolean congested) {
+    int frameBytes = Math.min(frameBytesMax, SlowLine.FRAME_BYTES);
+    SlowLine line = new SlowLine(paid(), congested);
+    return new LinkLimits(
+        frameBytes, retained, frameBytes, Medium.METERED, 0, false, air, Optional.of(line));
+  }
+
   private static final int RADIO_BURST_FRAMES = 5;
   private static final int AIR_BURST_FRAMES = 12;
   private static final int FAR_NODES_MAX = 32;
@@ -132,6 +155,11 @@ public record LinkLimits(
 
   public boolean metered() {
     return medium == Medium.METERED;
+  }
+
+  /** Whether each byte costs money. A slow line is {@link #metered} even if it is free. */
+  public boolean paid() {
+    return slowLine.map(SlowLine::paid).orElse(metered());
   }
 
   /**

@@ -164,7 +164,11 @@ public sealed interface Message {
       /** It answers claims in a large group too. */
       ANSWERS_CLAIMS(8),
       /** It knows of a floor, which earlier releases never do. */
-      FOLLOWS_FLOOR(16);
+      FOLLOWS_FLOOR(16),
+      /** Its link is on a slow line. */
+      SLOW_LINE(32),
+      /** It reads the feed only because of that line, whose traffic costs nothing. */
+      FREE_LINE(64);
 
       private final int bit;
 

@@ -28,7 +28,7 @@ record Route(Optional<Hop> hop) {
     return hop.isEmpty()
         ? Optional.of(Kind.UNREACHABLE)
         : switch (hop.get().cost()) {
-          case NONE -> Optional.empty();
+          case NONE, TIME -> Optional.empty();
           case MONEY -> paid ? Optional.empty() : Optional.of(Kind.METERED);
           case AIRTIME -> Optional.of(Kind.RADIO);
         };

@@ -377,6 +377,12 @@ public final class BacklogGate {
     if (!link.slow() && link.nearlyLarge()) {
       traits.add(Trait.ANSWERS_CLAIMS);
     }
+    if (link.onSlowLine()) {
+      traits.add(Trait.SLOW_LINE);
+    }
+    if (link.onSlowLine() && !link.limits().paid()) {
+      traits.add(Trait.FREE_LINE);
+    }
     return traits;
   }
 

@@ -96,8 +96,11 @@ final class ClaimSettling {
       if (hasReceived(peer, claim)) {
         witnessed |= fast.isPresent();
       } else if (fast.isEmpty()) {
+        // An earlier release takes a slow line for a metered link, and does not wait long enough.
         boolean awaited =
-            precedes.test(peer) || (distances.isLocal(peer) && isNewcomer(peer, sentMono));
+            precedes.test(peer)
+                || (distances.isAcrossSlowLine(peer) && !candidates.isAtHome(task))
+                || (distances.isLocal(peer) && isNewcomer(peer, sentMono));
         if (awaited && candidates.mayRun(peer, task)) {
           wait = wait.orLater(roundTripMono(distances.of(peer), sentMono), peer);
         }

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.sync.Distance;
 import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.SlowLine;
 import io.echofield.swarmkit.core.sync.engine.ClaimLink;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +71,9 @@ public final class Distances {
     boolean reads = beacon.manner().feeding().reads();
     boolean site = !remote.contains(sender) || (link.limits().metered() && !reads);
     long delay = Math.max(link.delayMillis(), reads ? ClaimLink.METERED_DELAY_MILLIS : 0);
+    if (beacon.manner().has(Message.Beacon.Trait.SLOW_LINE)) {
+      delay = Math.max(delay, SlowLine.DELAY_MILLIS);
+    }
     return new Distance(site ? Distance.Reach.OTHER_SITE : Distance.Reach.REMOTE, delay);
   }
 
@@ -112,6 +116,14 @@ public final class Distances {
         .filter(route -> route.next().equals(peer) && isLocal(peer))
         .flatMap(route -> node.engine.claimLink(route.link()))
         .filter(ClaimLink::up);
+  }
+
+  /** Whether the way to a peer begins with a slow line. */
+  boolean isAcrossSlowLine(Author peer) {
+    return route(peer)
+        .flatMap(route -> node.engine.claimLink(route.link()))
+        .filter(ClaimLink::onSlowLine)
+        .isPresent();
   }
 
   /** Whether a peer behind a radio may be there even if it is not present: statuses get lost. */

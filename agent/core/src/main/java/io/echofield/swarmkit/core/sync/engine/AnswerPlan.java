@@ -26,6 +26,9 @@ final class AnswerPlan implements MessageSender {
   /** Largest answer on a LAN, in bytes of uncompressed entries; the peer requests the rest. */
   static final int LAN_BYTES_MAX = 256 * 1_024;
 
+  /** The same on a slow line, so that new entries wait less than a minute behind it. */
+  private static final int SLOW_BYTES_MAX = 6_144;
+
   /** Frames of one answer by radio; the peer requests the rest. */
   static final int RADIO_FRAMES_MAX = 8;
 
@@ -82,11 +85,15 @@ final class AnswerPlan implements MessageSender {
   private void plan(long atMono) {
     if (dueMono == NEVER && !pending.isEmpty()) {
       dueMono = atMono;
-      leftBytes =
-          link.limits.radio()
-              ? (long) RADIO_FRAMES_MAX * link.limits.frameBytesMax()
-              : LAN_BYTES_MAX;
+      leftBytes = answerBytesMax();
     }
+  }
+
+  private long answerBytesMax() {
+    if (link.limits.radio()) {
+      return (long) RADIO_FRAMES_MAX * link.limits.frameBytesMax();
+    }
+    return link.onSlowLine() ? SLOW_BYTES_MAX : LAN_BYTES_MAX;
   }
 
   /** Returns whether an answer is waiting or under way. */

@@ -22,6 +22,9 @@ record BeaconTimes(LinkSession link) {
   /** The first beacon after one that differed; the node that sends the feed answers it. */
   static final long METERED_REPAIR_MILLIS = 2_000;
 
+  /** The same on a slow line, where the answer needs that long. */
+  private static final long SLOW_REPAIR_MILLIS = 20_000;
+
   private static final int DOUBLINGS_MAX = 10;
 
   /** Others compare the ledgers after a minute or so. */
@@ -104,6 +107,9 @@ record BeaconTimes(LinkSession link) {
   /** Returns the shortest time between two health documents for people. */
   long documentMillis(boolean news) {
     long age = settings().healthMaxAgeMillis();
+    if (link.onFreeSlowLine()) {
+      return news ? METERED_CHANGE_MILLIS : METERED_DOCUMENT_MILLIS;
+    }
     return switch (link.limits.medium()) {
       case METERED -> link.slower * (news ? METERED_DOCUMENT_MILLIS : 2 * age);
       case LAN ->
@@ -148,8 +154,9 @@ record BeaconTimes(LinkSession link) {
    * @param vain beacons since then: on a metered link each one doubles the pause
    */
   long repairMillis(int vain) {
+    long first = link.onSlowLine() ? SLOW_REPAIR_MILLIS : METERED_REPAIR_MILLIS;
     return link.limits.metered()
-        ? Math.min(METERED_REPAIR_MILLIS << Math.min(vain, DOUBLINGS_MAX), pauseMillis())
+        ? Math.min(first << Math.min(vain, DOUBLINGS_MAX), pauseMillis())
         : settings().beaconMillis();
   }
 

@@ -23,7 +23,7 @@ public final class CatchUp {
 
   private static final long GIVE_UP_MILLIS_MIN = 180_000;
 
-  /** The same by radio, in delays of the link. */
+  /** The same by radio and on a slow line, in delays of the link. */
   private static final int GIVE_UP_DELAYS = 4;
 
   /** A radio that is never quiet counts as caught up after this time, if nothing is missing. */
@@ -195,12 +195,15 @@ public final class CatchUp {
     }
     long rounds = heardLive ? QUIET_BEACONS * link.context.settings().beaconMillis() : 0;
     long first = link.limits.metered() ? ListeningSender.FEED_MILLIS + QUIET_MILLIS : QUIET_MILLIS;
-    return Math.max(Math.max(first, rounds), QUIET_PAUSES * longestPauseMillis);
+    return Math.max(
+        Math.max(first + 2 * link.lagMillis(), rounds), QUIET_PAUSES * longestPauseMillis);
   }
 
   private long giveUpMillis() {
     long usual = giveUpMillis(link.context.settings());
-    return link.limits.radio() ? Math.max(usual, GIVE_UP_DELAYS * link.delayMillis()) : usual;
+    return link.limits.radio() || link.onSlowLine()
+        ? Math.max(usual, GIVE_UP_DELAYS * link.delayMillis())
+        : usual;
   }
 
   /**

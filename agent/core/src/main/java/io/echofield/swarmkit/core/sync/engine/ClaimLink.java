@@ -28,9 +28,14 @@ public final class ClaimLink {
     return link.limits;
   }
 
-  /** Whether this is a radio or a metered link. */
+  /** Whether this is a radio, a metered link or one on a slow line. */
   public boolean slow() {
     return link.limits.radio() || link.limits.metered();
+  }
+
+  /** Whether its round trip takes seconds. */
+  public boolean onSlowLine() {
+    return link.onSlowLine();
   }
 
   public CatchUp catchUp() {

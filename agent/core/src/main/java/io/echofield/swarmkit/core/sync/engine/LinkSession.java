@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.SlowLine;
 import io.echofield.swarmkit.core.sync.SyncHost;
 import io.echofield.swarmkit.core.sync.frames.BeaconFit;
 import io.echofield.swarmkit.core.sync.frames.Fragments;
@@ -199,6 +200,20 @@ public final class LinkSession {
     return limits.retained() && (!limits.metered() || listening.unfed());
   }
 
+  boolean onSlowLine() {
+    return limits.slowLine().isPresent();
+  }
+
+  /** Whether the node saves traffic here only because the line is slow. */
+  boolean onFreeSlowLine() {
+    return onSlowLine() && !limits.paid();
+  }
+
+  /** Returns how much longer than usual an answer may take here. */
+  long lagMillis() {
+    return onSlowLine() ? SlowLine.DELAY_MILLIS : 0;
+  }
+
   public void linkUp(LinkLimits newLimits, long nowMono) {
     up = true;
     if (limits.onAir() && newLimits.onAir()) {
@@ -216,7 +231,7 @@ public final class LinkSession {
     senders.forEach(sender -> sender.linkUp(nowMono));
   }
 
-  /** Follows a new share of the channel. */
+  /** Follows a new share of the channel, or the congestion of a slow line. */
   void paced(LinkLimits paced, long nowMono) {
     limits = paced;
     share.follow(paced, nowMono);
@@ -337,9 +352,16 @@ public final class LinkSession {
 
   /** In a large group, repairs wait until the node has read what the others have sent. */
   private long dueMono(MessageSender sender) {
+    if (isCongested() && sender != beacon && sender != listening) {
+      return MessageSender.NEVER;
+    }
     long due = sender.dueMono();
     boolean waits = isBehind() && repairs(sender);
     return waits && due != MessageSender.NEVER ? due + UNREAD_DELAY_MILLIS : due;
+  }
+
+  private boolean isCongested() {
+    return onSlowLine() && limits.slowLine().orElseThrow().congested();
   }
 
   /** Returns whether this member of a large group has many frames left to read. */
@@ -485,10 +507,7 @@ public final class LinkSession {
   /** Returns how a frame reaches a member here. */
   Hop hopTo(Author member, long nowMono) {
     boolean fed = peers.needsFeed(member);
-    Hop.Cost cost =
-        limits.radio()
-            ? Hop.Cost.AIRTIME
-            : fed || limits.metered() ? Hop.Cost.MONEY : Hop.Cost.NONE;
+    Hop.Cost cost = costTo(member);
     if (fed && feeds()) {
       return new Hop(name, Channel.FEED, member, limits.frameBytesMax(), cost);
     }
@@ -501,11 +520,24 @@ public final class LinkSession {
     return new Hop(name, Channel.DELTA, next, limits.frameBytesMax(), cost);
   }
 
+  private Hop.Cost costTo(Author member) {
+    boolean fed = peers.needsFeed(member);
+    if (limits.radio()) {
+      return Hop.Cost.AIRTIME;
+    } else if (limits.paid() || (fed && !peers.has(member, Message.Beacon.Trait.FREE_LINE))) {
+      return Hop.Cost.MONEY;
+    }
+    return fed || onSlowLine() ? Hop.Cost.TIME : Hop.Cost.NONE;
+  }
+
   /**
    * Returns the longest time that an entry is expected to need to or from a peer here. By radio
    * this includes the first digest after a lost frame.
    */
   long delayMillis() {
+    if (onSlowLine()) {
+      return SlowLine.DELAY_MILLIS;
+    }
     return switch (limits.medium()) {
       case LAN -> LAN_DELAY_MILLIS;
       case FOLDER -> Math.max(FOLDER_DELAY_MILLIS, context.settings().beaconMillis());

@@ -9,7 +9,8 @@ import java.util.Optional;
  *
  * <p>Normally only the feed. If no node sends one, because all others are of an earlier release or
  * have metered links too, the retained tails bring new entries, and from time to time the node
- * listens to everything until it has caught up. One thread.
+ * listens to everything until it has caught up. On a slow line that costs nothing it keeps
+ * listening, because all tails could fill the line for hours. One thread.
  */
 final class ListeningSender implements MessageSender {
   /** A node that sends the feed answers a new member within about 2 s, a slow line later. */
@@ -37,6 +38,7 @@ final class ListeningSender implements MessageSender {
   private long dueMono = NEVER;
   private long leftFeedMono;
   private long feedBeaconMono = -NEVER;
+  private long agreedMono = -NEVER;
 
   ListeningSender(LinkSession link) {
     this.link = link;
@@ -48,7 +50,7 @@ final class ListeningSender implements MessageSender {
     sinceMono = nowMono;
     fed = false;
     boolean metered = link.limits.metered() && !link.isFeed();
-    dueMono = metered ? nowMono + FEED_MILLIS : NEVER;
+    dueMono = metered ? nowMono + FEED_MILLIS + link.lagMillis() : NEVER;
     if (metered) {
       link.context.host().listen(link.name, listening); // revokes what the last connection was told
     }
@@ -81,7 +83,10 @@ final class ListeningSender implements MessageSender {
       fed = true;
       feedBeaconMono = pauseMillis > 0 ? nowMono : feedBeaconMono;
       turn(Listening.FEED, nowMono);
-      dueMono = Math.max(dueMono, nowMono + Math.max(FEED_MILLIS, pauseMillis + LATE_MILLIS));
+      dueMono =
+          Math.max(
+              dueMono,
+              nowMono + Math.max(FEED_MILLIS, pauseMillis + LATE_MILLIS) + link.lagMillis());
     }
     return turns;
   }
@@ -93,6 +98,7 @@ final class ListeningSender implements MessageSender {
 
   /** Notes that a member holds the same. A metered one may lack the same entries as this node. */
   void agreed(Author member, boolean metered, long nowMono) {
+    agreedMono = nowMono;
     ahead = ahead.filter(other -> metered && !other.equals(member));
     if (ahead.isPresent()) {
       return;
@@ -122,6 +128,10 @@ final class ListeningSender implements MessageSender {
    * Whether what others wrote before a time has arrived or was announced. A feed may have ended.
    */
   boolean heardUpTo(long mono, long nowMono) {
+    if (link.onSlowLine()) {
+      // Any other beacon may have been sent before that time, and have waited in a queue.
+      return agreedMono > mono;
+    }
     return listening == Listening.FEED
         ? feedBeaconMono > mono
         : nowMono - leftFeedMono >= FEED_MILLIS;
@@ -134,7 +144,7 @@ final class ListeningSender implements MessageSender {
 
   private void attend(long waitMillis, long nowMono) {
     if (listening == Listening.FEED) {
-      dueMono = Math.min(dueMono, nowMono + waitMillis);
+      dueMono = Math.min(dueMono, nowMono + waitMillis + 2 * link.lagMillis());
     } else if (listening == Listening.TAILS) {
       dueMono = nowMono;
     }
@@ -154,6 +164,8 @@ final class ListeningSender implements MessageSender {
       agreed = false;
       ahead = Optional.empty();
       dueMono = nowMono + ALL_MILLIS_MAX;
+    } else if (link.onFreeSlowLine()) {
+      dueMono = nowMono + pauseMillis();
     } else if (receives || patient) {
       dueMono = nowMono + CAUGHT_UP_MILLIS;
     } else {
@@ -170,6 +182,7 @@ final class ListeningSender implements MessageSender {
   private void turn(Listening to, long nowMono) {
     if (listening != to) {
       boolean alone = listening == Listening.FEED;
+      link.tailFetcher.stop();
       listening = to;
       sinceMono = nowMono;
       link.context.host().listen(link.name, to);

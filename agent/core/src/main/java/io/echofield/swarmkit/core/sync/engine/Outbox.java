@@ -64,8 +64,8 @@ final class Outbox implements MessageSender {
 
   /** Entries that were sent at one time, by arrival number. */
   private record Handed(long mono, SeqRanges arrivals) {
-    boolean covers(long arrival, long nowMono) {
-      return nowMono - mono < ON_ITS_WAY_MILLIS && arrivals.contains(arrival);
+    boolean covers(long arrival, long sinceMono) {
+      return mono > sinceMono && arrivals.contains(arrival);
     }
   }
 
@@ -100,7 +100,8 @@ final class Outbox implements MessageSender {
     replayMono =
         link.isFeed() || link.limits.onAir()
             ? NEVER
-            : nowMono + (link.limits.radio() ? REPLAY_DELAY_MILLIS : MEETING_MILLIS);
+            : nowMono
+                + (link.limits.radio() ? REPLAY_DELAY_MILLIS : MEETING_MILLIS + link.lagMillis());
     if (!link.small() && backlog() <= SLICE_ENTRIES) {
       // All members lack what was lost with the connection, and each of them would request it.
       sent = cursor;
@@ -198,9 +199,10 @@ final class Outbox implements MessageSender {
    */
   boolean onItsWay(StoredEntry stored, long nowMono) {
     long arrival = stored.arrival();
+    long sinceMono = nowMono - ON_ITS_WAY_MILLIS - link.lagMillis();
     return !link.limits.radio()
         && !link.learnedHere.contains(arrival)
-        && (arrival > sent || handed.stream().anyMatch(h -> h.covers(arrival, nowMono)));
+        && (arrival > sent || handed.stream().anyMatch(h -> h.covers(arrival, sinceMono)));
   }
 
   private boolean tooFar() {
@@ -229,7 +231,7 @@ final class Outbox implements MessageSender {
     replayMono =
         link.limits.radio()
             ? Math.min(replayMono, nowMono + REPLAY_DELAY_MILLIS)
-            : nowMono + COMPARING_MILLIS;
+            : nowMono + COMPARING_MILLIS + 2 * link.lagMillis();
   }
 
   /**
@@ -243,7 +245,7 @@ final class Outbox implements MessageSender {
   /** Postpones the replay: peers are requesting and receiving what they lack. */
   private void compared(long nowMono) {
     if (replayMono != NEVER && !link.limits.radio()) {
-      replayMono = Math.max(replayMono, nowMono + COMPARING_MILLIS);
+      replayMono = Math.max(replayMono, nowMono + COMPARING_MILLIS + 2 * link.lagMillis());
     }
   }
 

@@ -92,7 +92,8 @@ final class TailFetcher implements MessageSender {
   }
 
   private boolean applies() {
-    return link.limits.retained() && !link.limits.metered() && !link.isFeed();
+    boolean onDemand = !link.limits.metered() || (link.onFreeSlowLine() && link.listening.unfed());
+    return link.limits.retained() && onDemand && !link.isFeed();
   }
 
   @Override
@@ -111,7 +112,7 @@ final class TailFetcher implements MessageSender {
     stepOfAll = UNREAD;
     filters = List.of();
     dueMono = NEVER;
-    if (applies()) {
+    if (applies() || link.onFreeSlowLine()) {
       link.context.host().readTails(link.name, filters);
     }
   }
@@ -148,7 +149,7 @@ final class TailFetcher implements MessageSender {
               tail.writer.head(heads, live);
               count(tail, nowMono);
               tail.author = Optional.of(sender);
-              if (!live && tail.authored() >= MANY_ENTRIES) {
+              if (!live && tail.authored() >= MANY_ENTRIES && !link.onSlowLine()) {
                 readWhole(tail, nowMono);
               }
               plan(tail);
@@ -203,11 +204,11 @@ final class TailFetcher implements MessageSender {
       // While entries are missing the subscription stays: a new one would bring everything again.
       return tail.missing > 0 ? NEVER : tail.stepMono + WHOLE_MILLIS;
     } else if (tail.step != UNREAD) {
-      return tail.stepMono + STEP_MILLIS;
+      return tail.stepMono + STEP_MILLIS + link.lagMillis();
     } else if (tail.missing > 0) {
-      long answerMillis = alone ? ALONE_MILLIS : ANSWER_MILLIS;
+      long answerMillis = alone ? ALONE_MILLIS : ANSWER_MILLIS + 2 * link.lagMillis();
       return tail.missingMono + answerMillis + (tail.authored() > 0 ? 0 : FORWARDER_MILLIS);
-    } else if (!tail.writer.mayHideMissing()) {
+    } else if (!tail.writer.mayHideMissing() || link.onSlowLine()) {
       return NEVER;
     } else if (tail.writer.hasLeft()) {
       return tail.heardMono + ALONE_MILLIS;

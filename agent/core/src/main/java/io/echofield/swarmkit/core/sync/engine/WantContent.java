@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.sync.engine;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.ledger.SeqRanges;
 import io.echofield.swarmkit.core.sync.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,8 @@ public final class WantContent {
   private final List<Message.Want.Item> items = new ArrayList<>();
   private final List<LogId> signatures = new ArrayList<>();
   private int room;
+  private long entriesLeft = Long.MAX_VALUE;
+  private long gapEntries;
 
   /** {@code room}: bytes of the frame for requests. */
   WantContent(int room) {
@@ -57,7 +60,7 @@ public final class WantContent {
   }
 
   boolean full() {
-    return rangesLeft() <= 0 || signatures.size() >= SIGNATURES_MAX;
+    return rangesLeft() <= 0 || entriesLeft <= 0 || signatures.size() >= SIGNATURES_MAX;
   }
 
   /** Returns the bytes for fragments and IDs if a branch and a gap of a log must have room too. */
@@ -68,6 +71,30 @@ public final class WantContent {
   void range(Message.Want.LogRange range) {
     ranges.add(range);
     room -= RANGE_BYTES;
+  }
+
+  /** Limits how many entries {@link #gaps} requests, because the answer has to fit a slow line. */
+  void limitEntries(long entriesMax) {
+    entriesLeft = entriesMax;
+  }
+
+  /** Requests the gaps of a log up to the limit of entries, and returns the requested parts. */
+  List<SeqRanges.Range> gaps(LogId log, List<SeqRanges.Range> gaps) {
+    List<SeqRanges.Range> requested = new ArrayList<>();
+    for (int i = 0; i < gaps.size() && entriesLeft > 0; i++) {
+      long from = gaps.get(i).from();
+      long count = Math.min(entriesLeft, gaps.get(i).to() - from + 1);
+      requested.add(new SeqRanges.Range(from, from + count - 1));
+      range(new Message.Want.LogRange(log, from, from + count - 1));
+      entriesLeft -= count;
+      gapEntries += count;
+    }
+    return requested;
+  }
+
+  /** Returns how many entries of gaps it requests. */
+  long gapEntries() {
+    return gapEntries;
   }
 
   void signature(LogId log) {

@@ -38,6 +38,9 @@ public final class WantPlan implements MessageSender {
 
   private static final long PAUSE_MILLIS = 2_000;
 
+  /** Entries in one request on a slow line. New tasks wait behind the answer. */
+  private static final int SLOW_LINE_ENTRIES_MAX = 64;
+
   private final LinkSession link;
   // what is wanted
   private final WantedLogs logs;
@@ -51,6 +54,7 @@ public final class WantPlan implements MessageSender {
   private boolean postponed;
   private long askedMono = -NEVER / 2;
   private int answeredBytes;
+  private long awaitedEntries;
   // of the answer that is arriving: its newest frame, and the longest pause between two
   private long progressMono = -NEVER;
   private long slowestMillis;
@@ -109,6 +113,7 @@ public final class WantPlan implements MessageSender {
 
   @Override
   public void linkUp(long nowMono) {
+    awaitedEntries = 0;
     hurry(nowMono);
   }
 
@@ -127,6 +132,7 @@ public final class WantPlan implements MessageSender {
     boolean wanted = !resting && anyWanted(entries);
     if (wanted) {
       logs.answerComes();
+      awaitedEntries -= entries.size();
       answeredBytes += link.packer.costBytes(entries);
       // An answer that reached its limit has ended: the next part can be requested immediately.
       boolean over = answeredBytes > AnswerPlan.LAN_BYTES_MAX - LAST_ENTRY_BYTES_MAX;
@@ -173,7 +179,7 @@ public final class WantPlan implements MessageSender {
     // In a large group the answer itself may wait for the longest random time.
     return link.limits.radio()
         ? 4 * link.backoffMaxMillis()
-        : Math.max(PAUSE_MILLIS, 2 * link.backoffMaxMillis());
+        : Math.max(PAUSE_MILLIS + link.lagMillis(), 2 * link.backoffMaxMillis());
   }
 
   /** Requests everything again soon: a new peer may answer. */
@@ -189,7 +195,11 @@ public final class WantPlan implements MessageSender {
 
   @Override
   public long dueMono() {
-    return Math.min(dueMono, link.fragments.dueMono());
+    long due = Math.min(dueMono, link.fragments.dueMono());
+    // A request that crosses its answer would make a slow line carry that answer twice.
+    return link.onSlowLine() && awaitedEntries > 0
+        ? Math.max(due, askedMono + link.lagMillis())
+        : due;
   }
 
   @Override
@@ -213,6 +223,9 @@ public final class WantPlan implements MessageSender {
     logs.settle();
     ids.settle(id -> !link.context.ledger().reader().byPrefix(id, 1).isEmpty());
     WantContent want = new WantContent(room());
+    if (link.onSlowLine()) {
+      want.limitEntries(SLOW_LINE_ENTRIES_MAX);
+    }
     // Reserve room for one branch and one gap, or fragments and IDs that nobody sends would crowd
     // them out.
     int fragments = WantContent.itemsIn(want.roomBesideLogs(!logs.isEmpty()));
@@ -224,6 +237,7 @@ public final class WantPlan implements MessageSender {
       askFloors(want);
     }
     logs.request(want, nowMono, pauseMillis());
+    awaitedEntries = want.gapEntries();
     plan(!want.isEmpty(), nowMono);
     return want;
   }

@@ -229,10 +229,7 @@ final class WantedLogs {
     // Branches first: a gap that nobody can fill would take their room every time.
     boolean first = turns.branchesBelow(state.log()).isEmpty();
     boolean branches = requestBranches(target, state, want);
-    List<SeqRanges.Range> gaps = gaps(target, state, want.rangesLeft());
-    for (SeqRanges.Range gap : gaps) {
-      want.range(new Message.Want.LogRange(state.log(), gap.from(), gap.to()));
-    }
+    List<SeqRanges.Range> gaps = want.gaps(state.log(), gaps(target, state, want.rangesLeft()));
     long missing = gaps.stream().mapToLong(gap -> gap.to() - gap.from() + 1).sum();
     boolean soon = missing <= SIGNED_GAP_MAX || turns.vain(state.log()) >= VAIN_MAX;
     boolean another = branches && first && mayProve(target, state);
@@ -295,7 +292,11 @@ final class WantedLogs {
     long to = turns.branchesBelow(state.log()).orElse(state.maxSeq() + 1) - 1;
     // If an answer has room for only a part of the window, it would bring the same part again.
     int halvings = Math.min(BRANCH_HALVINGS_MAX, branchVain(target, state));
-    long seqs = Math.max(1, (link.limits.radio() ? RADIO_BRANCH_SEQS : BRANCH_SEQS) >> halvings);
+    long seqs =
+        Math.max(
+            1,
+            (link.limits.radio() || link.onSlowLine() ? RADIO_BRANCH_SEQS : BRANCH_SEQS)
+                >> halvings);
     long from = Math.max(1, to - seqs + 1);
     turns.branchesAskedFrom(state.log(), from);
     return new Message.Want.LogRange(state.log(), from, to);
