@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.history;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.sync.SlowLine;
 import io.echofield.swarmkit.wire.HistoryMessage;
 import io.echofield.swarmkit.wire.HistoryMessage.Kind;
 import java.io.IOException;
@@ -175,6 +176,13 @@ final class HistoryFetcher {
     long until = newest.until() == wish.period.until() ? nowMillis : newest.until();
     wish.dueMono = nowMono + ((wish.paid ? PAID_RETRY_MILLIS : RETRY_MILLIS) << wish.tries++);
     try {
+      if (post.isSlowToReach(about)) {
+        if (wish.afterReturn) {
+          end(about, HistoryGap.METERED, false); // the line is needed for the backlog of tasks
+          return;
+        }
+        wish.dueMono += SlowLine.DELAY_MILLIS;
+      }
       post.request(
               new HistoryMessage(
                   Kind.REQUEST, about, about, wish.paid, nowMillis, from, until, Bytes.EMPTY),

@@ -200,6 +200,10 @@ final class HistoryMessenger {
     return send(request, wire.sign(request), 0, nowMono);
   }
 
+  boolean isSlowToReach(Author member) throws IOException {
+    return query(node -> node.isSlowToReach(member));
+  }
+
   private Optional<Kind> send(HistoryMessage message, Bytes signed, int hops, long nowMono)
       throws IOException {
     Route route = query(node -> Route.to(message.to(), node));

@@ -156,6 +156,7 @@ final class Downloads {
   }
 
   private void request(Source source, NextHop nextHop, long nowMillis) {
+    source.window().setSlow(nextHop.slow());
     RequestWindow.Limit link =
         links.computeIfAbsent(nextHop.link(), any -> new RequestWindow.Limit());
     if (source.window().next(link) == 0) {

@@ -28,6 +28,7 @@ final class RequestWindow {
   private static final long PACED_MILLIS_MAX = 1_000;
 
   private static final long SILENCE_MILLIS_MIN = 2_000;
+  private static final long SLOW_SILENCE_MILLIS_MIN = 30_000;
   private static final long LATE_MILLIS_MAX = 20_000;
 
   /** The longer nothing arrives, the rarer are requests, because each may cost money. */
@@ -47,6 +48,7 @@ final class RequestWindow {
 
   private long answerMillis;
   private boolean silent;
+  private boolean slow;
 
   // monotonic times: of the last message, of the last for the oldest request, of a lost request
   private long heardMillis;
@@ -119,6 +121,14 @@ final class RequestWindow {
 
   static long pauseMillis(long waitedMillis) {
     return Math.max(SILENCE_MILLIS_MIN, Math.min(PAUSE_MILLIS_MAX, waitedMillis / PATIENCE_PARTS));
+  }
+
+  /** Sets whether a slow line lies on the way, which a repeated request would only fill. */
+  void setSlow(boolean slowLine) {
+    if (slowLine && !slow) {
+      own.bytes = BYTES_MIN;
+    }
+    slow = slowLine;
   }
 
   /** Returns the length of the next request; 0 if there is no room for one. */
@@ -207,6 +217,9 @@ final class RequestWindow {
     while (!sent.isEmpty()) {
       Sent oldest = sent.get(0);
       long timeout = Math.max(3 * answerMillis, pauseMillis(oldest.millis - heardMillis));
+      if (slow) {
+        timeout = Math.max(timeout, SLOW_SILENCE_MILLIS_MIN);
+      }
       if (nowMillis < Math.max(oldest.millis, movedMillis) + timeout) {
         break;
       } else if (nowMillis >= heardMillis + timeout && !silent) {

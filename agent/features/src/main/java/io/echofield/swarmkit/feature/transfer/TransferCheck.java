@@ -105,7 +105,7 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
             || Hops.first(machine, core, member -> core.hopTo(member, any -> true)).isPresent();
     return router
         .hop(machine, core)
-        .map(hop -> hop.cost() == Hop.Cost.NONE ? "free" : "metered")
+        .map(hop -> hop.cost() == Hop.Cost.MONEY ? "metered" : "free")
         .orElse(heard ? "narrow" : "away");
   }
 }

@@ -56,8 +56,12 @@ final class TransferRouter {
   private final Map<Author, Found> nextHops = new ConcurrentHashMap<>();
   private final Map<Author, NextHop> waysBack = new ConcurrentHashMap<>();
 
-  /** The next step of a message; no link means this node itself. */
-  record NextHop(Optional<Link> link, NodeId next) {
+  /**
+   * The next step of a message; no link means this node itself.
+   *
+   * @param slow whether a slow line is known to be part of the way
+   */
+  record NextHop(Optional<Link> link, NodeId next, boolean slow) {
     int partBytesMax() {
       int room = link.map(TransferRouter::partBytes).orElse(Integer.MAX_VALUE);
       return Math.min(TransferMessage.PART_BYTES_MAX, Math.max(1, room));
@@ -100,7 +104,7 @@ final class TransferRouter {
                   put(
                       waysBack,
                       message.from(),
-                      new NextHop(Optional.of(from), packet.writer().get())));
+                      new NextHop(Optional.of(from), packet.writer().get(), false)));
       deliver(message);
     }
   }
@@ -133,7 +137,7 @@ final class TransferRouter {
   /** Returns the way to a member; empty if no broker or HTTP link leads there. */
   Optional<NextHop> to(Author member) {
     if (member.equals(self)) {
-      return Optional.of(new NextHop(Optional.empty(), node.name()));
+      return Optional.of(new NextHop(Optional.empty(), node.name(), false));
     }
     long now = LinkThread.monoMillis();
     Found known = nextHops.get(member);
@@ -147,7 +151,12 @@ final class TransferRouter {
   private Optional<NextHop> nextHop(Author member, SwarmNode core) {
     return hop(member, core)
         .filter(hop -> link(hop.link()).isPresent() && NodeId.isLegal(core.nameOf(hop.next())))
-        .map(hop -> new NextHop(link(hop.link()), new NodeId(core.nameOf(hop.next()))));
+        .map(
+            hop ->
+                new NextHop(
+                    link(hop.link()),
+                    new NodeId(core.nameOf(hop.next())),
+                    core.isSlowToReach(member)));
   }
 
   /** Returns the way for an answer to a member. */
@@ -166,7 +175,7 @@ final class TransferRouter {
 
   /** Returns why this node does not let the answer to a request use one of its links. */
   Optional<Refusal> cost(NextHop nextHop, Request request) {
-    if (request.length() == 0 || nextHop.link().filter(link -> link.limits().metered()).isEmpty()) {
+    if (request.length() == 0 || nextHop.link().filter(link -> link.limits().paid()).isEmpty()) {
       return Optional.empty();
     } else if (!request.paid()) {
       return Optional.of(Refusal.METERED);

@@ -129,6 +129,15 @@ class RequestWindowTest {
   }
 
   @Test
+  void overASlowLineARequestIsNotRepeatedBeforeItsAnswerCanArrive() {
+    RequestWindow window = new RequestWindow();
+    window.setSlow(true);
+    window.requested(link, TASK, 0, 0, window.next(link), 0);
+    assertThat(window.expire(29_000)).isEmpty();
+    assertThat(window.expire(30_000)).hasSize(1);
+  }
+
+  @Test
   void aSourceOnASlowLineNeitherSlowsAnotherNorIsFlooded() {
     Source ship = new Source(new Line(5_000, Long.MAX_VALUE), 1_500);
     Source depot = new Source(new Line(1_000_000, Long.MAX_VALUE), 20);
