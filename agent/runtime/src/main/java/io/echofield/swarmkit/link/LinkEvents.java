@@ -12,7 +12,10 @@ public interface LinkEvents {
   /** Reports that the link can carry payloads. */
   void up();
 
-  /** Reports that a link which is up has a new share of its channel in {@link Link#limits}. */
+  /**
+   * Reports that a link which is up has a new share of its channel, or a new state of its slow
+   * line, in {@link Link#limits}.
+   */
   default void paced() {}
 
   /**

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.link;
 
 import io.echofield.swarmkit.core.id.LinkName;
+import java.util.Optional;
 
 /**
  * The state and counters of a link, for people and monitoring.
@@ -14,6 +15,7 @@ import io.echofield.swarmkit.core.id.LinkName;
  * @param found whether the node discovered the link itself, so that no configuration names it
  * @param wireBytes estimate of everything that the link moved since it was made, see {@link
  *     Traffic}; 0: not known
+ * @param roundTrip how long the other end takes to answer, if the link measures that
  */
 public record LinkStatus(
     LinkName name,
@@ -29,7 +31,8 @@ public record LinkStatus(
     long receivedBytes,
     long refusedFrames,
     boolean found,
-    long wireBytes) {
+    long wireBytes,
+    Optional<RoundTrip> roundTrip) {
   private static final long CONNECT_MILLIS = 15_000;
 
   /** Whether the link can carry payloads. */
@@ -103,12 +106,53 @@ public record LinkStatus(
         0);
   }
 
+  /** The status of a link that does not measure its round trip. */
+  public LinkStatus(
+      LinkName name,
+      String kind,
+      String address,
+      State state,
+      String reason,
+      String next,
+      long sinceWallMillis,
+      long sentFrames,
+      long sentBytes,
+      long receivedFrames,
+      long receivedBytes,
+      long refusedFrames,
+      boolean found,
+      long wireBytes) {
+    this(
+        name,
+        kind,
+        address,
+        state,
+        reason,
+        next,
+        sinceWallMillis,
+        sentFrames,
+        sentBytes,
+        receivedFrames,
+        receivedBytes,
+        refusedFrames,
+        found,
+        wireBytes,
+        Optional.empty());
+  }
+
+  /** Whether the other end answers, but over a slow line. */
+  public boolean isSlow() {
+    return roundTrip.filter(RoundTrip::slow).isPresent();
+  }
+
   /** Whether the link does not work. One that has only just begun to connect is not broken. */
   public boolean isBroken(long nowWallMillis) {
     return switch (state) {
       case UP, AWAY -> false;
       case DOWN -> true;
-      case CONNECTING -> nowWallMillis - sinceWallMillis > CONNECT_MILLIS;
+      case CONNECTING ->
+          nowWallMillis - sinceWallMillis
+              > (isSlow() ? LineSpeed.LOGIN_MILLIS_MAX : CONNECT_MILLIS);
     };
   }
 }

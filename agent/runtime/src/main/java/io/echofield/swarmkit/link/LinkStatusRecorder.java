@@ -20,6 +20,7 @@ public final class LinkStatusRecorder {
   private final LongAdder receivedBytes = new LongAdder();
   private final LongAdder refusedFrames = new LongAdder();
   private final Traffic traffic = new Traffic();
+  private final LineSpeed speed = new LineSpeed();
 
   // guarded by this
   private String address;
@@ -131,6 +132,11 @@ public final class LinkStatusRecorder {
     return traffic;
   }
 
+  /** Returns the measurements of the link's line. */
+  public LineSpeed speed() {
+    return speed;
+  }
+
   /** Counts one received payload. */
   public void received(long bytes) {
     receivedFrames.increment();
@@ -157,7 +163,8 @@ public final class LinkStatusRecorder {
         receivedBytes.sum(),
         refusedFrames.sum(),
         found,
-        traffic.bytes());
+        traffic.bytes(),
+        speed.roundTrip());
   }
 
   /** If the wall clock was set since, the time is counted back from now. */

@@ -22,8 +22,11 @@ public final class HttpPort {
   /** Open connections of one port; it closes further ones at once. */
   public static final int CONNECTIONS_MAX = 1_024;
 
-  /** Seconds for a whole call to arrive: one frame of full size at 1 kB/s. */
-  public static final int CALL_SECONDS_MAX = 60;
+  /**
+   * Seconds for a whole call to arrive: one frame of full size at 1 kB/s, or a TLS handshake and 4
+   * kB at 1,200 bit/s with losses.
+   */
+  public static final int CALL_SECONDS_MAX = 120;
 
   /** How long a connection stays open between two calls. */
   public static final int IDLE_SECONDS_MAX = 600;
