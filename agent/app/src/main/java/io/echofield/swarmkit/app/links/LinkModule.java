@@ -211,7 +211,11 @@ public final class LinkModule extends AbstractModule {
   }
 
   private static MqttLink link(MqttLinkSettings mqtt) {
-    return new MqttLink(mqtt, new SecureRandom());
+    MqttLink link = new MqttLink(mqtt, new SecureRandom());
+    if (mqtt.name().equals(OwnLinks.LOCAL)) {
+      link.recorder.speed().assumeFast();
+    }
+    return link;
   }
 
   private MqttLinkSettings base(LinkName name, String host, int port) {

@@ -13,9 +13,7 @@ import java.util.function.ObjIntConsumer;
  * returns within its time limit.
  */
 interface BrokerConnection {
-  /**
-   * Wait for CONNACK and SUBACK: longer than a slow radio hop, shorter than an operator's patience.
-   */
+  /** The timeout for CONNACK and SUBACK on a fast line. */
   long ANSWER_MILLIS_MAX = 10_000;
 
   /** Wait until the final DISCONNECT has gone out. */
@@ -33,7 +31,8 @@ interface BrokerConnection {
   /**
    * Sends CONNECT and waits for the answer.
    *
-   * @param answerMillisMax at most {@link #ANSWER_MILLIS_MAX}
+   * @param answerMillisMax also the timeout for later answers, if it exceeds {@link
+   *     #ANSWER_MILLIS_MAX}
    */
   void open(DialledSocket socket, Hello hello, Listener listener, long answerMillisMax)
       throws ConnectException;
@@ -75,6 +74,9 @@ interface BrokerConnection {
   /** Sends a ping without waiting. Only with {@link Hello#ownPings}; otherwise Paho sends them. */
   void ping() throws ConnectException;
 
+  /** Sends a ping and waits for the answer. */
+  void pingAndWait() throws ConnectException;
+
   /** Whether {@link #publish} may be called now. If not, it may be a moment later. */
   boolean hasRoom();
 
@@ -109,7 +111,13 @@ interface BrokerConnection {
       Optional<char[]> password,
       int keepAliveSeconds,
       boolean ownPings,
-      Optional<Will> will) {}
+      Optional<Will> will) {
+    /** Returns the same with a keep-alive of at least this time. */
+    Hello withKeepAliveOfAtLeast(long millis) {
+      int seconds = Math.max(keepAliveSeconds, (int) (millis / 1_000));
+      return new Hello(clientId, userName, password, seconds, ownPings, will);
+    }
+  }
 
   /**
    * What the broker publishes if this client vanishes.

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.Filter;
@@ -27,7 +28,7 @@ import java.util.stream.Collectors;
  * the topics that nodes use, under a name that no node has. Leaves nothing behind.
  */
 public final class BrokerProbe {
-  /** Longest wait for a message to return: longer than a slow radio hop. */
+  /** Longest wait for a message to return, on a fast line. */
   private static final long RETURN_MILLIS_MAX = 5_000;
 
   /** A server that takes longer does not close the connection because of the version. */
@@ -52,6 +53,7 @@ public final class BrokerProbe {
 
   // while it runs
   private final List<Finding> findings = new ArrayList<>();
+  private final LineSpeed speed = new LineSpeed();
   private Admitted<Mailbox> in;
   private ConnectionLimits limits = ConnectionLimits.defaults();
   private long lastItem;
@@ -104,14 +106,18 @@ public final class BrokerProbe {
             "test",
             settings.broker(),
             new ClientIdentity(settings, settings.naming().clientId().orElse(self.text())),
-            new Traffic());
+            new Traffic(),
+            speed);
     long begin = 0;
     for (int attempt = 1; in == null; attempt++) {
       begin = System.nanoTime();
       try {
         in = negotiator.enter(connection -> new Mailbox());
       } catch (RefusedException e) {
+        // A slow line may need a second attempt, which waits longer.
+        boolean timedOut = attempt == 1 && speed.hasTimedOut();
         if (!e.again()
+            && !timedOut
             && !mayKnowOtherVersion(negotiator, e.fault(), attempt, millisSince(begin))) {
           add("connection", e.fault().reason(), Verdict.BAD, e.fault().next());
           return findings;
@@ -370,7 +376,8 @@ public final class BrokerProbe {
   private int send(String topic, Bytes payload, boolean retained)
       throws ConnectException, InterruptedException {
     long begin = System.nanoTime();
-    while (!in.connection().hasRoom() && millisSince(begin) < RETURN_MILLIS_MAX) {
+    while (!in.connection().hasRoom()
+        && millisSince(begin) < speed.timeoutMillis(RETURN_MILLIS_MAX)) {
       Thread.sleep(1);
     }
     lastItem++;
@@ -410,7 +417,7 @@ public final class BrokerProbe {
   }
 
   /** Receives the messages that return. */
-  private static final class Mailbox implements Listener {
+  private final class Mailbox implements Listener {
     private record Letter(String topic, Bytes payload, boolean retained) {}
 
     /** A PUBACK, or with ID 0 the end of the connection. */
@@ -448,7 +455,7 @@ public final class BrokerProbe {
      */
     boolean awaits(String topic, Bytes payload, boolean retained) throws InterruptedException {
       Letter wanted = new Letter(topic, payload, retained);
-      long millis = failed ? 0 : RETURN_MILLIS_MAX;
+      long millis = failed ? 0 : speed.timeoutMillis(RETURN_MILLIS_MAX);
       long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
       while (!seen.remove(wanted)) {
         Letter letter = arrived.poll(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
@@ -465,7 +472,9 @@ public final class BrokerProbe {
     int answer(long itemId) throws InterruptedException {
       Answer next;
       do {
-        next = answered.poll(failed ? 0 : RETURN_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        next =
+            answered.poll(
+                failed ? 0 : speed.timeoutMillis(RETURN_MILLIS_MAX), TimeUnit.MILLISECONDS);
       } while (next != null && next.itemId() != itemId && next.itemId() != 0);
       failed |= next == null || next.itemId() == 0;
       return next == null ? -1 : next.code();

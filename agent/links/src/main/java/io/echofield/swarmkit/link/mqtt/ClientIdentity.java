@@ -8,7 +8,7 @@ import java.util.Optional;
 record ClientIdentity(MqttLinkSettings settings, String clientId)
     implements ConnectNegotiator.Guest {
   @Override
-  public Hello hello(DisabledFeatures made) {
+  public Hello hello(DisabledFeatures made, boolean slowLine) {
     return new Hello(
         clientId,
         settings.account().map(Account::userName),

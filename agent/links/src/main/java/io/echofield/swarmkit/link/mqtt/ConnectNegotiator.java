@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
@@ -25,6 +26,7 @@ final class ConnectNegotiator {
   private final String name;
   private final Dialler dialler;
   private final Guest guest;
+  private final LineSpeed speed;
 
   private final ProtocolChoice protocol = new ProtocolChoice();
   private final DisabledFeatures concessions = new DisabledFeatures();
@@ -38,7 +40,7 @@ final class ConnectNegotiator {
      *
      * @param made features that the broker refused before, so that CONNECT does without them
      */
-    Hello hello(DisabledFeatures made);
+    Hello hello(DisabledFeatures made, boolean slowLine);
 
     MqttFault.Parties parties(String address);
   }
@@ -49,12 +51,16 @@ final class ConnectNegotiator {
    * @param answer to CONNECT, if it could be read
    * @param liveness tells whether the broker still answers
    * @param line measures for how long the connection is idle
+   * @param slowLine whether its keep-alive and timeouts are those of a slow line
    */
   record Admitted<L>(
       BrokerConnection connection,
       Optional<Connack> answer,
       BrokerLiveness liveness,
       ConnectionActivity line,
+      AnswerTimer timer,
+      Hello hello,
+      boolean slowLine,
       L listener) {}
 
   /** No broker accepted this node. */
@@ -85,9 +91,11 @@ final class ConnectNegotiator {
    * @param name of the link, for the log
    * @param traffic counts the connections' bytes
    */
-  ConnectNegotiator(String name, MqttLinkSettings.Broker broker, Guest guest, Traffic traffic) {
+  ConnectNegotiator(
+      String name, MqttLinkSettings.Broker broker, Guest guest, Traffic traffic, LineSpeed speed) {
+    this.speed = speed;
     this.name = name;
-    this.dialler = new Dialler(broker, traffic);
+    this.dialler = new Dialler(broker, traffic, speed);
     this.guest = guest;
   }
 
@@ -140,6 +148,7 @@ final class ConnectNegotiator {
   <L extends Listener> Admitted<L> enter(Function<BrokerConnection, L> listeners)
       throws RefusedException, InterruptedException {
     concessions.reconnects(LinkThread.monoMillis());
+    boolean measured = false;
     while (true) {
       BrokerConnection connection = protocol.next();
       L listener = listeners.apply(connection);
@@ -152,16 +161,33 @@ final class ConnectNegotiator {
         if (aborted) {
           throw new IOException("stopped");
         }
-        connection.open(socket, guest.hello(concessions), listener, dialler.answerMillisMax());
-        if (!protocol.connected()) {
+        // CONNECT fixes the keep-alive. If the guess about the line was wrong, connect once more.
+        boolean slowLine = measured ? speed.isSlow() : speed.seemsSlow();
+        Hello hello =
+            guest
+                .hello(concessions, slowLine)
+                .withKeepAliveOfAtLeast(slowLine ? speed.timeoutMillis(0) : 0);
+        connection.open(socket, hello, listener, dialler.answerMillisMax());
+        measure(connection, socket.timer());
+        boolean misjudged = !measured && slowLine != speed.isSlow();
+        measured = true;
+        if (!protocol.connected() || misjudged) {
           connection.leave(); // with DISCONNECT, so that the broker publishes no will
           close(connection);
           continue;
         }
         dialler.welcomed();
-        return new Admitted<>(connection, answer.get(), socket.liveness(), socket.line(), listener);
+        return new Admitted<>(
+            connection,
+            answer.get(),
+            socket.liveness(),
+            socket.line(),
+            socket.timer(),
+            hello,
+            slowLine,
+            listener);
       } catch (IOException e) {
-        throw refused(connection, MqttFault.ofDial(e, parties()), false);
+        throw refused(connection, MqttFault.ofDial(e, parties()).on(speed), false);
       } catch (UncheckedIOException e) { // the password file; it is read at each attempt
         throw refused(
             connection, MqttFault.lasting(e.getMessage(), "make the file readable"), false);
@@ -170,15 +196,36 @@ final class ConnectNegotiator {
         throw refused(connection, MqttFault.passing("the MQTT client failed: " + e, ""), false);
       } catch (ConnectException e) {
         int code = code(e, answer.get());
+        failed(code);
         if (aborted || !mayTryAgain(code)) {
           MqttFault fault =
-              dialler.isKnown()
+              dialler.isKnown() || speed.seemsSlow()
                   ? MqttFault.ofReturn(code, e, answer.get(), parties())
                   : MqttFault.ofConnect(code, e, answer.get(), parties());
-          throw refused(connection, fault, !aborted && dialler.avoid());
+          throw refused(
+              connection,
+              answer.get().isEmpty() ? fault.on(speed) : fault,
+              !aborted && dialler.avoid());
         }
         close(connection);
       }
+    }
+  }
+
+  private void measure(BrokerConnection connection, AnswerTimer timer)
+      throws ConnectException, InterruptedException {
+    LineSpeed.Probe<ConnectException> ping =
+        () -> {
+          connection.pingAndWait();
+          return timer.lastMillis();
+        };
+    speed.judge(timer.lastMillis(), ping, LinkThread.monoMillis());
+  }
+
+  /** Reports the code of a failed CONNECT or first SUBSCRIBE; a timeout prolongs the next one. */
+  void failed(int code) {
+    if (code == MqttFault.NO_ANSWER) {
+      speed.timedOut();
     }
   }
 

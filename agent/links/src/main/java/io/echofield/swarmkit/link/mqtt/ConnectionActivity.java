@@ -7,6 +7,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Counts one connection's traffic, above TLS and below WebSocket, and measures for how long it was
@@ -14,6 +15,7 @@ import java.io.OutputStream;
  */
 final class ConnectionActivity {
   private final Traffic traffic;
+  private final AtomicLong bytes = new AtomicLong();
 
   // guarded by this
   private long movedMillis;
@@ -69,6 +71,11 @@ final class ConnectionActivity {
     return asked ? unprovenMillis : monoMillis - movedMillis;
   }
 
+  /** Returns the bytes sent and received so far. */
+  long bytes() {
+    return bytes.get();
+  }
+
   InputStream counting(InputStream input) {
     return new FilterInputStream(input) {
       @Override
@@ -82,6 +89,7 @@ final class ConnectionActivity {
         int read = in.read(target, offset, length);
         if (read > 0) {
           traffic.read(read);
+          bytes.addAndGet(read);
           heard(LinkThread.monoMillis());
         }
         return read;
@@ -101,6 +109,7 @@ final class ConnectionActivity {
         // First, so that a response is never timed before its request.
         sent(LinkThread.monoMillis());
         traffic.written(length);
+        bytes.addAndGet(length);
         out.write(source, offset, length);
       }
     };

@@ -22,13 +22,22 @@ final class DeliveryMonitor {
   /** The same while messages keep arriving. */
   private static final long BACKLOG_MILLIS_MAX = 120_000;
 
+  /** The same on a slow line: a burst of 256 KiB at 1,200 bit/s. */
+  private static final long SLOW_BACKLOG_MILLIS_MAX = 1_800_000;
+
   /** A backlog has ended when no message has arrived for this long. */
   private static final long BACKLOG_GAP_MILLIS = 10_000;
 
+  private long slowTimeoutMillis;
   private boolean taken;
   private boolean heard;
   private long heardMillis;
   private long beaconMillis = Long.MAX_VALUE;
+
+  /** Allows for a slow line with this timeout. */
+  synchronized void allow(long timeoutMillis) {
+    slowTimeoutMillis = timeoutMillis;
+  }
 
   /**
    * Reports that the broker accepted a message.
@@ -54,6 +63,10 @@ final class DeliveryMonitor {
    * @param sinceMillis when the last answer came, or nothing was in flight
    */
   synchronized boolean isStalled(long sinceMillis, long monoMillis) {
+    if (slowTimeoutMillis > 0) {
+      // One large message takes minutes here. BrokerLiveness notices if no bytes arrive.
+      return monoMillis - sinceMillis > SLOW_BACKLOG_MILLIS_MAX;
+    }
     boolean backlog = heard && monoMillis - heardMillis < BACKLOG_GAP_MILLIS;
     return monoMillis - sinceMillis > (backlog ? BACKLOG_MILLIS_MAX : ANSWER_MILLIS_MAX);
   }
@@ -74,6 +87,6 @@ final class DeliveryMonitor {
   synchronized boolean isSilent(long monoMillis) {
     return !heard
         && beaconMillis != Long.MAX_VALUE
-        && monoMillis - beaconMillis > RETURN_MILLIS_MAX;
+        && monoMillis - beaconMillis > RETURN_MILLIS_MAX + slowTimeoutMillis;
   }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Address;
@@ -37,7 +38,7 @@ import javax.net.ssl.SSLSocket;
  * never sends first, and Paho writes CONNECT only when all its threads run.
  */
 final class DialledSocket extends Socket {
-  /** Wait for a server that does not answer a SYN. */
+  /** Wait for a server that does not answer a SYN, on a fast line. */
   static final int DIAL_MILLIS_MAX = 5_000;
 
   /** Longest wait for Paho's threads, which never start if the process may have no more. */
@@ -49,12 +50,18 @@ final class DialledSocket extends Socket {
   private final CountDownLatch clientSpoke = new CountDownLatch(1);
   private final BrokerLiveness liveness = new BrokerLiveness(LinkThread.monoMillis());
   private final ConnectionActivity line;
+  private final AnswerTimer timer;
 
   private DialledSocket(
-      Socket socket, InputStream input, OutputStream output, ConnectionActivity line) {
+      Socket socket,
+      InputStream input,
+      OutputStream output,
+      ConnectionActivity line,
+      LineSpeed speed) {
     this.socket = socket;
     this.line = line;
-    this.input = new PacketLimiter(new HearingInput(input));
+    this.timer = new AnswerTimer(speed, line);
+    this.input = new PacketLimiter(new HearingInput(input), () -> timer.answered(AnswerTimer.PING));
     this.output = new SpeakingOutput(output);
   }
 
@@ -77,22 +84,33 @@ final class DialledSocket extends Socket {
    * @param raw an unconnected socket, plain for a proxy; closing it from another thread ends this
    *     call
    * @param address of the server or its proxy, resolved
-   * @param millisMax for the connection, and again for each handshake
+   * @param dialMillis the timeout for the connection
+   * @param handshakeMillis the timeout for each handshake, unless the connection shows a slow line
    * @param traffic counts the connection and all that it moves
    * @throws ProxyException if the proxy does not connect this node to the server
    */
   static DialledSocket dial(
-      Socket raw, InetSocketAddress address, int millisMax, Endpoint endpoint, Traffic traffic)
+      Socket raw,
+      InetSocketAddress address,
+      int dialMillis,
+      long handshakeMillis,
+      Endpoint endpoint,
+      Traffic traffic,
+      LineSpeed speed)
       throws IOException {
     // Rule 4: without it each small packet waits for the acknowledgement of the one before (9.4 s
     // instead of 1.2 s for 10,000 retained).
     raw.setTcpNoDelay(true);
-    Socket socket = raw;
-    if (endpoint.proxy().isPresent()) {
-      socket = throughProxy(raw, address, millisMax, endpoint);
-    } else {
-      raw.connect(address, millisMax);
+    speed.dialling();
+    long startMillis = LinkThread.monoMillis();
+    try {
+      raw.connect(address, dialMillis);
+    } catch (IOException e) {
+      throw endpoint.proxy().isPresent() ? ProxyException.unreached(endpoint.proxy().get(), e) : e;
     }
+    speed.dialled(LinkThread.monoMillis() - startMillis);
+    int millisMax = (int) speed.timeoutMillis(handshakeMillis);
+    Socket socket = endpoint.proxy().isPresent() ? throughProxy(raw, millisMax, endpoint) : raw;
     traffic.connected(socket instanceof SSLSocket);
     if (socket instanceof SSLSocket tls) {
       SSLParameters parameters = tls.getSSLParameters();
@@ -105,23 +123,19 @@ final class DialledSocket extends Socket {
     InputStream input = line.counting(socket.getInputStream());
     OutputStream output = line.counting(socket.getOutputStream());
     if (endpoint.webSocket().isEmpty()) {
-      return new DialledSocket(socket, input, output, line);
+      return new DialledSocket(socket, input, output, line, speed);
     }
     socket.setSoTimeout(millisMax);
     WebSocketStreams streams = WebSocketStreams.open(input, output, endpoint.webSocket().get());
-    return new DialledSocket(socket, streams.input(), streams.output(), line);
+    return new DialledSocket(socket, streams.input(), streams.output(), line, speed);
   }
 
   /** Returns the connection to the server, with TLS before its handshake if that is used. */
-  private static Socket throughProxy(
-      Socket raw, InetSocketAddress address, int millisMax, Endpoint endpoint) throws IOException {
+  private static Socket throughProxy(Socket raw, int millisMax, Endpoint endpoint)
+      throws IOException {
     ProxyServer proxy = endpoint.proxy().orElseThrow();
     Address server = endpoint.server();
-    try {
-      raw.connect(address, millisMax);
-    } catch (IOException e) {
-      throw ProxyException.unreached(proxy, e);
-    }
+
     Tunnel.open(raw, proxy, server.host(), server.port(), millisMax);
     return endpoint.tls().isEmpty()
         ? raw
@@ -149,6 +163,10 @@ final class DialledSocket extends Socket {
   /** Tells whether the broker still answers. */
   BrokerLiveness liveness() {
     return liveness;
+  }
+
+  AnswerTimer timer() {
+    return timer;
   }
 
   /** Measures for how long the connection is idle. */
@@ -284,6 +302,9 @@ final class DialledSocket extends Socket {
       }
       int count = in.read(target, offset, length);
       liveness.heard();
+      if (count > 0) {
+        timer.answered(AnswerTimer.CONNECT);
+      }
       return count;
     }
 
@@ -310,6 +331,9 @@ final class DialledSocket extends Socket {
     public void write(byte[] source, int offset, int length) throws IOException {
       if (length == 2 && source[offset] == PINGREQ) {
         liveness.asked();
+        timer.sent(AnswerTimer.PING, length);
+      } else if (clientSpoke.getCount() > 0) {
+        timer.sent(AnswerTimer.CONNECT, length);
       }
       try {
         out.write(source, offset, length);

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.mqtt;
 
+import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Address;
 import io.echofield.swarmkit.link.proxy.ProxyException;
@@ -59,6 +60,7 @@ final class Dialler {
   // fixed
   private final MqttLinkSettings.Broker broker;
   private final Traffic traffic;
+  private final LineSpeed speed;
 
   private final Set<Address> brokers = new HashSet<>();
   private final Set<InetAddress> avoided = new LinkedHashSet<>();
@@ -70,7 +72,8 @@ final class Dialler {
   private volatile boolean aborted;
 
   /** {@code traffic}: counts the connections. */
-  Dialler(MqttLinkSettings.Broker broker, Traffic traffic) {
+  Dialler(MqttLinkSettings.Broker broker, Traffic traffic, LineSpeed speed) {
+    this.speed = speed;
     this.broker = broker;
     this.traffic = traffic;
   }
@@ -109,14 +112,18 @@ final class Dialler {
       }
     }
     patient = true;
+    if (failures.values().stream().anyMatch(Dialler::isTimeout)) {
+      speed.timedOut();
+    }
     throw new NoAnswerException(failures);
   }
 
   /** Returns how long to wait for the answer to CONNECT. */
   long answerMillisMax() {
-    return patient || broker.addresses().size() == 1
-        ? BrokerConnection.ANSWER_MILLIS_MAX
-        : ONE_OF_MANY_ANSWER_MILLIS_MAX;
+    return speed.timeoutMillis(
+        patient || broker.addresses().size() == 1
+            ? speed.retryTimeoutMillis(BrokerConnection.ANSWER_MILLIS_MAX)
+            : ONE_OF_MANY_ANSWER_MILLIS_MAX);
   }
 
   /** Reports that the broker at the current address accepted this node. */
@@ -152,6 +159,7 @@ final class Dialler {
   void worked() {
     refusals = 0;
     patient = false;
+    speed.worked();
   }
 
   /** Ends a search from another thread. Later searches fail. */
@@ -186,7 +194,11 @@ final class Dialler {
     int port = proxy.map(ProxyServer::port).orElse(address.port());
     int count = Math.min(all.size(), ADDRESSES_OF_NAME_MAX);
     boolean single = count == 1 && broker.addresses().size() == 1;
-    int millisMax = single || patient ? DialledSocket.DIAL_MILLIS_MAX : ONE_OF_MANY_MILLIS_MAX;
+    boolean hurries = !single && !patient && !speed.isSlow();
+    int dialMillis =
+        hurries ? ONE_OF_MANY_MILLIS_MAX : speed.dialTimeoutMillis(DialledSocket.DIAL_MILLIS_MAX);
+    long handshakeMillis =
+        hurries ? ONE_OF_MANY_MILLIS_MAX : speed.retryTimeoutMillis(DialledSocket.DIAL_MILLIS_MAX);
     DialledSocket.Endpoint endpoint =
         new DialledSocket.Endpoint(
             address,
@@ -203,7 +215,13 @@ final class Dialler {
         if (!aborted) { // abort() closes either this socket or the one before
           DialledSocket dialled =
               DialledSocket.dial(
-                  raw, new InetSocketAddress(all.get(i), port), millisMax, endpoint, traffic);
+                  raw,
+                  new InetSocketAddress(all.get(i), port),
+                  dialMillis,
+                  handshakeMillis,
+                  endpoint,
+                  traffic,
+                  speed);
           answering = all.get(i);
           return dialled;
         }
@@ -243,13 +261,20 @@ final class Dialler {
   }
 
   /**
-   * Treats a missing TLS answer as a timeout if TLS worked at this address before: then the broker
-   * hangs.
+   * Treats a missing TLS answer as a timeout if the line is slow, or if TLS worked at this address
+   * before: then the broker hangs.
    */
   private IOException explained(Address address, IOException e) {
-    return e instanceof DialledSocket.NoTlsException && brokers.contains(address)
+    return e instanceof DialledSocket.NoTlsException
+            && (brokers.contains(address) || speed.seemsSlow())
         ? new SocketTimeoutException(e.getMessage())
         : e;
+  }
+
+  /** Whether more time might have helped. */
+  static boolean isTimeout(Throwable failure) {
+    return failure != null
+        && (failure instanceof SocketTimeoutException || isTimeout(failure.getCause()));
   }
 
   /**

@@ -12,7 +12,6 @@ import org.eclipse.paho.client.mqttv3.MqttCallback;
 import org.eclipse.paho.client.mqttv3.MqttConnectOptions;
 import org.eclipse.paho.client.mqttv3.MqttException;
 import org.eclipse.paho.client.mqttv3.MqttMessage;
-import org.eclipse.paho.client.mqttv3.MqttPingSender;
 import org.eclipse.paho.client.mqttv3.MqttToken;
 import org.eclipse.paho.client.mqttv3.TimerPingSender;
 import org.eclipse.paho.client.mqttv3.internal.ClientComms;
@@ -33,21 +32,18 @@ final class Mqtt3Connection implements BrokerConnection {
   private MqttAsyncClient client;
   private Pinger pinger;
   private Listener listener;
+  private long timeoutMillis;
 
   @Override
   public void open(DialledSocket socket, Hello hello, Listener told, long answerMillisMax)
       throws ConnectException {
     Paho.silence();
     listener = told;
+    timeoutMillis = Math.max(ANSWER_MILLIS_MAX, answerMillisMax);
     try {
       // Rule 6: a fresh asynchronous client with nothing remembered for each connection.
-      pinger = new Pinger();
-      client =
-          new MqttAsyncClient(
-              Paho.NOWHERE,
-              hello.clientId(),
-              new MemoryPersistence(),
-              hello.ownPings() ? pinger : new TimerPingSender());
+      pinger = new Pinger(!hello.ownPings());
+      client = new MqttAsyncClient(Paho.NOWHERE, hello.clientId(), new MemoryPersistence(), pinger);
       client.setCallback(new Callback(listener, socket));
       IMqttToken token = client.connect(options(socket, hello));
       PahoThreads.hurryConnector(token::isComplete);
@@ -82,7 +78,7 @@ final class Mqtt3Connection implements BrokerConnection {
     int[] levels = filters.stream().mapToInt(Filter::qos).toArray();
     try {
       IMqttToken token = client.subscribe(topics, levels);
-      token.waitForCompletion(ANSWER_MILLIS_MAX);
+      token.waitForCompletion(timeoutMillis);
       // Rule 5: a refused subscription is no exception here, it is granted level 128.
       return Arrays.stream(token.getGrantedQos()).boxed().toList();
     } catch (MqttException e) {
@@ -93,7 +89,7 @@ final class Mqtt3Connection implements BrokerConnection {
   @Override
   public void unsubscribe(List<Filter> filters) throws ConnectException {
     String[] topics = filters.stream().map(Filter::topic).toArray(String[]::new);
-    Paho.run(() -> client.unsubscribe(topics).waitForCompletion(ANSWER_MILLIS_MAX));
+    Paho.run(() -> client.unsubscribe(topics).waitForCompletion(timeoutMillis));
   }
 
   @Override
@@ -111,6 +107,11 @@ final class Mqtt3Connection implements BrokerConnection {
   @Override
   public void ping() throws ConnectException {
     Paho.run(pinger::ping);
+  }
+
+  @Override
+  public void pingAndWait() throws ConnectException {
+    Paho.run(() -> pinger.ping().waitForCompletion(timeoutMillis));
   }
 
   /**
@@ -153,17 +154,32 @@ final class Mqtt3Connection implements BrokerConnection {
     }
   }
 
-  /** Sends a ping when it is told to. Paho's own timer only knows one interval. */
-  private static final class Pinger extends Paho.NoTimer implements MqttPingSender {
+  /** Sends a ping when it is told to. Paho's timer knows only one interval, so it may be off. */
+  private static final class Pinger extends TimerPingSender {
+    private final boolean timed;
     private volatile ClientComms comms;
 
-    void ping() throws MqttException {
-      comms.sendNoWait(new MqttPingReq(), new MqttToken(comms.getClient().getClientId()));
+    Pinger(boolean timed) {
+      this.timed = timed;
+    }
+
+    MqttToken ping() throws MqttException {
+      MqttToken token = new MqttToken(comms.getClient().getClientId());
+      comms.sendNoWait(new MqttPingReq(), token);
+      return token;
     }
 
     @Override
     public void init(ClientComms created) {
+      super.init(created);
       comms = created;
+    }
+
+    @Override
+    public void start() {
+      if (timed) {
+        super.start();
+      }
     }
   }
 

@@ -14,8 +14,8 @@ import org.eclipse.paho.mqttv5.client.MqttAsyncClient;
 import org.eclipse.paho.mqttv5.client.MqttCallback;
 import org.eclipse.paho.mqttv5.client.MqttConnectionOptions;
 import org.eclipse.paho.mqttv5.client.MqttDisconnectResponse;
-import org.eclipse.paho.mqttv5.client.MqttPingSender;
 import org.eclipse.paho.mqttv5.client.MqttToken;
+import org.eclipse.paho.mqttv5.client.TimerPingSender;
 import org.eclipse.paho.mqttv5.client.internal.ClientComms;
 import org.eclipse.paho.mqttv5.client.internal.MqttConnectionState;
 import org.eclipse.paho.mqttv5.client.persist.MemoryPersistence;
@@ -37,6 +37,7 @@ final class Mqtt5Connection implements BrokerConnection {
   private MqttAsyncClient client;
   private Pinger pinger;
   private Listener listener;
+  private long timeoutMillis;
   private int receiveMaximum;
 
   // set by Paho's thread
@@ -47,16 +48,13 @@ final class Mqtt5Connection implements BrokerConnection {
       throws ConnectException {
     Paho.silence();
     listener = told;
+    timeoutMillis = Math.max(ANSWER_MILLIS_MAX, answerMillisMax);
     try {
       // Rule 6: a fresh asynchronous client with nothing remembered for each connection.
-      pinger = new Pinger();
+      pinger = new Pinger(!hello.ownPings());
       client =
           new MqttAsyncClient(
-              Paho.NOWHERE,
-              hello.clientId(),
-              new MemoryPersistence(),
-              hello.ownPings() ? pinger : null, // null: Paho's own
-              null);
+              Paho.NOWHERE, hello.clientId(), new MemoryPersistence(), pinger, null);
       client.setCallback(new Callback(listener, socket));
       IMqttToken token = client.connect(options(socket, hello));
       PahoThreads.hurryConnector(token::isComplete);
@@ -94,7 +92,7 @@ final class Mqtt5Connection implements BrokerConnection {
         filters.stream().map(Mqtt5Connection::subscription).toArray(MqttSubscription[]::new);
     try {
       IMqttToken token = client.subscribe(subscriptions, null, null, new MqttProperties());
-      token.waitForCompletion(ANSWER_MILLIS_MAX);
+      token.waitForCompletion(timeoutMillis);
       // Rule 5: a refused subscription is no exception here, only a code.
       return Arrays.stream(token.getReasonCodes()).mapToObj(ReasonCodes::ofSuback).toList();
     } catch (MqttException e) {
@@ -105,7 +103,7 @@ final class Mqtt5Connection implements BrokerConnection {
   @Override
   public void unsubscribe(List<Filter> filters) throws ConnectException {
     String[] topics = filters.stream().map(Filter::topic).toArray(String[]::new);
-    Paho.run(() -> client.unsubscribe(topics).waitForCompletion(ANSWER_MILLIS_MAX));
+    Paho.run(() -> client.unsubscribe(topics).waitForCompletion(timeoutMillis));
   }
 
   @Override
@@ -124,6 +122,11 @@ final class Mqtt5Connection implements BrokerConnection {
   @Override
   public void ping() throws ConnectException {
     Paho.run(pinger::ping);
+  }
+
+  @Override
+  public void pingAndWait() throws ConnectException {
+    Paho.run(() -> pinger.ping().waitForCompletion(timeoutMillis));
   }
 
   /**
@@ -228,17 +231,33 @@ final class Mqtt5Connection implements BrokerConnection {
     return bytes;
   }
 
-  /** Sends a ping when it is told to. Paho's own timer only knows one interval. */
-  private static final class Pinger extends Paho.NoTimer implements MqttPingSender {
+  /** Sends a ping when it is told to. Paho's timer knows only one interval, so it may be off. */
+  private static final class Pinger extends TimerPingSender {
+    private final boolean timed;
     private volatile ClientComms comms;
 
-    void ping() throws MqttException {
-      comms.sendNoWait(new MqttPingReq(), new MqttToken(comms.getClient().getClientId()));
+    Pinger(boolean timed) {
+      super(null);
+      this.timed = timed;
+    }
+
+    MqttToken ping() throws MqttException {
+      MqttToken token = new MqttToken(comms.getClient().getClientId());
+      comms.sendNoWait(new MqttPingReq(), token);
+      return token;
     }
 
     @Override
     public void init(ClientComms created) {
+      super.init(created);
       comms = created;
+    }
+
+    @Override
+    public void start() {
+      if (timed) {
+        super.start();
+      }
     }
   }
 

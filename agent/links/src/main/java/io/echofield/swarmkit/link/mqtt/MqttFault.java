@@ -2,6 +2,9 @@ package io.echofield.swarmkit.link.mqtt;
 
 import io.echofield.swarmkit.broker.AlertTopics;
 import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.link.LineMode;
+import io.echofield.swarmkit.link.LineSpeed;
+import io.echofield.swarmkit.link.RoundTrip;
 import io.echofield.swarmkit.link.mqtt.DialledSocket.NoTlsException;
 import io.echofield.swarmkit.link.mqtt.Dialler.NoAnswerException;
 import io.echofield.swarmkit.link.mqtt.WebSocketStreams.NoWebSocketException;
@@ -36,7 +39,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
   private static final String BROKEN_PIPE = "Broken pipe";
 
   /** Paho's code for a timeout. */
-  private static final int NO_ANSWER = 32_000;
+  static final int NO_ANSWER = 32_000;
 
   static final MqttFault STOPPED = passing("stopped", "");
   static final MqttFault DROPPED =
@@ -89,6 +92,17 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
             "does another node use the client id " + clientId.get() + "? give each its own",
             slow)
         : this;
+  }
+
+  /** Names a slow line as the likely cause of a failed attempt, unless the cause is known. */
+  MqttFault on(LineSpeed speed) {
+    Optional<RoundTrip> trip = speed.roundTrip().filter(RoundTrip::slow);
+    if (slow || trip.isEmpty()) {
+      return this;
+    }
+    return passing(
+        LineMode.explain(reason, trip.get()),
+        LineMode.ADVICE + "; otherwise check the port, and the broker's login timeout");
   }
 
   /** How a link logs in. */
@@ -163,10 +177,12 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
       return lasting(TlsFault.ofBreak(parties.broker(), client.get()));
     }
     if (e instanceof NoTlsException) {
-      return lasting(
+      // Behind a proxy, a slow line looks like a silent server. The next attempt waits longer.
+      return new MqttFault(
           address + " does not answer with TLS",
           "check the address and the port; this port may want mqtt://"
-              + (client.flatMap(TlsClient::alpn).isPresent() ? " or another alpn" : ""));
+              + (client.flatMap(TlsClient::alpn).isPresent() ? " or another alpn" : ""),
+          !Dialler.isTimeout(e));
     }
     Optional<TlsFault> tls = TlsFault.of(e, "broker", address, client);
     if (tls.isPresent()) {

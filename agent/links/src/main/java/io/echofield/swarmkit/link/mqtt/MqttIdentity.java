@@ -33,7 +33,7 @@ final class MqttIdentity implements ConnectNegotiator.Guest {
   }
 
   @Override
-  public Hello hello(DisabledFeatures made) {
+  public Hello hello(DisabledFeatures made, boolean slowLine) {
     Optional<char[]> password = settings.account().map(account -> account.password().get());
     String text = password.map(String::new).orElse("");
     blanks = !text.equals(text.strip());
@@ -45,7 +45,7 @@ final class MqttIdentity implements ConnectNegotiator.Guest {
         metered
             ? idleLimit.keepAliveSeconds(LinkThread.monoMillis())
             : (int) (settings.times().keepAliveMillis() / 1_000),
-        metered,
+        metered || slowLine,
         settings.radio().isPresent() || !made.wills() ? Optional.empty() : Optional.of(will(made)));
   }
 

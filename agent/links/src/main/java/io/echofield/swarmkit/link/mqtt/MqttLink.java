@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.core.sync.TailFilter;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.link.Airtime;
+import io.echofield.swarmkit.link.LineMode;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus;
@@ -22,6 +23,7 @@ import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.RefusedException;
 import io.echofield.swarmkit.link.mqtt.MqttSession.Ending;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
@@ -88,6 +90,7 @@ public final class MqttLink extends RecordingLink {
   final PeerBeacons peerBeacons;
   final RateLimit rate;
   final LinkThread thread;
+  final LineMode line;
   final ConnectNegotiator negotiator;
 
   // set by start
@@ -128,7 +131,12 @@ public final class MqttLink extends RecordingLink {
             settings.name().text(),
             settings.broker(),
             new MqttIdentity(settings, topics, () -> hello, idleLimit),
-            recorder.traffic());
+            recorder.traffic(),
+            recorder.speed());
+    this.line = new LineMode(recorder.speed());
+    if (Long.getLong(MqttLinkSettings.KEEP_ALIVE_PROPERTY) != null) {
+      recorder.speed().assumeFast();
+    }
     this.thread = new LinkThread(recorder);
   }
 
@@ -150,7 +158,7 @@ public final class MqttLink extends RecordingLink {
 
   private LinkLimits unlimited(ConnectionLimits now) {
     LinkLimits limits = new LinkLimits(now.frameBytesMax(), now.retains(), BURST_BYTES);
-    return isMetered() ? limits.asMetered() : limits;
+    return line.apply(isMetered() ? limits.asMetered() : limits);
   }
 
   @Override
@@ -232,7 +240,7 @@ public final class MqttLink extends RecordingLink {
 
   /**
    * Publishes a change of a task for other programs: once, not retained, and only while the link is
-   * up. Not by radio and not on a metered link. Any thread; never blocks.
+   * up. Not by radio, on a metered link or on a slow line. Any thread; never blocks.
    */
   public void tellTask(Bytes json) {
     if (up && !thread.isStopping() && carriesFurtherDocuments()) {
@@ -246,11 +254,16 @@ public final class MqttLink extends RecordingLink {
   }
 
   private boolean carriesFurtherDocuments() {
-    return settings.documents() && settings.radio().isEmpty() && !isMetered();
+    return settings.documents() && settings.radio().isEmpty() && !readsFeed();
   }
 
   private boolean isMetered() {
     return settings.tariff().isPresent();
+  }
+
+  /** Whether the link saves traffic by reading the feed: it is metered, or its line is slow. */
+  boolean readsFeed() {
+    return isMetered() || (line.isSlow() && settings.radio().isEmpty());
   }
 
   private boolean ofSwarm() {
@@ -360,7 +373,8 @@ public final class MqttLink extends RecordingLink {
   }
 
   @Override
-  public void stop(long graceMillis) {
+  public void stop(long fastGraceMillis) {
+    long graceMillis = up ? line.graceMillis(fastGraceMillis) : fastGraceMillis;
     thread.requestStop(graceMillis);
     if (!up) {
       negotiator.abort(); // ends an attempt; Paho must not be called while it connects (rule 4)
@@ -494,30 +508,47 @@ public final class MqttLink extends RecordingLink {
       return Optional.of(MqttFault.ofSmallPackets(topics, parties()));
     }
     connectionLimits = found;
-    recorder.refused(queue.forgetLarger(found.frameBytesMax()));
+    recorder.refused(queue.forgetLarger(limits().frameBytesMax()));
     return Optional.empty();
   }
 
   /**
    * Whether to leave a silent broker for the next address. A single address is left to Paho's
-   * pings, except on a metered link, which has its own.
+   * pings, unless the link sends its own.
    */
   boolean isGone(BrokerLiveness liveness) {
     long now = LinkThread.monoMillis();
-    if (isMetered()) {
+    if (isMetered() || line.isSlow()) {
+      long timeoutMillis = recorder.speed().timeoutMillis(idleLimit.answerMillisMax());
       return liveness.isGone(
-          queue.bytesInFlight(), BrokerLiveness.keepAliveMillis(idleLimit.answerMillisMax()), now);
+          queue.bytesInFlight(), BrokerLiveness.keepAliveMillis(timeoutMillis), now);
     }
     return settings.broker().addresses().size() > 1
         && liveness.isGone(queue.bytesInFlight(), settings.times().keepAliveMillis(), now);
   }
 
   /** Returns when to send pings on this connection; empty if Paho does. */
-  Optional<PingSchedule> pingSchedule(ConnectionActivity line, Optional<Connack> answer) {
-    int announced = idleLimit.keepAliveSeconds(LinkThread.monoMillis());
-    int ofBroker = answer.map(Connack::keepAliveSeconds).orElse(Integer.MAX_VALUE);
-    return Optional.of(new PingSchedule(idleLimit, line, Math.min(announced, ofBroker)))
-        .filter(any -> isMetered());
+  Optional<PingSchedule> pingSchedule(ConnectNegotiator.Admitted<?> in) {
+    if (!in.hello().ownPings()) {
+      return Optional.empty();
+    }
+    int ofBroker = in.answer().map(Connack::keepAliveSeconds).orElse(Integer.MAX_VALUE);
+    int seconds = Math.min(in.hello().keepAliveSeconds(), ofBroker);
+    // On a slow line the ping may need a whole timeout, and the broker waits for 1.5 keep-alives.
+    return Optional.of(
+        new PingSchedule(
+            idleLimit, in.line(), in.slowLine() && !isMetered() ? (seconds + 1) / 2 : seconds));
+  }
+
+  /**
+   * Returns the subscriptions of a link that reads the feed; see {@link
+   * Topics#meteredSubscriptions}.
+   */
+  List<Filter> feedSubscriptions(Listening wish, boolean own, boolean enrolment) {
+    List<Filter> all = topics.meteredSubscriptions(hello.node(), wish, own, enrolment);
+    // A slow line that costs nothing reads single tails on demand.
+    String everyTail = topics.tails(new TailFilter(Optional.empty(), OptionalInt.empty())).topic();
+    return all.stream().filter(filter -> isMetered() || !filter.topic().equals(everyTail)).toList();
   }
 
   /** Returns what a metered link is to receive. */
@@ -534,7 +565,7 @@ public final class MqttLink extends RecordingLink {
 
   /** Whether the link receives the sync topic only for enrolment messages, if at all. */
   boolean ignoresSync() {
-    return isMetered() && listening != Listening.ALL;
+    return readsFeed() && listening != Listening.ALL;
   }
 
   /** Forgets what the node wanted to receive on an earlier connection. */
@@ -550,8 +581,8 @@ public final class MqttLink extends RecordingLink {
   }
 
   List<List<Filter>> filters() {
-    if (isMetered()) {
-      return List.of(topics.meteredSubscriptions(hello.node(), Listening.FEED, true, false));
+    if (readsFeed()) {
+      return List.of(feedSubscriptions(Listening.FEED, true, false));
     }
     return settings.radio().isPresent()
         ? topics.radioSubscriptions()

@@ -68,8 +68,9 @@ final class MqttSession implements BrokerConnection.Listener {
 
   // from the broker's CONNACK
   private ConnectionLimits limits = ConnectionLimits.defaults();
+  private volatile AnswerTimer timer;
 
-  // on a metered link
+  // on a metered link or a slow line
   private volatile Optional<PingSchedule> pingSchedule = Optional.empty();
   private List<Filter> subscribed = List.of();
 
@@ -104,13 +105,18 @@ final class MqttSession implements BrokerConnection.Listener {
     try {
       limits =
           ConnectionLimits.of(in.answer(), link.negotiator.concessions(), link.topics.bytesMax());
-      pingSchedule = link.pingSchedule(in.line(), in.answer());
+      timer = in.timer();
+      link.line.begin(in.slowLine());
+      if (in.slowLine()) {
+        delivery.allow(link.recorder.speed().timeoutMillis(0));
+      }
+      pingSchedule = link.pingSchedule(in);
       Optional<MqttFault> refused = link.agreed(limits);
       refused = refused.isPresent() ? refused : subscribeAll();
       if (refused.isPresent()) {
         return new Ending(limitOr(refused.get()), 0);
       }
-      if (pingSchedule.isPresent() && limits.retains()) {
+      if (link.readsFeed() && limits.retains()) {
         awaitOwn();
       }
       if (link.thread.isStopping()) {
@@ -127,7 +133,7 @@ final class MqttSession implements BrokerConnection.Listener {
       connection.abandon();
       reportDown();
     }
-    boolean again = suspectOldest() || tooLarge;
+    boolean again = suspectOldest() || tooLarge || link.line.isOutdated();
     return new Ending(fault, LinkThread.monoMillis() - upSinceMillis, again);
   }
 
@@ -151,7 +157,7 @@ final class MqttSession implements BrokerConnection.Listener {
         }
         subscribed = filters;
       }
-      if (pingSchedule.isEmpty()) {
+      if (!link.readsFeed()) {
         String ownHead = link.topics.topic(Channel.HEAD, 0, link.node().node());
         spare.add(new Filter(ownHead, false, false));
         // Last, since a provider may limit the subscriptions.
@@ -167,7 +173,8 @@ final class MqttSession implements BrokerConnection.Listener {
       }
       return Optional.empty();
     } catch (ConnectException e) {
-      return Optional.of(MqttFault.ofConnect(e, link.parties()));
+      link.negotiator.failed(e.code());
+      return Optional.of(MqttFault.ofConnect(e, link.parties()).on(link.recorder.speed()));
     }
   }
 
@@ -193,12 +200,15 @@ final class MqttSession implements BrokerConnection.Listener {
    */
   private void adjust(Listening listening) {
     List<Filter> wanted =
-        link.topics.meteredSubscriptions(
-            link.node().node(), listening, !ownReturned, link.events().awaitsEnrolment());
+        link.feedSubscriptions(listening, !ownReturned, link.events().awaitsEnrolment());
     List<Filter> ended = subscribed.stream().filter(old -> !wanted.contains(old)).toList();
     List<Filter> added = wanted.stream().filter(any -> !subscribed.contains(any)).toList();
     subscribed = wanted;
     try {
+      if (link.line.isSlow()) {
+        connection.resubscribe(ended, added, this::subscribed); // each wait would take seconds
+        return;
+      }
       if (!ended.isEmpty()) {
         connection.unsubscribe(ended);
       }
@@ -336,8 +346,15 @@ final class MqttSession implements BrokerConnection.Listener {
       if (tooLarge) {
         return MqttFault.TOO_LARGE;
       }
+      if (link.line.isOutdated() && !link.thread.isStopping()) {
+        leave();
+        return MqttFault.passing(link.line.change(), "");
+      }
+      if (link.readsFeed()) {
+        link.line.queued(link.queue.bytes(), link.events());
+      }
       // Before sending, so that the answer to a request finds its subscription.
-      if (pingSchedule.isPresent() && !tendMetered(pingSchedule.get())) {
+      if (pingSchedule.isPresent() && !subscribeAndPing(pingSchedule.get())) {
         continue;
       }
       if (!adjustOnDemand() || !sendAll()) {
@@ -368,8 +385,10 @@ final class MqttSession implements BrokerConnection.Listener {
   }
 
   /** Subscribes and sends a ping if necessary. Returns false if the connection is lost. */
-  private boolean tendMetered(PingSchedule schedule) {
-    adjust(link.listening());
+  private boolean subscribeAndPing(PingSchedule schedule) {
+    if (link.readsFeed()) {
+      adjust(link.listening());
+    }
     long now = LinkThread.monoMillis();
     if (loss == null && schedule.pingInMillis(now) <= 0) {
       try {
@@ -430,6 +449,9 @@ final class MqttSession implements BrokerConnection.Listener {
         link.rate.sent(now);
         echoes.sent(item.get().payload());
         boolean retained = item.get().retained() && limits.retains();
+        if (limits.qosMax() > 0 && link.queue.oldestInFlight().equals(item)) {
+          timer.sent(item.get().id(), item.get().payload().size());
+        }
         connection.publish(item.get(), retained, limits.qosMax());
       } catch (ConnectException e) {
         loss = new Loss(-1, String.valueOf(e.getMessage()));
@@ -444,7 +466,7 @@ final class MqttSession implements BrokerConnection.Listener {
     delivery.heard(LinkThread.monoMillis());
     link.peerBeacons.arrived(topic, retained);
     receiver.arrived(topic, payload, retained);
-    if (pingSchedule.isPresent() && !ownReturned && isOwnBeacon(topic)) {
+    if (link.readsFeed() && !ownReturned && isOwnBeacon(topic)) {
       ownReturned = true;
       link.thread.wake();
     }
@@ -452,6 +474,7 @@ final class MqttSession implements BrokerConnection.Listener {
 
   @Override
   public void answered(long itemId, int reasonCode) {
+    timer.answered(itemId);
     progressMillis = LinkThread.monoMillis();
     if (ReasonCodes.isLimit(reasonCode)) {
       if (!link.rate.isActive(progressMillis)) {
@@ -463,6 +486,7 @@ final class MqttSession implements BrokerConnection.Listener {
     }
     // An accepted payload gives the link's thread no work, unless others wait.
     if (reasonCode >= BrokerConnection.REASON_REFUSED_MIN
+        || link.line.isSlow()
         || link.queue.hasNext(Integer.MAX_VALUE)) {
       link.thread.wake();
     }

@@ -35,6 +35,7 @@ final class PacketLimiter extends InputStream {
 
   private static final int CONNACK = 2;
   private static final int PUBLISH = 3;
+  private static final int PINGRESP = 13;
   private static final int BUFFER_BYTES = 8 * 1024;
 
   /** Paho gets so much of a PUBLISH that is more than twice as long. */
@@ -43,6 +44,7 @@ final class PacketLimiter extends InputStream {
   private static final int TICKET_BYTES = 64;
 
   private final InputStream input;
+  private final Runnable pingAnswered;
 
   /** The rests of payloads that Paho has not delivered yet, by their random tickets. Any thread. */
   private final Map<Bytes, byte[]> rests = new ConcurrentHashMap<>();
@@ -69,6 +71,12 @@ final class PacketLimiter extends InputStream {
   private volatile Optional<Connack> connack = Optional.empty();
 
   PacketLimiter(InputStream raw) {
+    this(raw, () -> {});
+  }
+
+  /** Runs {@code pingAnswered} for each PINGRESP, which Paho does not report. */
+  PacketLimiter(InputStream raw, Runnable pingAnswered) {
+    this.pingAnswered = pingAnswered;
     this.input = new BufferedInputStream(raw, BUFFER_BYTES);
   }
 
@@ -192,6 +200,9 @@ final class PacketLimiter extends InputStream {
       header[headerCollected++] = (byte) next;
     }
     begin(lengthOf(header, headerCollected));
+    if ((header[0] & 0xf0) >> 4 == PINGRESP) {
+      pingAnswered.run();
+    }
     return true;
   }
 

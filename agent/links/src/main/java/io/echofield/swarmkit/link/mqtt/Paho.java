@@ -21,15 +21,6 @@ final class Paho {
     void run() throws MqttException, org.eclipse.paho.client.mqttv3.MqttException;
   }
 
-  /** The timer of a ping sender that has none: the link decides when to send a ping. */
-  static class NoTimer {
-    public void start() {}
-
-    public void stop() {}
-
-    public void schedule(long delayMillis) {}
-  }
-
   /**
    * Stops Paho from writing a stack trace to stderr for each lost connection. The link gets the
    * same information as reason codes.

@@ -3,8 +3,8 @@ package io.echofield.swarmkit.link.mqtt;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when one connection of a metered link needs a ping. One thread; times are monotonic
- * milliseconds.
+ * Decides when one connection of a metered link or a slow line needs a ping. One thread; times are
+ * monotonic milliseconds.
  *
  * <p>There are two reasons for one. The line forgets a connection on which nothing moves in either
  * direction; {@link IdleLimit} learns how soon. And the broker closes a connection on which it

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link.mqtt;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.time.Backoff;
+import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.mqtt.BrokerConnection.ConnectException;
@@ -100,7 +101,11 @@ public final class SideConnection implements AutoCloseable {
     this.random = random;
     this.negotiator =
         new ConnectNegotiator(
-            name, settings.broker(), new ClientIdentity(settings, clientId), new Traffic());
+            name,
+            settings.broker(),
+            new ClientIdentity(settings, clientId),
+            new Traffic(),
+            new LineSpeed());
     String called = "side-" + name;
     this.thread = new Thread(PahoThreads.group(called), this::run, called);
     thread.setDaemon(true);

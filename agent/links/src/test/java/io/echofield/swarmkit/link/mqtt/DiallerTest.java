@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link.mqtt;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Address;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings.Broker;
@@ -66,7 +67,8 @@ class DiallerTest {
   private static Dialler dialler(ServerSocket... doors) {
     List<Address> addresses =
         Stream.of(doors).map(door -> new Address("127.0.0.1", door.getLocalPort())).toList();
-    return new Dialler(new Broker(addresses, Optional.empty(), Optional.empty()), new Traffic());
+    return new Dialler(
+        new Broker(addresses, Optional.empty(), Optional.empty()), new Traffic(), new LineSpeed());
   }
 
   private static int dialled(Dialler dialler) throws IOException {

@@ -4,6 +4,7 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.Traffic;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -115,8 +116,10 @@ class PahoThreadsTest {
             socket,
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 1),
             1_000,
+            1_000,
             new DialledSocket.Endpoint(null, Optional.empty(), Optional.empty(), Optional.empty()),
-            new Traffic()),
+            new Traffic(),
+            new LineSpeed()),
         new BrokerConnection.Hello(
             "node-a", Optional.empty(), Optional.empty(), 60, true, Optional.empty()),
         new Deaf(),

@@ -1,0 +1,51 @@
+package io.echofield.swarmkit.link.mqtt;
+
+import io.echofield.swarmkit.link.LineSpeed;
+import io.echofield.swarmkit.link.LinkThread;
+
+/** Times one request of a connection at a time, and reports it to {@link LineSpeed}. Any thread. */
+final class AnswerTimer {
+  // A publish is named by the ID of its item, which is positive.
+  static final long CONNECT = -1;
+  static final long PING = -2;
+  private static final long NONE = 0;
+
+  private final LineSpeed speed;
+  private final ConnectionActivity line;
+
+  // guarded by this
+  private long timed = NONE;
+  private int requestBytes;
+  private long startMillis;
+  private long startBytes;
+  private long lastMillis;
+
+  AnswerTimer(LineSpeed speed, ConnectionActivity line) {
+    this.speed = speed;
+    this.line = line;
+  }
+
+  /** Starts to time a request, unless another one is being timed. */
+  synchronized void sent(long request, int bytes) {
+    if (timed == NONE) {
+      timed = request;
+      requestBytes = bytes;
+      startMillis = LinkThread.monoMillis();
+      startBytes = line.bytes();
+    }
+  }
+
+  synchronized void answered(long request) {
+    if (timed == request) {
+      timed = NONE;
+      long now = LinkThread.monoMillis();
+      lastMillis = now - startMillis;
+      speed.answered(lastMillis, requestBytes, line.bytes() - startBytes, now);
+    }
+  }
+
+  /** Returns how long the last timed answer took. */
+  synchronized long lastMillis() {
+    return lastMillis;
+  }
+}
