@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.link.http;
 
+import io.echofield.swarmkit.core.sync.SlowLine;
+
 /**
  * Chooses how many bytes one call carries, so that it takes a second or two on any network. One
  * thread.
@@ -27,6 +29,11 @@ final class CallSizer {
     } else if (millis < FAST_MILLIS && carried > bytes / 2) {
       bytes = Math.min(ceiling, bytes * 2);
     }
+  }
+
+  /** Continues with small calls, because the line is slow. */
+  void startSmall() {
+    bytes = Math.min(bytes, SlowLine.FRAME_BYTES);
   }
 
   /** Reports that a call did not end in time. */

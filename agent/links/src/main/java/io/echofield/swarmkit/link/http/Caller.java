@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Listening;
+import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.http.HttpWire.Call;
 import io.echofield.swarmkit.link.http.HttpWire.Opening;
 import io.echofield.swarmkit.link.http.HubAuthenticator.Rank;
@@ -41,6 +42,7 @@ final class Caller {
   private boolean planned;
   private boolean missed;
   private long pulsedMillis;
+  private long slowTimeoutMillis;
 
   /** What a metered caller wants to receive; empty: it is not metered. */
   private volatile Optional<Listening> listening;
@@ -118,6 +120,13 @@ final class Caller {
         && opening.link().equals(other.opening.link());
   }
 
+  /** Takes the round trip of its login. On a slow line it may be silent for longer. */
+  synchronized void measured(long roundTripMillis) {
+    if (isMetered() && roundTripMillis >= LineSpeed.LATE_MILLIS) {
+      slowTimeoutMillis = LineSpeed.slowTimeoutMillis(roundTripMillis);
+    }
+  }
+
   /** Counts a new call; returns false if there are too many. */
   synchronized boolean begins() {
     return ++calls <= CALLS_MAX;
@@ -131,7 +140,7 @@ final class Caller {
   /** Whether it has just exceeded this time of silence. Returns true once until it calls again. */
   synchronized boolean isMissed(long silentMillisMax, long nowMillis) {
     boolean before = missed;
-    missed = silentMillis(nowMillis) > silentMillisMax;
+    missed = silentMillis(nowMillis) > silentMillisMax + slowTimeoutMillis;
     return missed && !before;
   }
 

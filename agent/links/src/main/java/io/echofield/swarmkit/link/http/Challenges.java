@@ -45,9 +45,14 @@ final class Challenges {
     long at = in.getLong();
     byte[] fresh = new byte[RANDOM_BYTES];
     in.get(fresh);
-    long age = LinkThread.monoMillis() - at;
+    long age = ageMillis(challenge);
     boolean ours = MessageDigest.isEqual(made(at, fresh).toArray(), challenge.toArray());
     return ours && age >= 0 && age <= LIFE_MILLIS && used.add(challenge);
+  }
+
+  /** Returns how long ago a good challenge was issued, which is its caller's round trip. */
+  static long ageMillis(Bytes challenge) {
+    return LinkThread.monoMillis() - ByteBuffer.wrap(challenge.toArray()).getLong();
   }
 
   private Bytes made(long atMillis, byte[] fresh) {

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.link.http;
 
+import io.echofield.swarmkit.link.LineSpeed;
+import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.http.HttpFault.CallException;
 import io.echofield.swarmkit.link.http.HttpFrame.MalformedException;
@@ -7,15 +9,21 @@ import io.echofield.swarmkit.link.http.HttpWire.Code;
 import io.echofield.swarmkit.link.proxy.ClientProxies;
 import io.echofield.swarmkit.link.proxy.ProxyException;
 import io.echofield.swarmkit.link.proxy.ProxyServer;
+import io.echofield.swarmkit.machine.network.Sockets;
 import io.echofield.swarmkit.web.HttpText;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -26,7 +34,11 @@ import javax.net.ssl.SSLContext;
 
 /** Makes the HTTP calls of one link. Any thread. */
 final class HttpClientCalls {
-  private static final Duration DIAL_MAX = Duration.ofSeconds(5);
+  /** The timeout for a connection and its TLS handshake on a fast line. */
+  static final Duration DIAL_MAX = Duration.ofSeconds(5);
+
+  /** The time for a byte of an answer on a slow line: 800 bit/s. */
+  private static final long SLOW_MILLIS_PER_BYTE = 10;
 
   /** Less than a hub's, so that it does not close a connection that a call begins to use. */
   private static final int IDLE_SECONDS_MAX = HubHttpHandler.IDLE_SECONDS_MAX - 30;
@@ -45,12 +57,16 @@ final class HttpClientCalls {
   private final HttpLinkSettings settings;
   private final URI target;
   private final CallMeter meter;
+  private final LineSpeed speed;
   private final ClientProxies proxies;
 
   // Each client needs threads, so it is replaced only when one of these changes.
   private Optional<SSLContext> trusted = Optional.empty();
   private volatile Optional<ProxyServer> proxy = Optional.empty();
-  private HttpClient client;
+  private final Map<Duration, HttpClient> clientsByDialTimeout = new HashMap<>();
+  private Duration dialTimeout = DIAL_MAX;
+
+  private volatile Socket probe;
 
   /** Whether short calls travel in a header: the hub reads them there, and proxies pass it on. */
   private volatile Headers headers = Headers.UNKNOWN;
@@ -61,7 +77,8 @@ final class HttpClientCalls {
     REMOVED
   }
 
-  HttpClientCalls(HttpLinkSettings settings, Traffic traffic) {
+  HttpClientCalls(HttpLinkSettings settings, Traffic traffic, LineSpeed speed) {
+    this.speed = speed;
     this.settings = settings;
     this.meter = new CallMeter(traffic, settings.tls().isPresent());
     this.target = URI.create(settings.address() + HttpHub.PATH);
@@ -79,16 +96,8 @@ final class HttpClientCalls {
       if (settings.tls().isPresent()) {
         now = Optional.of(settings.tls().get().context());
       }
-      if (client == null || !now.equals(trusted) || !by.equals(proxy)) {
-        HttpClient.Builder builder =
-            HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .followRedirects(HttpClient.Redirect.NEVER)
-                .connectTimeout(DIAL_MAX)
-                .proxy(HttpClient.Builder.NO_PROXY);
-        by.ifPresent(any -> ClientProxies.use(any, builder));
-        now.map(meter::counting).ifPresent(builder::sslContext);
-        client = builder.build();
+      if (!now.equals(trusted) || !by.equals(proxy)) {
+        clientsByDialTimeout.clear();
         trusted = now;
         proxy = by;
       }
@@ -97,6 +106,53 @@ final class HttpClientCalls {
     } catch (IOException e) {
       throw new CallException(HttpFault.ofCall(e, settings.address().toString(), ""), 0);
     }
+  }
+
+  private HttpClient newClient(Duration connectTimeout) {
+    HttpClient.Builder builder =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .followRedirects(HttpClient.Redirect.NEVER)
+            .connectTimeout(connectTimeout)
+            .proxy(HttpClient.Builder.NO_PROXY);
+    proxy.ifPresent(any -> ClientProxies.use(any, builder));
+    trusted.map(meter::counting).ifPresent(builder::sslContext);
+    return builder.build();
+  }
+
+  /** Sets whether new connections may take longer than {@link #DIAL_MAX}. */
+  synchronized void allowSlowDial(boolean allowed) {
+    dialTimeout = allowed ? Duration.ofMillis(LineSpeed.LOGIN_MILLIS_MAX) : DIAL_MAX;
+  }
+
+  /**
+   * Times a bare TCP connection to the hub or its proxy, which the JDK's client cannot report. So a
+   * link waits long only for a server that is there.
+   *
+   * @return whether it answered
+   */
+  boolean probe() {
+    int usualPort = settings.tls().isPresent() ? 443 : 80;
+    InetSocketAddress address =
+        new InetSocketAddress(
+            proxy.map(ProxyServer::host).orElse(target.getHost()),
+            proxy
+                .map(ProxyServer::port)
+                .orElse(target.getPort() < 0 ? usualPort : target.getPort()));
+    try (Socket socket = new Socket(Proxy.NO_PROXY)) {
+      probe = socket;
+      long startMillis = LinkThread.monoMillis();
+      socket.connect(address, speed.dialTimeoutMillis(DIAL_MAX.toMillis()));
+      speed.dialled(LinkThread.monoMillis() - startMillis);
+      return true;
+    } catch (IOException e) {
+      return false; // the call that follows reports the reason
+    }
+  }
+
+  /** Ends a running {@link #probe}. */
+  void abortProbe() {
+    Sockets.close(probe);
   }
 
   /** Reports that the hub also reads short calls in a header, which saves a packet each. */
@@ -123,7 +179,7 @@ final class HttpClientCalls {
           .header("Content-Type", "application/octet-stream")
           .POST(HttpRequest.BodyPublishers.ofByteArray(body));
     }
-    if (settings.tariff().isPresent()) {
+    if (settings.tariff().isPresent() || speed.isSlow()) {
       request.header("User-Agent", "echofield"); // shorter than the JDK's
     }
     settings.account().ifPresent(account -> request.header("Authorization", basic(account)));
@@ -135,20 +191,24 @@ final class HttpClientCalls {
     meter.begins(built, inHeader ? 0 : body.length);
     synchronized (this) {
       sent =
-          client.sendAsync(
-              built,
-              head -> {
-                meter.answers(head);
-                status.set(head.statusCode());
-                headNanos.set(System.nanoTime());
-                return new LimitedBody(
-                    head.statusCode() == OK ? answerBytesMax : STRANGE_BYTES_MAX,
-                    meter.traffic(),
-                    () -> headNanos.set(System.nanoTime()));
-              });
+          clientsByDialTimeout
+              .computeIfAbsent(dialTimeout, this::newClient)
+              .sendAsync(
+                  built,
+                  head -> {
+                    meter.answers(head);
+                    status.set(head.statusCode());
+                    headNanos.set(System.nanoTime());
+                    return new LimitedBody(
+                        head.statusCode() == OK ? answerBytesMax : STRANGE_BYTES_MAX,
+                        meter.traffic(),
+                        () -> headNanos.set(System.nanoTime()));
+                  });
     }
+    long bodyMillis =
+        speed.isSlow() ? SLOW_MILLIS_PER_BYTE * Math.min(answerBytesMax, HttpFrame.BYTES_MAX) : 0;
     CompletableFuture<byte[]> answer =
-        sent.orTimeout(timeout.toMillis() + 1_000, TimeUnit.MILLISECONDS)
+        sent.orTimeout(timeout.toMillis() + 1_000 + bodyMillis, TimeUnit.MILLISECONDS)
             .handle(
                 (response, failure) -> {
                   meter.ends(failure == null);

@@ -2,6 +2,9 @@ package io.echofield.swarmkit.link.http;
 
 import static io.echofield.swarmkit.machine.ExceptionCauses.has;
 
+import io.echofield.swarmkit.link.LineMode;
+import io.echofield.swarmkit.link.LineSpeed;
+import io.echofield.swarmkit.link.RoundTrip;
 import io.echofield.swarmkit.link.http.HttpFrame.MalformedException;
 import io.echofield.swarmkit.link.http.HttpWire.Code;
 import io.echofield.swarmkit.link.tls.TlsFault;
@@ -15,6 +18,7 @@ import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.security.cert.CertificateException;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Why a call failed, in words for an operator. Pure.
@@ -39,6 +43,14 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
   /** A quick retry may succeed. */
   static HttpFault passing(String reason, String next) {
     return new HttpFault(reason, next, false);
+  }
+
+  /** Names a slow line as the likely cause of a failed attempt, unless the cause is known. */
+  HttpFault on(LineSpeed speed) {
+    Optional<RoundTrip> trip = speed.roundTrip().filter(RoundTrip::slow);
+    return slow || trip.isEmpty()
+        ? this
+        : passing(LineMode.explain(reason, trip.get()), LineMode.ADVICE);
   }
 
   private static final int OK = 200;
@@ -77,6 +89,11 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
     /** Returns the HTTP status, or 0 if there was no answer. */
     int status() {
       return status;
+    }
+
+    /** Whether more time might have helped. */
+    boolean isTimeout() {
+      return getCause() instanceof HttpTimeoutException || getCause() instanceof TimeoutException;
     }
 
     /** Whether no connection could be made. */

@@ -5,8 +5,11 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.Listening;
+import io.echofield.swarmkit.core.sync.SlowLine;
 import io.echofield.swarmkit.core.time.Backoff;
 import io.echofield.swarmkit.link.Incoming;
+import io.echofield.swarmkit.link.LineMode;
+import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus.State;
@@ -66,6 +69,8 @@ public final class HttpLink extends RecordingLink {
   final HttpClientCalls calls;
   final OutboundFrames outbound = new OutboundFrames();
   final LinkThread thread;
+  final LineSpeed speed = recorder.speed();
+  final LineMode line = new LineMode(speed);
 
   /** In bytes a call; lasts from session to session, as the network does. */
   final CallSizer upload = new CallSizer();
@@ -91,14 +96,14 @@ public final class HttpLink extends RecordingLink {
     this.settings = settings;
     this.credentials = credentials;
     this.random = random;
-    this.calls = new HttpClientCalls(settings, recorder.traffic());
+    this.calls = new HttpClientCalls(settings, recorder.traffic(), speed);
     this.thread = new LinkThread(recorder);
   }
 
   @Override
   public LinkLimits limits() {
     LinkLimits limits = new LinkLimits(frameBytesMax, true, BURST_BYTES, LinkLimits.Medium.LAN, 0);
-    return metered() ? limits.asMetered() : limits;
+    return line.apply(metered() ? limits.asMetered() : limits);
   }
 
   @Override
@@ -154,8 +159,10 @@ public final class HttpLink extends RecordingLink {
   }
 
   @Override
-  public void stop(long graceMillis) {
+  public void stop(long fastGraceMillis) {
+    long graceMillis = up ? line.graceMillis(fastGraceMillis) : fastGraceMillis;
     thread.requestStop(graceMillis);
+    calls.abortProbe();
     thread.awaitEnd(graceMillis + STOP_MARGIN_MILLIS);
     recorder.stopped();
   }
@@ -171,7 +178,9 @@ public final class HttpLink extends RecordingLink {
       }
       boolean steady = !metered() || LinkThread.monoMillis() - startMillis > STEADY_MILLIS;
       failures = session.wasUp() && steady ? 1 : failures + 1;
-      int dropped = outbound.connectionLost(frameBytesMax);
+      int dropped =
+          outbound.connectionLost(
+              speed.isSlow() ? Math.min(frameBytesMax, SlowLine.FRAME_BYTES) : frameBytesMax);
       if (recorder.down(fault.reason(), fault.next(), fault.denial())) {
         log.warn("link={} state=down dropped={} reason=\"{}\"", name(), dropped, fault.reason());
       }
@@ -196,10 +205,16 @@ public final class HttpLink extends RecordingLink {
     reached = true;
     try {
       calls.renew();
+      speed.dialling();
+      calls.allowSlowDial((speed.isSlow() || speed.hasTimedOut()) && calls.probe());
       session.open();
+      speed.worked();
     } catch (CallException e) {
       reached = !e.isUnreached();
-      return e.fault();
+      if (e.isTimeout()) {
+        speed.timedOut();
+      }
+      return e.fault().on(speed);
     } catch (RuntimeException e) { // the password file; it is read at each call
       return HttpFault.lasting(e.getMessage(), "make the file readable");
     }
@@ -229,9 +244,14 @@ public final class HttpLink extends RecordingLink {
     return settings.cell();
   }
 
-  /** Returns what a metered link wants to receive; empty on others. */
+  /** Tells the node if a slow line has become congested, or has room again. */
+  void reportQueue() {
+    line.queued(outbound.bytes(), events);
+  }
+
+  /** Returns what a link wants to receive that is metered or on a slow line; empty on others. */
   Optional<Listening> listening() {
-    return metered() ? Optional.of(listening) : Optional.empty();
+    return metered() || line.isSlow() ? Optional.of(listening) : Optional.empty();
   }
 
   /** Halves the frame size: a proxy on the way refused even a call with a single frame. */

@@ -2,7 +2,9 @@ package io.echofield.swarmkit.link.http;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Listening;
+import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.link.RoundTrip;
 import io.echofield.swarmkit.link.http.HttpClientCalls.Running;
 import io.echofield.swarmkit.link.http.HttpFault.CallException;
 import io.echofield.swarmkit.link.http.HttpWire.Call;
@@ -28,7 +30,8 @@ import java.util.Optional;
  *
  * <p>On a metered link the second call then waits in place of the first, which the hub ends. That
  * costs the same bytes, and a line that silently lost the first call does not delay the answer to
- * the second.
+ * the second. On a slow line frames always travel in the second call, since a replaced answer would
+ * be sent twice.
  */
 final class HttpSession {
   /** Many proxies end a silent call after 30 s, and nearly all after 60 s. */
@@ -66,6 +69,9 @@ final class HttpSession {
 
   private static final long IDLE_MILLIS = 60_000;
 
+  /** About the size of the headers of a call and its answer. */
+  private static final int HEADER_BYTES = 256;
+
   /** How often to check whether the hub ended a replaced call. */
   private static final long LATE_MILLIS = 1_000;
 
@@ -77,9 +83,11 @@ final class HttpSession {
   // while it is open
   private final Deque<HttpFrame> inbound = new ArrayDeque<>();
   private Bytes id = Bytes.EMPTY;
+  private byte[] challenge;
   private long received;
   private Exchange poll;
   private Exchange push;
+  private long deliveredBytes;
   private long restUntil;
   private long pushFrom;
   private long troubleSince;
@@ -129,7 +137,17 @@ final class HttpSession {
 
   /** Proves this node's identity to the hub. */
   void open() throws CallException, InterruptedException {
-    byte[] challenge = ask(HttpWire.message(Kind.ASK, out -> {}));
+    long firstMillis = askChallenge(); // includes the handshakes, so it is no round trip
+    link.speed.judge(firstMillis, this::probe, LinkThread.monoMillis());
+    if (link.speed.isSlow() && firstMillis < LineSpeed.LATE_MILLIS) {
+      long unused = probe(); // the line may be fast again
+    }
+    link.line.begin(link.speed.isSlow());
+    if (link.line.isSlow()) {
+      link.upload.startSmall();
+      link.download.startSmall();
+    }
+    long startMillis = LinkThread.monoMillis();
     Opening opening =
         new Opening(
             Bytes.copyOf(challenge),
@@ -151,9 +169,12 @@ final class HttpSession {
                     out.writeByte(HttpWire.code(Listening.FEED));
                   } else if (!proof.membership().isEmpty()) {
                     out.writeByte(0);
-                    out.write(proof.membership().toArray());
                   }
+                  out.write(proof.membership().toArray());
                 }));
+    answered(LinkThread.monoMillis() - startMillis, 0);
+    link.calls.allowSlowDial(
+        link.line.isSlow() || firstMillis > HttpClientCalls.DIAL_MAX.toMillis() / 2);
     feeds = answer.length > HttpWire.SESSION_BYTES;
     if (feeds) {
       link.calls.hubReadsHeaders();
@@ -164,12 +185,42 @@ final class HttpSession {
     id = Bytes.copyOf(answer, 0, Math.min(answer.length, HttpWire.SESSION_BYTES));
   }
 
+  /** Gets a new challenge, and returns how many milliseconds that took. */
+  private long askChallenge() throws CallException, InterruptedException {
+    long startMillis = LinkThread.monoMillis();
+    challenge = ask(HttpWire.message(Kind.ASK, out -> {}));
+    return LinkThread.monoMillis() - startMillis;
+  }
+
+  private long probe() throws CallException, InterruptedException {
+    long millis = askChallenge();
+    answered(millis, 0);
+    return millis;
+  }
+
+  /** Reports a call that the hub answered immediately. */
+  private void answered(long millis, int bodyBytes) {
+    int bytes = HEADER_BYTES + bodyBytes;
+    link.speed.answered(millis, bytes, bytes + deliveredBytes, LinkThread.monoMillis());
+    deliveredBytes = 0;
+  }
+
+  private long timeoutMillis() {
+    return link.speed.timeoutMillis(link.speed.retryTimeoutMillis(ANSWER_MILLIS_MAX));
+  }
+
+  /** Returns how much of a call's time was for its bytes. */
+  private long transferMillis(long millis) {
+    return millis
+        - link.speed.roundTrip().filter(RoundTrip::slow).map(RoundTrip::millis).orElse(0L);
+  }
+
   private boolean metered() {
     return link.listening().isPresent();
   }
 
   private byte[] ask(byte[] body) throws CallException, InterruptedException {
-    Running running = call(body, ANSWER_MILLIS_MAX, HttpWire.HEAD_BYTES_MAX);
+    Running running = call(body, timeoutMillis(), HttpWire.HEAD_BYTES_MAX);
     while (!running.isDone()) {
       if (link.thread.isStopping()) {
         running.cancel();
@@ -203,8 +254,9 @@ final class HttpSession {
         notEnded();
       }
       boolean room = deliver();
+      link.reportQueue();
       boolean over = link.thread.isStopping() && (outbound.isEmpty() || link.thread.isGraceOver());
-      if (over || fault != null) {
+      if (over || fault != null || link.line.isOutdated()) {
         return end();
       }
       long now = LinkThread.monoMillis();
@@ -236,13 +288,18 @@ final class HttpSession {
 
   /** Whether another call should wait in place of the current one. */
   private boolean isOutdated(long now) {
-    boolean news = outbound.hasMore() && now >= pushFrom;
+    boolean news = !link.line.isSlow() && outbound.hasMore() && now >= pushFrom;
     return !link.listening().equals(asked) || (news && outbound.waitingBytes() <= RIDE_BYTES_MAX);
   }
 
   /** Starts a call that waits at the hub. */
   private void beginWait(long now) {
-    boolean rides = push == null && outbound.hasMore() && outbound.waitingBytes() <= RIDE_BYTES_MAX;
+    // The hub acknowledges riding frames only with its answer, and the line would seem congested.
+    boolean rides =
+        !link.line.isSlow()
+            && push == null
+            && outbound.hasMore()
+            && outbound.waitingBytes() <= RIDE_BYTES_MAX;
     Batch batch = rides ? outbound.next(RIDE_BYTES_MAX) : outbound.none();
     pushFrom = rides ? now + RIDE_MILLIS : pushFrom;
     asked = link.listening();
@@ -257,7 +314,7 @@ final class HttpSession {
     byte[] body = body(call, batch);
     // A frame that is larger than the pace of the network is alone in its call.
     long slow = body.length > link.upload.bytes() + HttpWire.HEAD_BYTES_MAX ? body.length : 0;
-    long millisMax = waitSeconds * 1_000L + ANSWER_MILLIS_MAX + slow;
+    long millisMax = waitSeconds * 1_000L + timeoutMillis() + slow;
     int answerBytesMax = HttpWire.HEAD_BYTES_MAX + Math.max(room, HttpFrame.BYTES_MAX);
     Running running = call(body, millisMax, answerBytesMax);
     int frames = batch.frames().size();
@@ -283,6 +340,7 @@ final class HttpSession {
       long taken = in.readLong();
       long number = in.readLong();
       int bytes = in.available();
+      deliveredBytes += bytes;
       for (Optional<HttpFrame> frame = HttpFrame.read(in);
           frame.isPresent();
           frame = HttpFrame.read(in), number++) {
@@ -302,7 +360,11 @@ final class HttpSession {
         link.download.took(bytes, exchange.running().bodyNanos().get() / 1_000_000);
         restUntil = inbound.isEmpty() ? restUntil : Math.max(restUntil, now + gather);
       } else {
-        link.upload.took(exchange.bytes(), now - exchange.startedMillis());
+        link.upload.took(exchange.bytes(), transferMillis(now - exchange.startedMillis()));
+        // A replaced call may have ended by itself, before the later one arrived.
+        if (!exchange.replaced() || (exchange.frames() > 0 && taken >= exchange.last())) {
+          answered(now - exchange.startedMillis(), exchange.bytes());
+        }
       }
       troubleSince = 0;
     } catch (CallException e) {
@@ -346,9 +408,8 @@ final class HttpSession {
         && lastedMillis < exchange.waitSeconds() * 1_000L;
   }
 
-  private static boolean isLate(Exchange exchange) {
-    return LinkThread.monoMillis() - exchange.startedMillis()
-        >= ANSWER_MILLIS_MAX + exchange.bytes();
+  private boolean isLate(Exchange exchange) {
+    return LinkThread.monoMillis() - exchange.startedMillis() >= timeoutMillis() + exchange.bytes();
   }
 
   /**
@@ -404,6 +465,6 @@ final class HttpSession {
       link.thread.sleep(LEAVE_MILLIS_MAX);
     }
     running.cancel();
-    return HttpFault.STOPPED;
+    return link.thread.isStopping() ? HttpFault.STOPPED : HttpFault.passing(link.line.change(), "");
   }
 }

@@ -171,6 +171,7 @@ final class HubHttpHandler {
             rank.get(),
             listening,
             LinkThread.monoMillis());
+    caller.measured(Challenges.ageMillis(opening.challenge()));
     welcome.accept(caller);
     if (callers.add(caller)) {
       Bytes wait = Bytes.copyOf(new byte[] {(byte) WAIT_SECONDS_MAX});

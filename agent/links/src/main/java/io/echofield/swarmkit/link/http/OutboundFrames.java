@@ -95,6 +95,11 @@ final class OutboundFrames {
     return bytes - underWay.stream().mapToLong(HttpFrame::size).sum();
   }
 
+  /** Returns the size of all frames that are not acknowledged. */
+  synchronized long bytes() {
+    return bytes;
+  }
+
   /** Returns an empty batch, for a call without frames. */
   synchronized Batch none() {
     return new Batch(acknowledged + underWay.size() + 1, List.of());

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Listening;
 import io.echofield.swarmkit.fixtures.ForgetfulNetwork;
 import io.echofield.swarmkit.link.Incoming;
+import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.Traffic;
 import io.echofield.swarmkit.link.http.HttpWire.Call;
@@ -177,7 +178,8 @@ class MeteredHttpIT extends HttpEnds {
     HttpClientCalls calls =
         new HttpClientCalls(
             settings(address(relay.port()), Optional.empty(), Optional.of(Tariff.OPEN)),
-            new Traffic());
+            new Traffic(),
+            new LineSpeed());
     calls.renew();
     HttpClientCalls.Running waiting =
         calls.call(HttpWire.message(HttpWire.Kind.CALL, call::write), Waits.ample(), 1_000);
