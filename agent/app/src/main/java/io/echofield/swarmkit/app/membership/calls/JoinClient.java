@@ -13,16 +13,20 @@ import io.echofield.swarmkit.core.ledger.Signer;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.link.Incoming;
+import io.echofield.swarmkit.link.LineSpeed;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkEvents;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.link.Outgoing;
+import io.echofield.swarmkit.link.RoundTrip;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import io.echofield.swarmkit.wire.EnrolWire;
 import io.echofield.swarmkit.wire.HealthJson;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +57,14 @@ final class JoinClient {
   /** A machine that reaches no node within this time gains nothing by waiting. */
   private static final long REACH_MILLIS_MAX = 30_000;
 
+  /** Replaces both timeouts once a server answers over a slow line. */
+  private static final long SLOW_MILLIS_MAX = 420_000;
+
+  /** On a slow line, a request and its answer take about so many round trips. */
+  private static final int ASK_ROUND_TRIPS = 8;
+
+  private static final long ASK_MILLIS_MAX = 60_000;
+
   private static final long STOP_GRACE_MILLIS = 500;
 
   /** Longest wait after the answer for links that are still connecting. */
@@ -72,6 +84,7 @@ final class JoinClient {
   private final Supplier<List<Link>> more;
   private final Predicate<Map<LinkName, LinkStatus>> settled;
   private final Set<LinkName> met = ConcurrentHashMap.newKeySet();
+  private final Map<LinkName, Long> askedMillis = new HashMap<>();
   private final BlockingQueue<Answer> answers = new LinkedBlockingQueue<>();
 
   /**
@@ -150,20 +163,26 @@ final class JoinClient {
     links.forEach(starter);
     try {
       long begin = System.nanoTime();
-      long deadline =
-          begin + TimeUnit.MILLISECONDS.toNanos(Math.min(timeoutMillis, REACH_MILLIS_MAX));
-      while (System.nanoTime() < deadline && !over.getAsBoolean()) {
+      long limitMillis = Math.min(timeoutMillis, REACH_MILLIS_MAX);
+      while (System.nanoTime() - begin < TimeUnit.MILLISECONDS.toNanos(limitMillis)
+          && !over.getAsBoolean()) {
         for (Link link : links) {
           // A refused message is sent again in the next round.
-          if (link.offer(new Outgoing(Channel.SYNC, 0, message))) {
-            deadline = begin + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+          if (offer(link, message)) {
+            limitMillis = Math.max(limitMillis, timeoutMillis);
+          }
+          if (roundTripMillis(link) >= LineSpeed.LATE_MILLIS) {
+            limitMillis = SLOW_MILLIS_MAX;
           }
         }
         Answer answer = answers.poll(ASK_MILLIS, TimeUnit.MILLISECONDS);
         if (answer != null) {
           return settle(prefer(answer, message));
         }
-        if (end(denials()).isPresent()) {
+        boolean denied =
+            !denials().isEmpty()
+                && System.nanoTime() - begin > TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        if (denied || end(denials()).isPresent()) {
           break;
         }
         if (links.stream().noneMatch(link -> link.status().state() == LinkStatus.State.UP)) {
@@ -172,13 +191,30 @@ final class JoinClient {
           links.addAll(found);
         }
       }
-      throw silence(tried(), denials(), links.stream().allMatch(foreign), timeoutMillis);
+      throw silence(tried(), denials(), links.stream().allMatch(foreign), limitMillis);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AgentException(Exit.UNAVAILABLE, "interrupted while joining", "join again", e);
     } finally {
       links.forEach(link -> link.stop(STOP_GRACE_MILLIS));
     }
+  }
+
+  /** Sends the request, unless the last one may still be under way. Returns whether it did. */
+  private boolean offer(Link link, Bytes request) {
+    long now = LinkThread.monoMillis();
+    long pauseMillis = Math.min(ASK_MILLIS_MAX, ASK_ROUND_TRIPS * roundTripMillis(link));
+    Long last = askedMillis.get(link.name());
+    if ((last != null && now - last < pauseMillis)
+        || !link.offer(new Outgoing(Channel.SYNC, 0, request))) {
+      return false;
+    }
+    askedMillis.put(link.name(), now);
+    return true;
+  }
+
+  private static long roundTripMillis(Link link) {
+    return link.status().roundTrip().map(RoundTrip::millis).orElse(0L);
   }
 
   /** Returns the answer on a preferred link if one comes soon, otherwise the first one. */
@@ -191,13 +227,16 @@ final class JoinClient {
               .filter(link -> preferred.contains(link.name()))
               .filter(link -> link.status().state() != LinkStatus.State.DOWN)
               .toList();
+      boolean slow = hopeful.stream().anyMatch(link -> link.status().isSlow());
       if (hopeful.isEmpty()
-          || System.nanoTime() - begin > TimeUnit.MILLISECONDS.toNanos(PREFERRED_MILLIS_MAX)) {
+          || System.nanoTime() - begin
+              > TimeUnit.MILLISECONDS.toNanos(
+                  slow ? LineSpeed.LOGIN_MILLIS_MAX : PREFERRED_MILLIS_MAX)) {
         return first;
       }
       Answer next = answers.poll(ASK_MILLIS, TimeUnit.MILLISECONDS);
       if (next == null) {
-        hopeful.forEach(link -> link.offer(new Outgoing(Channel.SYNC, 0, request)));
+        hopeful.forEach(link -> offer(link, request));
       } else if (next.grant().error().isEmpty()) {
         last = next;
       }

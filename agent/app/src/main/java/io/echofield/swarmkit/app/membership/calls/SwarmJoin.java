@@ -67,7 +67,8 @@ public final class SwarmJoin {
           new Row()
               .with("address", status.address())
               .with("state", status.state().name().toLowerCase(Locale.ROOT))
-              .with("reason", status.reason()));
+              .with("reason", status.reason())
+              .with("slow", status.isSlow()));
     }
     return Documents.of("join.progress").with("links", links);
   }

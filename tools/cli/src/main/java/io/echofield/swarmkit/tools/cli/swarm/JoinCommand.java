@@ -46,7 +46,8 @@ import picocli.CommandLine.Parameters;
       "gets another link. A file from \"swarm invite --offline\" needs no network; if the file",
       "names another node than this one, add --yes. \"config accept --help\" explains --accept."
     },
-    footerHeading = "%nIt waits up to 30 s for a connection and 90 s for an answer.%n%nExamples%n",
+    footerHeading =
+        "%nIt waits up to 30 s for a connection and 90 s for an answer, or 7 minutes in all%non a slow line.%n%nExamples%n",
     footer = {
       "  echofield join CODE",
       "  sudo echofield join CODE --accept orders,scripts --label site=north",
@@ -56,9 +57,8 @@ import picocli.CommandLine.Parameters;
       "  echofield join CODE --link mqtts://broker.example.org  over your own broker"
     })
 public final class JoinCommand extends Subcommand {
-  /** The agent gives up after 90 s and reports the reason. */
-  private static final AgentRequirement EFFORT =
-      new AgentRequirement(Duration.ofSeconds(100), true);
+  /** The agent gives up sooner, even on a slow line, and reports the reason. */
+  private static final AgentRequirement EFFORT = new AgentRequirement(Duration.ofMinutes(10), true);
 
   private static final String FOLDER = "file:";
 
@@ -215,9 +215,10 @@ public final class JoinCommand extends Subcommand {
           switch (link.text("state")) {
             case "up" -> "waiting for the inviting node at %s";
             case "connecting" -> "trying %s";
-            default -> "no connection to %s yet";
+            default -> link.flag("slow") ? "trying %s" : "no connection to %s yet";
           };
-      return Table.printable(state.formatted(link.text("address")));
+      return Table.printable(
+          state.formatted(link.text("address")) + (link.flag("slow") ? " (slow line)" : ""));
     }
   }
 }
