@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.api.node;
 
 import io.echofield.swarmkit.api.JsonRecords.Inlined;
+import io.echofield.swarmkit.link.RoundTrip;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,6 +38,7 @@ public record LinkRow(
    *
    * @param since when its state began
    * @param found whether the node found it, so that no setting names it
+   * @param slow whether the link treats its line as slow
    */
   public record Activity(
       String since,
@@ -45,8 +47,14 @@ public record LinkRow(
       long receivedFrames,
       long receivedBytes,
       long refusedFrames,
-      Optional<Boolean> found)
-      implements Inlined {}
+      Optional<Boolean> found,
+      Optional<Long> roundTripMs,
+      Optional<Boolean> slow)
+      implements Inlined {
+    public Optional<RoundTrip> roundTrip() {
+      return roundTripMs.map(millis -> new RoundTrip(millis, slow.orElse(false)));
+    }
+  }
 
   /**
    * What a link moved on the wire, in bytes.
@@ -68,6 +76,7 @@ public record LinkRow(
 
   /** Returns its activity; no time and zeros if it does not run. */
   public Activity activity() {
-    return running.orElse(new Activity("", 0, 0, 0, 0, 0, Optional.empty()));
+    return running.orElse(
+        new Activity("", 0, 0, 0, 0, 0, Optional.empty(), Optional.empty(), Optional.empty()));
   }
 }

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.link.DataUse;
 import io.echofield.swarmkit.link.LinkStatus;
+import io.echofield.swarmkit.link.RoundTrip;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -124,7 +125,9 @@ final class LinkRows {
         status.receivedFrames(),
         status.receivedBytes(),
         status.refusedFrames(),
-        Documents.unlessFalse(status.found()));
+        Documents.unlessFalse(status.found()),
+        status.roundTrip().map(RoundTrip::millis),
+        Documents.unlessFalse(status.isSlow()));
   }
 
   private static LinkRow.Traffic traffic(DataUse use) {

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.alerts.AlertFields;
 import io.echofield.swarmkit.feature.encryption.EncryptionFields;
+import io.echofield.swarmkit.link.RoundTrip;
 import io.echofield.swarmkit.link.SetAside;
 import java.time.Instant;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class LinkFormatter {
         .labelled("  reason    ", link.reason())
         .labelled("  next      ", link.next())
         .add("  address   " + link.address().orElse(""))
+        .labelled("  line      ", activity.roundTrip().map(LinkFormatter::line).orElse(""))
         .all(details.radio().map(radio -> radio(radio, link.owed())).orElse(List.of()))
         .add("  carries   " + (details.limitsKnown().orElse(true) ? carries + retains : unknown))
         .add("  sent      " + traffic(activity.sentBytes(), activity.sentFrames()))
@@ -53,6 +55,10 @@ public final class LinkFormatter {
         .all(visible(answer.as(EncryptionFields.class).visible().orElse(List.of())))
         .all(setAside(details.setAside(), colours))
         .fit(colours);
+  }
+
+  private static String line(RoundTrip trip) {
+    return "round trip " + trip.text() + (trip.slow() ? ": slow, so the node saves traffic" : "");
   }
 
   private static String airtime(LinkDetails.AirtimeUse used) {
