@@ -102,6 +102,12 @@ class ArchitectureTest {
                   .map(type -> type.getProtectionDomain().getCodeSource().getLocation())
                   .toList());
 
+  private static final List<JavaAccess<?>> CORE_ACCESSES =
+      MAIN.stream()
+          .filter(resideInAPackage(CORE))
+          .flatMap(type -> type.getAccessesFromSelf().stream())
+          .toList();
+
   /** Exactly these packages of the JDK, not what lies below them. */
   private static final DescribedPredicate<JavaClass> JDK_OF_CORE =
       resideInAnyPackage(
@@ -230,12 +236,8 @@ class ArchitectureTest {
     "java.util.stream.BaseStream, parallel"
   })
   void coreNeverUsesForbiddenMembers(String owner, String member) {
-    check(
-        noClasses()
-            .that()
-            .resideInAPackage(CORE)
-            .should()
-            .accessTargetWhere(target(owner, member)));
+    // An ArchRule would describe every access of the core in words, for each of these members.
+    assertThat(CORE_ACCESSES).isNotEmpty().noneMatch(target(owner, member));
   }
 
   /** The packages that read what people write; other files are the agent's own or the system's. */

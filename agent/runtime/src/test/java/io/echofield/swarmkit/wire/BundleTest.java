@@ -32,6 +32,9 @@ import org.junit.jupiter.api.Test;
 
 /** What a bundle carries, and what is made of one that is not as it was written. */
 final class BundleTest {
+  /** Shared, because it remembers its signatures. */
+  private static final TestKeys AUTHOR = TestKeys.of(2);
+
   private static final SwarmId SWARM = new SwarmId(Bytes.ofHex("00".repeat(16)));
   private static final SwarmHash HASH = new SwarmHash(SWARM);
   private static final EntryWire CODEC = new EntryWire(HASH);
@@ -277,6 +280,6 @@ final class BundleTest {
   }
 
   static List<Entry> entries(int count) {
-    return new RandomLedger(4, CODEC, List.of(TestKeys.of(2))).run(count);
+    return new RandomLedger(4, CODEC, List.of(AUTHOR)).run(count);
   }
 }
