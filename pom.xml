@@ -495,8 +495,8 @@
           <configuration>
             <failIfNoTests>${it.required}</failIfNoTests>
             <excludedGroups>${tests.excluded}</excludedGroups>
-            <!-- They wait for links, timers and other programs more than half of the time. -->
-            <forkCount>2C</forkCount>
+            <!-- They often wait, but each further JVM needs seconds for its first agent. -->
+            <forkCount>1C</forkCount>
             <runOrder>alphabetical</runOrder>
             <argLine>${test.jvm.flags}</argLine>
             <environmentVariables>

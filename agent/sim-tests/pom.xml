@@ -26,4 +26,17 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- As under "nice": these tests use the CPU time that the chain of the other modules leaves. -->
+          <argLine>${test.jvm.flags} -XX:ThreadPriorityPolicy=1 -XX:JavaPriority5_To_OSPriority=7</argLine>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>
