@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Programs that were compiled against earlier versions run with today's classes. Their sources are
  * beside them, in {@code src/test/resources/programs}.
  */
-@Needs.Nothing
+@Needs.Time
+@Gate
 class CompiledProgramsIT {
   @TempDir Path folder;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.agents.ApiToken;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -27,7 +28,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs follow what happens, also while their node changes its swarm. */
-@Needs.Nothing
+@Needs.Time
+@Gate
 class EventsIT {
   private static final Duration PATIENCE = Duration.ofSeconds(40);
   private static final Map<String, Object> NOTIFY =

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.api.call.HttpAgentCalls;
 import io.echofield.swarmkit.app.agents.ApiToken;
 import io.echofield.swarmkit.app.agents.RepeatableCalls;
 import io.echofield.swarmkit.feature.pause.Pauses;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.BufferedReader;
@@ -41,7 +42,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The calls of docs/reference/http.md, on a running node. */
-@Needs.Nothing
+@Needs.Time
+@Gate
 class SupportedCallsIT {
   private static final Pattern FIELD = Pattern.compile("`(\\w+)`");
   private static final Map<String, Object> WAITING =

@@ -18,6 +18,7 @@ import io.echofield.swarmkit.link.Outgoing;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.mqtt.MqttLink;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -33,7 +34,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the node's own link with its own broker. */
-@Needs.Nothing
+@Needs.Time
+@Gate
 class NodeLinkIT {
   private static final Duration SOON = Duration.ofSeconds(20);
   private static final int MESSAGES = 3_000;

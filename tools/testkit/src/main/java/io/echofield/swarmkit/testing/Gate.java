@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * Marks a system test that {@code tools/check --gate} runs, and so CI for each change. The gate has
- * one story for each real part; tools/TESTING.md lists them.
+ * one story for each real part, and the tests of released interfaces; tools/TESTING.md lists them.
  */
-@Target(ElementType.METHOD)
+@Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("gate")
 public @interface Gate {}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Sizes;
 import java.io.IOException;
@@ -23,7 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator's work on whole agents, drawn at random. See tools/TESTING.md. */
-@Needs.Nothing
+@Needs.Time
+@Gate
 @Campaign
 class OperatorCampaignIT {
   private static final List<Long> SEEDS = Sizes.seeds("operator.seeds", 1, 100).boxed().toList();
