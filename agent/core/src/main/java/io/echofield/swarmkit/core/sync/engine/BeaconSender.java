@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits.Medium;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.SyncHost;
+import io.echofield.swarmkit.core.sync.pace.LineLoad;
 import io.echofield.swarmkit.core.sync.pace.Trickle;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -267,7 +268,11 @@ final class BeaconSender implements MessageSender {
     }
     long renewal =
         link.up && link.context.host().holdsLeases() ? lastMono + times.leaseMillis() : NEVER;
-    return Math.min(Math.min(periodicMono, repairMono), Math.min(renewal, earlyMono()));
+    long extra = Math.min(repairMono, earlyMono());
+    if (complete.isPresent()) { // otherwise it has news
+      extra = Math.max(extra, link.load.pauseEndMono(lastMono + LineLoad.REPORT_MILLIS));
+    }
+    return Math.min(Math.min(periodicMono, renewal), extra);
   }
 
   private long earlyMono() {
@@ -340,6 +345,7 @@ final class BeaconSender implements MessageSender {
   }
 
   private void say(SyncHost.BeaconForm form, long pauseMillis, long nowMono) {
+    link.signatures.flush(nowMono);
     Message.Stamp next = link.context.sessions().next();
     Message.Beacon.Manner manner =
         link.limits.radio()

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.sync.engine;
 
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.core.sync.peers.ReachablePeers;
 
@@ -54,6 +55,11 @@ public final class ClaimLink {
   /** Returns when the last new entry arrived here. */
   public long lastEntryMono() {
     return link.lastEntryMono;
+  }
+
+  /** Whether a peer here has confirmed this entry. */
+  public boolean isConfirmed(StoredEntry entry) {
+    return !link.outbox.isPending(entry);
   }
 
   /** Whether entries wait for the link's share of its channel. */

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.HeadsIndex;
 import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.pace.LineLoad;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
@@ -214,7 +215,7 @@ public final class HeadSender implements MessageSender {
 
   @Override
   public long dueMono() {
-    return dueMono;
+    return Math.max(dueMono, link.load.pauseEndMono(lastMono + LineLoad.REPORT_MILLIS));
   }
 
   @Override

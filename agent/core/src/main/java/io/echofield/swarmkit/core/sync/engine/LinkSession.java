@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.sync.frames.BeaconFit;
 import io.echofield.swarmkit.core.sync.frames.Fragments;
 import io.echofield.swarmkit.core.sync.frames.Packer;
 import io.echofield.swarmkit.core.sync.pace.BurstDetector;
+import io.echofield.swarmkit.core.sync.pace.LineLoad;
 import io.echofield.swarmkit.core.sync.pace.LinkShare;
 import io.echofield.swarmkit.core.sync.pace.RepairBackoff;
 import io.echofield.swarmkit.core.sync.peers.ReachablePeers;
@@ -120,6 +121,7 @@ public final class LinkSession {
   public final ReachablePeers peers = new ReachablePeers();
   final BurstDetector crowding = new BurstDetector(CROWDING_MESSAGES);
   private final BurstDetector newEntries = new BurstDetector(BUSY_ENTRIES);
+  final LineLoad load = new LineLoad();
   long lastEntryMono = -MessageSender.NEVER / 2;
   private long claimMono = -MessageSender.NEVER / 2;
 
@@ -202,6 +204,11 @@ public final class LinkSession {
 
   boolean onSlowLine() {
     return limits.slowLine().isPresent();
+  }
+
+  /** Whether the frames of this session cross a slow line: its own, or that of a feed's reader. */
+  boolean servesSlowLine() {
+    return onSlowLine() || (ofFeed && peers.anyOnSlowLine());
   }
 
   /** Whether the node saves traffic here only because the line is slow. */
@@ -402,7 +409,11 @@ public final class LinkSession {
   }
 
   void send(Channel channel, int slot, Message message, boolean signed, long nowMono) {
-    share.take(context.host().send(name, channel, slot, message, signed), nowMono);
+    int bytes = context.host().send(name, channel, slot, message, signed);
+    share.take(bytes, nowMono);
+    if (servesSlowLine()) {
+      load.sent(bytes, nowMono);
+    }
     share.spread(context.random(), peers.count(), nowMono);
   }
 

@@ -38,7 +38,6 @@ final class ListeningSender implements MessageSender {
   private long dueMono = NEVER;
   private long leftFeedMono;
   private long feedBeaconMono = -NEVER;
-  private long agreedMono = -NEVER;
 
   ListeningSender(LinkSession link) {
     this.link = link;
@@ -98,7 +97,7 @@ final class ListeningSender implements MessageSender {
 
   /** Notes that a member holds the same. A metered one may lack the same entries as this node. */
   void agreed(Author member, boolean metered, long nowMono) {
-    agreedMono = nowMono;
+
     ahead = ahead.filter(other -> metered && !other.equals(member));
     if (ahead.isPresent()) {
       return;
@@ -128,10 +127,7 @@ final class ListeningSender implements MessageSender {
    * Whether what others wrote before a time has arrived or was announced. A feed may have ended.
    */
   boolean heardUpTo(long mono, long nowMono) {
-    if (link.onSlowLine()) {
-      // Any other beacon may have been sent before that time, and have waited in a queue.
-      return agreedMono > mono;
-    }
+
     return listening == Listening.FEED
         ? feedBeaconMono > mono
         : nowMono - leftFeedMono >= FEED_MILLIS;

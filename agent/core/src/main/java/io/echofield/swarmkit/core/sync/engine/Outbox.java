@@ -46,6 +46,9 @@ final class Outbox implements MessageSender {
   /** A longer replay takes hours on the air, and peers may have most of it: they reconcile. */
   private static final long AIR_REPLAY_ENTRIES_MAX = 256;
 
+  /** Pause on a busy slow line. It stays below the delay that claims allow for a feed (C-16). */
+  private static final long GATHER_MILLIS = 3_000;
+
   private static final int PAGE_ENTRIES = 512;
 
   /** Entries that are examined at most, which takes the node's thread some milliseconds. */
@@ -199,7 +202,7 @@ final class Outbox implements MessageSender {
    */
   boolean onItsWay(StoredEntry stored, long nowMono) {
     long arrival = stored.arrival();
-    long sinceMono = nowMono - ON_ITS_WAY_MILLIS - link.lagMillis();
+    long sinceMono = nowMono - ON_ITS_WAY_MILLIS - 2 * link.lagMillis();
     return !link.limits.radio()
         && !link.learnedHere.contains(arrival)
         && (arrival > sent || handed.stream().anyMatch(h -> h.covers(arrival, sinceMono)));
@@ -277,7 +280,8 @@ final class Outbox implements MessageSender {
   public long dueMono() {
     long burstOver =
         burstBytes < burstBytesMax ? burstMono : burstMono + LinkLimits.BURST_PAUSE_MILLIS;
-    long sendMono = hasNews() ? Math.max(sliceMono, Math.max(pausedUntilMono, burstOver)) : NEVER;
+    long gathered = Math.max(burstOver, link.load.pauseEndMono(burstMono + GATHER_MILLIS));
+    long sendMono = hasNews() ? Math.max(sliceMono, Math.max(pausedUntilMono, gathered)) : NEVER;
     return Math.min(confirmMono, Math.min(replayMono, sendMono));
   }
 

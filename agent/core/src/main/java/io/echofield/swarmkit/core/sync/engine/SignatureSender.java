@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.sync.engine;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.pace.LineLoad;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
@@ -39,6 +40,13 @@ final class SignatureSender implements MessageSender {
     }
   }
 
+  /** Sends the signatures that were gathered for a slow line, before a digest makes peers ask. */
+  void flush(long nowMono) {
+    while (link.servesSlowLine() && !logs.isEmpty()) {
+      perform(nowMono);
+    }
+  }
+
   /** Drops a signature that another member sent on this link. */
   void overheard(LogId log) {
     logs.remove(log);
@@ -48,7 +56,12 @@ final class SignatureSender implements MessageSender {
   public long dueMono() {
     // On the air a signature costs as much as the entries, and the next one replaces it.
     boolean early = link.limits.onAir() && link.outbox.hasNews();
-    return logs.isEmpty() ? NEVER : dueMono + (early ? AFTER_ENTRIES_MILLIS_MAX : 0);
+    if (logs.isEmpty()) {
+      return NEVER;
+    }
+    return early
+        ? dueMono + AFTER_ENTRIES_MILLIS_MAX
+        : Math.max(dueMono, link.load.pauseEndMono(dueMono + LineLoad.REPORT_MILLIS));
   }
 
   @Override

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Ledger;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.SlowLine;
 import java.util.List;
 
 /**
@@ -39,7 +40,7 @@ public final class WantPlan implements MessageSender {
   private static final long PAUSE_MILLIS = 2_000;
 
   /** Entries in one request on a slow line. New tasks wait behind the answer. */
-  private static final int SLOW_LINE_ENTRIES_MAX = 64;
+  private static final int SLOW_LINE_ENTRIES_MAX = 48;
 
   private final LinkSession link;
   // what is wanted
@@ -179,7 +180,9 @@ public final class WantPlan implements MessageSender {
     // In a large group the answer itself may wait for the longest random time.
     return link.limits.radio()
         ? 4 * link.backoffMaxMillis()
-        : Math.max(PAUSE_MILLIS + link.lagMillis(), 2 * link.backoffMaxMillis());
+        : Math.max(
+            link.servesSlowLine() ? SlowLine.DELAY_MILLIS : PAUSE_MILLIS,
+            2 * link.backoffMaxMillis());
   }
 
   /** Requests everything again soon: a new peer may answer. */
@@ -198,7 +201,7 @@ public final class WantPlan implements MessageSender {
     long due = Math.min(dueMono, link.fragments.dueMono());
     // A request that crosses its answer would make a slow line carry that answer twice.
     return link.onSlowLine() && awaitedEntries > 0
-        ? Math.max(due, askedMono + link.lagMillis())
+        ? Math.max(due, askedMono + 2 * link.lagMillis())
         : due;
   }
 

@@ -35,10 +35,11 @@ public final class ReachablePeers {
 
   private final SortedMap<Author, Peer> heard = new TreeMap<>();
 
-  // how many of them are of an earlier release, read the feed, and send it
+  // how many of them are of an earlier release, read the feed, send it, and are on a slow line
   private int earlier;
   private int hungry;
   private int sending;
+  private int slow;
 
   private long forgotMono = Long.MIN_VALUE / 2;
 
@@ -81,6 +82,8 @@ public final class ReachablePeers {
   private void count(Peer peer, int change) {
     earlier += promisedMillis(peer) == 0 ? change : 0;
     hungry += reads(peer) ? change : 0;
+    slow +=
+        peer.manner.filter(one -> one.has(Message.Beacon.Trait.SLOW_LINE)).isPresent() ? change : 0;
     sending += peer.manner.filter(one -> one.feeding() == Feeding.SENDS).isPresent() ? change : 0;
   }
 
@@ -88,6 +91,7 @@ public final class ReachablePeers {
     earlier = 0;
     hungry = 0;
     sending = 0;
+    slow = 0;
     heard.values().forEach(peer -> count(peer, 1));
   }
 
@@ -113,6 +117,10 @@ public final class ReachablePeers {
   /** Whether a member reads only the feed. */
   public boolean anyNeedsFeed() {
     return hungry > 0;
+  }
+
+  public boolean anyOnSlowLine() {
+    return slow > 0;
   }
 
   /** Whether the newest beacon of a reachable member had this trait. */

@@ -1,0 +1,35 @@
+package io.echofield.swarmkit.core.sync.pace;
+
+/**
+ * Estimates whether frames are sent faster than the slowest supported line carries them. The sender
+ * of a feed cannot see the queues of its readers. One thread; times are monotonic milliseconds.
+ */
+public final class LineLoad {
+  /** How long digests, HEADs and head signatures are gathered on a busy line. */
+  public static final long REPORT_MILLIS = 30_000;
+
+  private static final int BYTES_PER_SECOND = 150;
+
+  /** The headers and acknowledgements of MQTT, TLS and TCP for one frame. */
+  private static final int OVERHEAD_BYTES = 200;
+
+  /** The frames of a single task stay below this. */
+  private static final long QUEUE_MILLIS = 15_000;
+
+  /** The line may be faster, so the estimate must not outlast a burst by much. */
+  private static final long QUEUE_MILLIS_MAX = 60_000;
+
+  private long emptyMono = Long.MIN_VALUE / 2;
+
+  public void sent(int frameBytes, long nowMono) {
+    long millis = (frameBytes + OVERHEAD_BYTES) * 1_000L / BYTES_PER_SECOND;
+    emptyMono = Math.min(Math.max(emptyMono, nowMono) + millis, nowMono + QUEUE_MILLIS_MAX);
+  }
+
+  /**
+   * Returns the end of a pause in which messages are gathered; it ends early if the line has room.
+   */
+  public long pauseEndMono(long latestMono) {
+    return Math.min(latestMono, emptyMono - QUEUE_MILLIS);
+  }
+}
