@@ -42,7 +42,6 @@ import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.PendingEntries;
-import io.echofield.swarmkit.core.sync.SlowLine;
 import io.echofield.swarmkit.core.sync.engine.Reachability;
 import io.echofield.swarmkit.core.sync.engine.SyncEngine;
 import io.echofield.swarmkit.core.text.Reason;
@@ -285,10 +284,9 @@ public final class SwarmNode {
     return node.engine.reach().hopTo(member, usable, node.now.monoMillis());
   }
 
-  /** Whether messages to a member may need a minute, as over a slow line anywhere on the way. */
+  /** Whether messages to a member may need a minute. */
   public boolean isSlowToReach(Author member) {
-    return core.writer.runner().claims().distances().of(member).delayMillis()
-        >= SlowLine.DELAY_MILLIS;
+    return core.writer.runner().claims().distances().isSlowToReach(member);
   }
 
   /** Whether a link is a radio that is up. */

@@ -120,6 +120,9 @@ final class TaskRunner {
    * @param foreign whether another process wrote it
    */
   void merged(TaskKey key, Entry entry, Optional<LinkName> from, boolean foreign) {
+    if (from.isPresent()) {
+      claims.distances().arrived(entry.author());
+    }
     if (due.contains(key)) {
       toDo(key)
           .filter(task -> task.target().isEmpty() && !task.settled())

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.sync.Distance;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.sync.Message.Beacon.Trait;
+import io.echofield.swarmkit.core.sync.SlowLine;
 import io.echofield.swarmkit.core.sync.engine.CatchUp;
 import io.echofield.swarmkit.core.sync.engine.ClaimLink;
 import java.util.ArrayList;
@@ -99,9 +100,10 @@ final class ClaimSettling {
         // An earlier release takes a slow line for a metered link, and does not wait long enough.
         boolean awaited =
             precedes.test(peer)
-                || (distances.isAcrossSlowLine(peer) && !candidates.isAtHome(task))
+                || (distances.slowLineTo(peer).isPresent() && !candidates.isAtHome(task))
                 || (distances.isLocal(peer) && isNewcomer(peer, sentMono));
         if (awaited && candidates.mayRun(peer, task)) {
+          wait = wait.orLater(drainedMono(peer, claim, sentMono), peer);
           wait = wait.orLater(roundTripMono(distances.of(peer), sentMono), peer);
         }
       } else if (answers(fast.get(), peer, sentMono)) {
@@ -110,6 +112,9 @@ final class ClaimSettling {
     }
     for (Author site : distances.sitesOnAir()) {
       if (!candidates.isAtHome(task) && !hasReceived(site, claim)) {
+        if (candidates.mayRun(site, task)) {
+          wait = wait.orLater(drainedMono(site, claim, sentMono), site);
+        }
         wait = wait.orLater(roundTripMono(distances.of(site), sentMono), site);
       }
     }
@@ -199,6 +204,25 @@ final class ClaimSettling {
 
   private boolean isKnown(Author peer) {
     return distances.route(peer).isPresent() && candidates.present().contains(peer);
+  }
+
+  /**
+   * Returns until when a peer's steps may wait in the queue of a slow line. After a burst that
+   * takes far longer than the line's delay. The queue has drained when no more entries come out of
+   * it.
+   */
+  private long drainedMono(Author peer, StoredEntry claim, long sentMono) {
+    if (!distances.isSlowToReach(peer)) {
+      return sentMono;
+    }
+    long latestMono = sentMono + CatchUp.RADIO_MILLIS_MAX;
+    if (distances
+        .slowLineTo(peer)
+        .filter(link -> link.up() && !link.isConfirmed(claim))
+        .isPresent()) {
+      return latestMono;
+    }
+    return Math.min(latestMono, distances.slowEntryMono() + SlowLine.DELAY_MILLIS);
   }
 
   /** On a busy radio, a claim and the steps of others wait in queues before they travel. */

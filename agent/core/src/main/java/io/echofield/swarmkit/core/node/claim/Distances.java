@@ -33,6 +33,8 @@ public final class Distances {
   /** The peers that last said that they have only slow links. By radio only a status says so. */
   private final SortedSet<Author> remote = new TreeSet<>();
 
+  private long slowEntryMono = Long.MIN_VALUE / 2;
+
   Distances(NodeContext node) {
     this.node = node;
   }
@@ -105,6 +107,23 @@ public final class Distances {
     return route(peer).map(Route::distance).orElse(Distance.UNKNOWN);
   }
 
+  /** Whether messages to a peer may need a minute, as over a slow line anywhere on the way. */
+  public boolean isSlowToReach(Author peer) {
+    return of(peer).delayMillis() >= SlowLine.DELAY_MILLIS;
+  }
+
+  /** Notes a new entry that came over a link. */
+  public void arrived(Author author) {
+    if (isSlowToReach(author)) {
+      slowEntryMono = node.now.monoMillis();
+    }
+  }
+
+  /** Returns when the last entry arrived whose author is slow to reach. */
+  long slowEntryMono() {
+    return slowEntryMono;
+  }
+
   /** Whether fast links alone lead to a node, or last did. */
   boolean isLocal(Author author) {
     return author.equals(node.self) || of(author).reach() == Distance.Reach.LOCAL;
@@ -118,12 +137,11 @@ public final class Distances {
         .filter(ClaimLink::up);
   }
 
-  /** Whether the way to a peer begins with a slow line. */
-  boolean isAcrossSlowLine(Author peer) {
+  /** Returns the link on which the way to a peer begins, if that is on a slow line. */
+  Optional<ClaimLink> slowLineTo(Author peer) {
     return route(peer)
         .flatMap(route -> node.engine.claimLink(route.link()))
-        .filter(ClaimLink::onSlowLine)
-        .isPresent();
+        .filter(ClaimLink::onSlowLine);
   }
 
   /** Whether a peer behind a radio may be there even if it is not present: statuses get lost. */
