@@ -54,6 +54,10 @@ final class VirtualLinks {
   /** Returns the limits of this node's link to a cell. */
   LinkLimits limits(VirtualCell cell) {
     LinkLimits limits = cell.air.map(air -> air.limits(node)).orElse(cell.limits());
+    VirtualLine line = node.slowLines.get(cell);
+    if (line != null) {
+      return (node.metered ? limits.asMetered() : limits).onSlowLine(line.isCongested());
+    }
     return listening.containsKey(cell) ? limits.asMetered() : limits;
   }
 
@@ -61,7 +65,8 @@ final class VirtualLinks {
   void listen(VirtualCell cell, Listening to) {
     Listening before = listening.put(cell, to);
     for (Channel channel : Channel.values()) {
-      if (channel.retained() && hears(to, channel) && !hears(before, channel)) {
+      boolean onDemand = channel == Channel.TAIL && !readsAllTails(cell);
+      if (!onDemand && channel.retained() && hears(to, channel) && !hears(before, channel)) {
         cell.deliverRetained(node, channel);
       }
     }
@@ -79,9 +84,13 @@ final class VirtualLinks {
   /** Whether the tail filters of a link let a frame pass. A metered link has none. */
   boolean passes(VirtualCell cell, Channel channel, NodeId writer, int slot) {
     return channel != Channel.TAIL
-        || listening.containsKey(cell)
+        || readsAllTails(cell)
         || cell.limits().medium() == LinkLimits.Medium.FOLDER
         || tails.getOrDefault(cell, List.of()).stream().anyMatch(f -> f.matches(writer, slot));
+  }
+
+  private boolean readsAllTails(VirtualCell cell) {
+    return listening.containsKey(cell) && limits(cell).paid();
   }
 
   /** Whether a metered link receives more than the feed. */
@@ -144,7 +153,8 @@ final class VirtualLinks {
     tails.remove(cell);
     connectedWallMillis.put(cell, node.wallMillis());
     cell.air.ifPresent(air -> air.connect(node));
-    if (node.metered && !cell.free && !cell.limits().radio()) {
+    if (node.slowLines.containsKey(cell)
+        || (node.metered && !cell.free && !cell.limits().radio())) {
       listening.put(cell, Listening.FEED);
     }
     connecting.apply(now -> new Event.LinkUp(now, cell.name(), limits(cell)));
@@ -158,7 +168,7 @@ final class VirtualLinks {
     }
   }
 
-  /** A radio has another share of its channel. */
+  /** A radio has another share of its channel, or the congestion of a slow line has changed. */
   void paced(VirtualCell cell) {
     event(cell, now -> new Event.LinkPaced(now, cell.name(), limits(cell)));
   }

@@ -28,6 +28,7 @@ import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkView;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -72,6 +73,9 @@ public final class VirtualNode implements Comparable<VirtualNode> {
 
   /** Whether each byte on its links costs money; applies from its next connection. */
   public boolean metered;
+
+  /** Its slow lines, by the cell that each leads to; set before its start. */
+  public final Map<VirtualCell, VirtualLine> slowLines = new HashMap<>();
 
   /** Whether its beacons are those of an earlier release; applies from its next start. */
   public boolean earlier;

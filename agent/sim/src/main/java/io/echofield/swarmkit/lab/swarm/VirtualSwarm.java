@@ -22,6 +22,7 @@ import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import java.util.function.LongUnaryOperator;
 
 /**
@@ -372,13 +373,33 @@ public final class VirtualSwarm {
     long process = sender.startsAndStops();
     across(
         cell.quality,
-        cell.airMillis(frame),
+        cell.airMillis(frame) + upstreamMillis(sender, cell, frame),
         at -> channel.retained() ? cell.inOrder(sender, at) : at,
         () -> {
           if (sender.startsAndStops() == process && cell.connected(sender) && !cell.mute(sender)) {
             cell.publish(sender, channel, slot, frame);
           }
         });
+  }
+
+  /** Puts a frame on its sender's slow line, if it has one; returns how long it needs there. */
+  private long upstreamMillis(VirtualNode sender, VirtualCell cell, Bytes frame) {
+    VirtualLine line = sender.slowLines.get(cell);
+    if (line == null) {
+      return 0;
+    }
+    IntConsumer queue =
+        bytes -> {
+          if (line.queue(bytes)) {
+            plan(0, () -> cell.paced(sender));
+          }
+        };
+    queue.accept(frame.size());
+    long millis = line.up.carry(frame.size(), nowMillis);
+    plan(
+        millis,
+        () -> plan(line.down.acknowledgementMillis(nowMillis), () -> queue.accept(-frame.size())));
+    return millis;
   }
 
   /** Delivers a frame from the broker to a node. */
@@ -390,15 +411,21 @@ public final class VirtualSwarm {
       boolean retained,
       Bytes frame) {
     long process = receiver.startsAndStops();
+    BooleanSupplier subscribed =
+        () -> writer.equals(receiver.id()) || receiver.links().hears(cell, channel);
+    VirtualLine line = receiver.slowLines.get(cell);
+    if (line != null && !subscribed.getAsBoolean()) {
+      return;
+    }
     across(
         cell.quality,
-        0,
+        line == null ? 0 : line.down.carry(frame.size(), nowMillis),
         LongUnaryOperator.identity(),
         () -> {
           if (receiver.startsAndStops() == process
               && cell.connected(receiver)
               && !cell.deaf(receiver)
-              && (writer.equals(receiver.id()) || receiver.links().hears(cell, channel))) {
+              && (line != null || subscribed.getAsBoolean())) {
             record(receiver, channel, frame);
             receiver.received(cell, channel, writer, retained, frame);
           }

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.sim;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.lab.swarm.LinkQuality;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualLine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.link.meshtastic.AirtimeThrottle;
@@ -15,9 +16,9 @@ import java.util.OptionalInt;
 import java.util.SplittableRandom;
 
 /**
- * Draws a fleet for {@link ClaimSchedule}: a broker or a folder, and perhaps metered nodes, a
- * second cell behind a gateway, a radio, and a second site behind that. Every link keeps the delays
- * of C-16.
+ * Draws a fleet for {@link ClaimSchedule}: a broker or a folder, and perhaps metered nodes, slow
+ * lines, a second cell behind a gateway, a radio, and a second site behind that. Every link keeps
+ * the delays of C-16.
  */
 final class ClaimFleet {
   private static final long MAX_AGE_MILLIS = 900_000;
@@ -43,6 +44,9 @@ final class ClaimFleet {
       oneCell(shape);
     } else {
       cells(shape);
+    }
+    if (!hasRadio() && random.nextInt(3) > 0) {
+      addSlowLines();
     }
     swarm.nodes().forEach(node -> node.maxAgeMillis = MAX_AGE_MILLIS);
   }
@@ -119,6 +123,24 @@ final class ClaimFleet {
       }
       parts.add("metered nodes");
     }
+  }
+
+  /** Puts some nodes behind slow lines, also gateways and metered ones. */
+  private void addSlowLines() {
+    for (VirtualNode node : swarm.nodes()) {
+      VirtualCell cell = node.cells().get(0);
+      boolean broker = cell.limits().medium() == LinkLimits.Medium.LAN;
+      if (broker && random.nextInt(swarm.nodes().size()) < 2) {
+        int bits = 1_200 << random.nextInt(4);
+        node.slowLines.put(
+            cell, new VirtualLine(bits, random.nextLong(750, 2_001), 0.05, random.nextLong()));
+        parts.add(node + " at " + bits + " bit/s");
+      }
+    }
+  }
+
+  boolean hasSlowLine() {
+    return swarm.nodes().stream().anyMatch(node -> !node.slowLines.isEmpty());
   }
 
   boolean hasRadio() {

@@ -151,6 +151,9 @@ public final class ClaimSchedule implements SwarmWatcher {
   /** Waits until all tasks have run and all nodes know it. */
   private void awaitAll() {
     long patienceMillis = LONG_ACTION_MILLIS + (fleet.hasRadio() ? 240 * MINUTE : 5 * MINUTE);
+    if (fleet.hasSlowLine()) {
+      patienceMillis += 15 * MINUTE;
+    }
     long progressMillis = swarm.nowMillis();
     int ran = runs.size();
     while (runs.size() < tasks.size() || !swarm.nodes().stream().allMatch(this::knowsAllDone)) {

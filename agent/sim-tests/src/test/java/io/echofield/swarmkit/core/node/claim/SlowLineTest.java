@@ -1,0 +1,118 @@
+package io.echofield.swarmkit.core.node.claim;
+
+import static io.echofield.swarmkit.core.node.SwarmTasks.MINUTE;
+import static io.echofield.swarmkit.core.node.SwarmTasks.addAny;
+import static io.echofield.swarmkit.core.node.SwarmTasks.runs;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.sync.Hop;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualLine;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSettings;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Shows;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A van behind 1,200 bit/s, with 2 s each way and 5 % loss. */
+class SlowLineTest {
+  private static final int BYTES_A_MINUTE = 1_200 / 8 * 60;
+
+  private final VirtualSwarm swarm =
+      new VirtualSwarm(
+          new VirtualSettings(
+              1, false, VirtualSettings.toy(1, false).keys(), 10_000, MINUTE, true));
+  private final VirtualCell broker = swarm.cell("broker");
+  private final VirtualNode base = swarm.node(broker);
+  private final VirtualNode van = swarm.node(broker);
+  private final VirtualLine line = new VirtualLine(1_200, 2_000, 0.05, 1);
+
+  private void start() {
+    van.slowLines.put(broker, line);
+    swarm.nodes().forEach(node -> node.maxAgeMillis = 15 * MINUTE);
+    swarm.startAll();
+    swarm.run(10 * MINUTE);
+  }
+
+  @Test
+  @Shows("X-60")
+  void anIdleFleetLeavesTheLineFree() {
+    for (int i = 0; i < 8; i++) {
+      swarm.node(broker);
+    }
+    start();
+    long before = line.carriedBytes();
+    for (int minute = 0; minute < 30; minute++) {
+      swarm.run(MINUTE);
+      assertThat(base.core().board().present(base.wallMillis())).contains(van.author());
+      assertThat(van.core().board().present(van.wallMillis())).hasSize(9);
+    }
+    assertThat(line.carriedBytes() - before).isLessThan(30 * BYTES_A_MINUTE / 20);
+  }
+
+  @ParameterizedTest(name = "from the van: {0}")
+  @ValueSource(booleans = {false, true})
+  @Shows("X-60")
+  void aBacklogCrossesTheLineAboutOnce(boolean fromVan) {
+    VirtualNode away = swarm.node(swarm.cell("elsewhere"));
+    start();
+    van.cut(broker);
+    VirtualNode author = fromVan ? van : base;
+    long first = author.core().ledger().arrivals();
+    for (int i = 0; i < 500; i++) {
+      assertThat(author.add(away, "noop")).isPresent();
+    }
+    long bytes =
+        author.core().ledger().reader().arrivals(first, 1_000).stream()
+            .mapToLong(stored -> stored.entry().canonical().size())
+            .sum();
+    swarm.run(MINUTE);
+    long before = line.carriedBytes();
+    van.heal(broker);
+    swarm.run(20 * MINUTE);
+    assertThat(van.core().ledger().entries()).isEqualTo(base.core().ledger().entries());
+    assertThat(line.carriedBytes() - before).isLessThan(bytes * 3 / 2);
+    assertThat(van.unfed(broker)).isFalse();
+  }
+
+  @Test
+  void withoutAFeedTheTailOfAnAbsentNodeStillArrives() {
+    start();
+    van.leave();
+    TaskId task = base.add(van, "noop").orElseThrow();
+    swarm.run(MINUTE);
+    base.leave();
+    van.start();
+    swarm.run(5 * MINUTE);
+    assertThat(runs(swarm, task)).isEqualTo(1);
+  }
+
+  @Test
+  @Shows("C-16")
+  void tasksThatQueueOnTheLineRunOnceAndOnTheFastNode() {
+    start();
+    List<TaskId> tasks = new ArrayList<>();
+    for (int i = 0; i < 60; i++) {
+      tasks.add(addAny(i % 2 == 0 ? van : base, "noop"));
+    }
+    swarm.run(20 * MINUTE);
+    assertThat(tasks).allSatisfy(task -> assertThat(runs(swarm, task)).isEqualTo(1));
+    assertThat(van.executed).isEmpty();
+  }
+
+  @ParameterizedTest(name = "metered: {0}")
+  @ValueSource(booleans = {false, true})
+  void bothEndsKnowWhetherTheLineCostsMoney(boolean metered) {
+    van.metered = metered;
+    start();
+    Hop.Cost cost = metered ? Hop.Cost.MONEY : Hop.Cost.TIME;
+    assertThat(base.core().hopTo(van.author(), link -> true)).map(Hop::cost).contains(cost);
+    assertThat(van.core().hopTo(base.author(), link -> true)).map(Hop::cost).contains(cost);
+    assertThat(base.core().isSlowToReach(van.author())).isTrue();
+  }
+}
