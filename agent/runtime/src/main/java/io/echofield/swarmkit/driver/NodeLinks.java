@@ -8,10 +8,13 @@ import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.node.event.Send;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.core.sync.SlowLine;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkHello;
 import io.echofield.swarmkit.link.Outgoing;
+import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.wire.HealthJson;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -174,9 +177,16 @@ final class NodeLinks {
 
   /** {@code byFault}: brokers then report the node as gone. */
   void stopAll(boolean byFault) {
+    // Each slow line needs seconds for the shutdown notice, so they stop side by side.
+    List<Thread> slow = new ArrayList<>();
     for (Link link : links) {
-      stop(link, byFault);
+      if (link.limits().slowLine().isPresent()) {
+        slow.add(Daemons.start("link-stop", () -> stop(link, byFault)));
+      } else {
+        stop(link, byFault);
+      }
     }
+    slow.forEach(thread -> Daemons.awaitEnd(thread, SlowLine.DELAY_MILLIS));
   }
 
   /** Logs a failure, so that it does not keep the rest from being stopped. Any thread. */

@@ -62,6 +62,7 @@ public final class LineSpeed {
   private long lastLateMono;
 
   // while connecting
+  private long attempts;
   private int timeouts;
   private long dialMillis;
 
@@ -123,8 +124,14 @@ public final class LineSpeed {
         : Math.max(fastMillis, TIMEOUT_ROUND_TRIPS * dialMillis);
   }
 
+  /** Returns how many attempts to connect have begun. */
+  synchronized long attempts() {
+    return attempts;
+  }
+
   /** Reports that an attempt to connect begins. */
   public synchronized void dialling() {
+    attempts++;
     recentMillis.clear();
     lateAnswers = 0;
     dialMillis = 0;

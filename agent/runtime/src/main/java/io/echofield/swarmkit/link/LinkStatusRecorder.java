@@ -27,6 +27,8 @@ public final class LinkStatusRecorder {
   private State state = State.CONNECTING;
   private String reason = "not connected yet";
   private String next = "";
+  private long enteredInAttempt;
+  private boolean reachedOverSlowLine;
   private boolean found;
   private Optional<String> denial = Optional.empty();
 
@@ -59,11 +61,15 @@ public final class LinkStatusRecorder {
    * entry changes only if the state does.
    */
   public synchronized void enter(State entered, String why, String whatNext) {
+    reachedOverSlowLine =
+        state != State.UP && speed.roundTrip().filter(RoundTrip::slow).isPresent();
     if (state != entered) {
       sinceWallMillis = System.currentTimeMillis();
       sinceNanos = System.nanoTime();
     }
     state = entered;
+
+    enteredInAttempt = speed.attempts();
     reason = why;
     next = whatNext;
     denial = Optional.empty();
@@ -149,13 +155,21 @@ public final class LinkStatusRecorder {
   }
 
   public synchronized LinkStatus status() {
+    Optional<RoundTrip> roundTrip = speed.roundTrip();
+    // A login takes a minute on a slow line. The last attempt's timeout would mislead meanwhile,
+    // unless that attempt got as far.
+    boolean loggingIn =
+        state == State.DOWN
+            && !reachedOverSlowLine
+            && speed.attempts() > enteredInAttempt
+            && roundTrip.filter(RoundTrip::slow).isPresent();
     return new LinkStatus(
         name,
         kind,
         address,
-        state,
-        reason,
-        next,
+        loggingIn ? State.CONNECTING : state,
+        loggingIn ? "logging in over a slow line" : reason,
+        loggingIn ? "" : next,
         since(),
         sentFrames.sum(),
         sentBytes.sum(),
@@ -164,7 +178,7 @@ public final class LinkStatusRecorder {
         refusedFrames.sum(),
         found,
         traffic.bytes(),
-        speed.roundTrip());
+        roundTrip);
   }
 
   /** If the wall clock was set since, the time is counted back from now. */

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,6 +101,20 @@ class LineSpeedTest {
     connect(4_800, 9_000, 5_000);
     speed.dialling();
     assertThat(speed.roundTrip()).isEmpty();
+  }
+
+  @Test
+  void aRetryOverASlowLineShowsAsConnectingUnlessItFailedThereBefore() {
+    LinkStatusRecorder link = new LinkStatusRecorder(new LinkName("base"), "mqtt", "base:8883");
+    link.enter(LinkStatus.State.DOWN, "no answer in time", "check that its machine is on");
+    link.speed().dialling();
+    link.speed().dialled(5_200);
+    assertThat(link.status().state()).isEqualTo(LinkStatus.State.CONNECTING);
+    assertThat(link.status().next()).isEmpty();
+    link.enter(LinkStatus.State.DOWN, "wrong password", "correct it");
+    link.speed().dialling();
+    link.speed().dialled(5_200);
+    assertThat(link.status().reason()).isEqualTo("wrong password");
   }
 
   private void connect(long dial, long login, long ping) throws InterruptedException {

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.WallTime;
+import io.echofield.swarmkit.link.RoundTrip;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.HealthFormatter;
 import io.echofield.swarmkit.tools.show.Plural;
@@ -113,8 +114,23 @@ public final class AgentDiagnoses {
     for (LinkRow link : links) {
       String what = "link " + link.name();
       String state = link.state();
+      String slow =
+          link.activity()
+              .roundTrip()
+              .filter(RoundTrip::slow)
+              .map(trip -> " on a slow line (round trip " + trip.text() + ")")
+              .orElse("");
       if (state.equals("up") && link.reason().isEmpty()) {
-        exams.add(Diagnosis.ok(what, "up, reaches " + Plural.of(link.listeners().size(), "node")));
+        exams.add(
+            Diagnosis.ok(
+                what, "up" + slow + ", reaches " + Plural.of(link.listeners().size(), "node")));
+      } else if (state.equals("connecting") && !slow.isEmpty()) {
+        exams.add(
+            Diagnosis.note(
+                what,
+                state + slow,
+                "this can take a few minutes",
+                "echofield link show " + link.name()));
       } else {
         String next = link.next();
         // Neighbours leave, and a shared address may be meant for later.

@@ -6,6 +6,8 @@ import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentDiagnosesTest {
   private static Diagnosis peers(String state, List<String> heard) {
@@ -33,6 +35,27 @@ class AgentDiagnosesTest {
 
     assertThat(AgentDiagnoses.of(Map.of("status", status), 0).get(0).next())
         .contains("echofield-broker");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"up", "connecting"})
+  void aSlowLineIsNamedWithItsRoundTrip(String state) {
+    Map<String, Object> link =
+        Map.of(
+            "name",
+            "base",
+            "state",
+            state,
+            "since",
+            "2027-01-01T00:00:00Z",
+            "round_trip_ms",
+            5_200,
+            "slow",
+            true);
+    AnswerFields links = new AnswerFields(Map.of("links", List.of(link)));
+    assertThat(AgentDiagnoses.of(Map.of("link.list", links), 0))
+        .extracting(Diagnosis::found)
+        .anyMatch(found -> found.startsWith(state + " on a slow line (round trip 5.2 s)"));
   }
 
   @Test
