@@ -116,6 +116,15 @@ public final class Episode {
   }
 
   /**
+   * Whether the trouble has ended, however briefly. One good cycle does not show that if the rule
+   * expects some, as with "10 of 20 cycles".
+   */
+  public boolean hasRecovered() {
+    Hold hold = rule.trouble().hold();
+    return hold.cycles() == hold.of() ? trouble.equals(Optional.of(false)) : cleared();
+  }
+
+  /**
    * Returns how much longer the trouble must last until the rule fires, in milliseconds if the rule
    * gives a time, else in cycles.
    */

@@ -237,14 +237,19 @@ public final class Healer {
     }
   }
 
-  /** Restarts an episode: it was a dry run and rules may act now, or its task is forgotten. */
+  /** Ends an episode without a backoff: the rule fires again once its condition has held. */
   public void again(Episode episode, long run) {
     episode.become(episode.state().over(0, run, run));
   }
 
-  /** Call when an operator settled the task: the rule then rests until the trouble is over. */
-  public void settledByOthers(Episode episode) {
+  /** Call when a person cancelled the task: the rule then rests until the trouble is over. */
+  public void cancelled(Episode episode) {
     episode.become(episode.state().in(Phase.FINISHED));
+  }
+
+  /** Call when the task of a finished episode was reopened. */
+  public void reopened(Episode episode) {
+    episode.become(episode.state().in(Phase.OPEN));
   }
 
   /** What holds an episode's next action back, and until when. */

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.heal.Decision;
 import io.echofield.swarmkit.core.heal.Episode;
+import io.echofield.swarmkit.core.heal.EpisodeState;
 import io.echofield.swarmkit.core.heal.EpisodeState.Phase;
 import io.echofield.swarmkit.core.heal.Healer;
 import io.echofield.swarmkit.core.heal.HealingState;
@@ -51,6 +52,7 @@ final class RepairRecorder {
   private final ExecutionGate gate;
   private final long boot;
   private final DisruptionGuard guard;
+  private final RepairTasks tasks;
   private final HealingState restored;
   // durable
   private final Healer healer;
@@ -77,6 +79,7 @@ final class RepairRecorder {
             settings.healthMillis(),
             settings.healing().all(),
             node.parts.random());
+    this.tasks = new RepairTasks(node, healer);
     this.guard = new DisruptionGuard(node);
     guard.resume(healer.episodes());
   }
@@ -135,20 +138,15 @@ final class RepairRecorder {
       guard.looked(begunMono, now);
     }
     long run = run(now);
-    healer.takeOrphans().forEach(key -> cancel(key, "its rule was changed or removed", writer));
-    healer.episodes().stream().filter(this::hasLostTask).forEach(e -> healer.again(e, run));
-    healer.episodes().forEach(episode -> followTask(episode, writer));
-    healer.episodes().stream().filter(this::mayActNow).forEach(e -> healer.again(e, run));
+    List<EpisodeState> before = episodeStates();
+    healer.takeOrphans().forEach(key -> tasks.cancel(key, RepairTasks.RULE_CHANGED, writer));
+    healer.episodes().forEach(episode -> tasks.follow(episode, writer, run));
     long begunRun = run - (now.monoMillis() - begunMono);
     List<Decision> decisions = healer.observe(fresh, late, begunRun, run, now.monoMillis());
     decisions.forEach(decision -> write(decision, writer, now));
+    healer.episodes().forEach(episode -> tasks.endCancel(episode, run));
     guard.follow(healer.episodes(), now);
-    // A rule that may not begin yet decides the same in each cycle, which needs no write.
-    boolean changed =
-        decisions.stream()
-            .anyMatch(
-                one ->
-                    !(one instanceof Decision.Begin begin) || begin.episode().task().isPresent());
+    boolean changed = !episodeStates().equals(before);
     if (changed || (run - savedRun >= SAVE_MILLIS && healer.remembers())) {
       save(now);
     }
@@ -159,64 +157,38 @@ final class RepairRecorder {
     return gate.whyPassive(episode.rule().name(), episode.action());
   }
 
-  /** Whether its task was a dry run, and rules may act now. */
-  private boolean mayActNow(Episode episode) {
-    return episode.phase() == Phase.FINISHED
-        && whyPassive(episode).isEmpty()
-        && episode.task().flatMap(node.ledger::task).flatMap(RepairNote::wouldDo).isPresent();
-  }
-
-  /** Whether a floor has taken the task for which an episode waits, as after a restore. */
-  private boolean hasLostTask(Episode episode) {
-    return episode.phase() == Phase.OPEN
-        && node.ledger.floor().exists()
-        && episode.task().filter(key -> node.ledger.task(key).isEmpty()).isPresent();
-  }
-
-  /**
-   * Reopens a task whose attempts are used up. The new generation needs its own approval if each
-   * action does. If the task cannot be reopened, an operator has cancelled it.
-   */
-  private void followTask(Episode episode, LedgerWriter writer) {
-    Optional<TaskView> settled =
-        episode.task().flatMap(node.ledger::task).filter(TaskView::settled);
-    if (settled.isEmpty() || episode.phase() != Phase.OPEN) {
-      return;
-    }
-    Optional<Body.Reopen> reopen =
-        settled.filter(task -> task.status() == TaskStatus.FAILED).flatMap(TaskSteps::reopen);
-    reopen.ifPresentOrElse(
-        body -> writer.writeOwn(settled.get().id().bytes(), body),
-        () -> healer.settledByOthers(episode));
+  private List<EpisodeState> episodeStates() {
+    return healer.episodes().stream().map(Episode::state).toList();
   }
 
   private void write(Decision decision, LedgerWriter writer, Now now) {
     if (decision instanceof Decision.Begin begin) {
       begin(begin.episode(), writer, now);
     } else if (decision instanceof Decision.Cured cured) {
-      running(cured.task()).ifPresent(task -> done(task, cured.episode(), writer));
+      node.ledger
+          .task(cured.task())
+          .filter(task -> !task.settled())
+          .ifPresent(task -> done(task, cured.episode(), writer));
     } else if (decision instanceof Decision.Useless useless) {
       String reason = RepairNote.useless(seen(useless.episode()));
       running(useless.task())
           .ifPresent(task -> failed(task, RepairNote.of(useless.action(), reason), writer));
     } else if (decision instanceof Decision.Over over) {
       boolean seen = over.episode().trouble().isPresent();
-      cancel(
-          over.task(),
-          seen ? "well again without an action" : "nothing more was seen of it",
-          writer);
+      tasks.cancel(over.task(), seen ? RepairTasks.WELL_AGAIN : RepairTasks.UNSEEN, writer);
     }
   }
 
   private void begin(Episode episode, LedgerWriter writer, Now now) {
-    if (othersAct(episode, writer)) {
+    if (tasks.othersAct(episode, writer)) {
       return;
     }
     Spec once = Spec.of(new TreeMap<>());
     int attempts = gate.asksForEach(episode.rule().name()) ? 1 : Spec.ATTEMPTS_MAX;
     Spec often = new Spec(once.version(), once.priority(), 0, attempts, once.parameters());
     TaskId task = writer.addTask(new Command.AddTask(episode.action(), node.self, often, false));
-    Optional<TaskKey> before = episode.state().task();
+    Optional<TaskKey> before =
+        episode.state().task().filter(key -> node.ledger.task(key).isPresent());
     boolean again = healer.begun(episode, task.key(), run(now));
     if (again) {
       before.ifPresent(key -> note(key, RepairNote.back(seen(episode)), writer));
@@ -246,18 +218,6 @@ final class RepairRecorder {
     }
   }
 
-  /** Whether any other task for this node already runs the same action. */
-  private boolean othersAct(Episode episode, LedgerWriter writer) {
-    return writer.runner().dueTasks(episode.action()).stream()
-        .map(node.ledger::task)
-        .flatMap(Optional::stream)
-        .anyMatch(
-            task ->
-                task.target().filter(node.self::equals).isPresent()
-                    && !task.settled()
-                    && task.body().action().equals(episode.action()));
-  }
-
   /** Returns the reading that shows the trouble, with its reason. */
   private String seen(Episode episode) {
     String name = episode.rule().trouble().reading();
@@ -276,7 +236,8 @@ final class RepairRecorder {
 
   private void done(TaskView task, Episode episode, LedgerWriter writer) {
     note(task.id().key(), RepairNote.cured(seen(episode)), writer);
-    writer.writeOwn(task.id().key().bytes(), TaskSteps.done(task.gen(), task.term()));
+    int term = Math.max(1, task.term()); // it has none if it was reopened meanwhile
+    writer.writeOwn(task.id().key().bytes(), TaskSteps.done(task.gen(), term));
   }
 
   private static void failed(TaskView task, String reason, LedgerWriter writer) {
@@ -288,15 +249,6 @@ final class RepairRecorder {
     writer.writeOwn(task.bytes(), new Body.Note(Utf8.clip(text, Body.TEXT_BYTES_MAX)));
   }
 
-  private void cancel(TaskKey key, String reason, LedgerWriter writer) {
-    node.ledger
-        .task(key)
-        .ifPresent(
-            task ->
-                TaskSteps.cancel(task, reason)
-                    .ifPresent(body -> writer.writeOwn(task.id().bytes(), body)));
-  }
-
   // ------------------------------------------------------------- around an action
 
   /** Returns the episode that a task of this node belongs to. */
@@ -306,6 +258,10 @@ final class RepairRecorder {
 
   /** Returns what an episode's next action waits for before an operator needs to approve it. */
   Optional<NextStep> early(Episode episode, Now now) {
+    if (episode.phase() == Phase.VERIFIES) {
+      // Its task was reopened, or a duplicate node failed it. The last action may still help.
+      return Optional.of(new NextStep.Rests());
+    }
     return healer.early(episode, run(now)).map(this::waits);
   }
 
@@ -345,7 +301,8 @@ final class RepairRecorder {
   }
 
   /**
-   * Call when the action of a task ended.
+   * Call when the action of a task ended. Its episode moves on even if the task has ended or is
+   * gone.
    *
    * @return whether the result was written here, because the task belongs to an episode
    */
@@ -354,8 +311,8 @@ final class RepairRecorder {
     boolean done = remedied.done();
     Now now = remedied.now();
     Optional<Episode> episode = healer.of(key);
-    Optional<TaskView> task = running(key);
-    if (episode.isEmpty() || task.isEmpty()) {
+    Optional<TaskView> task = node.ledger.task(key);
+    if (episode.isEmpty()) {
       return false;
     }
     ActionName action = episode.get().action();
@@ -367,6 +324,9 @@ final class RepairRecorder {
                 ? healer.passed(episode.get(), run(now))
                 : healer.ended(episode.get(), done, dryRun, run(now));
     save(now);
+    if (task.isEmpty()) {
+      return true;
+    }
     if (done && !dryRun) {
       alert(task.get(), action, writer);
     }
@@ -375,14 +335,14 @@ final class RepairRecorder {
     }
     if (done) {
       String result = Utf8.clip(RepairNote.of(action, remedied.text()), Body.TEXT_BYTES_MAX);
-      writer.writeOwn(key.bytes(), new Body.Result(task.get().gen(), task.get().term(), result));
+      writer.writeOwn(key.bytes(), new Body.Result(remedied.gen(), remedied.term(), result));
     }
     if (ended == Healer.Ended.FAILED) {
       String reason =
           passes
               ? "it only reported what it would do"
               : done ? "that alone is no cure" : remedied.text();
-      failed(task.get(), RepairNote.of(action, reason), writer);
+      running(key).ifPresent(one -> failed(one, RepairNote.of(action, reason), writer));
     }
     guard.follow(healer.episodes(), now);
     return true;
