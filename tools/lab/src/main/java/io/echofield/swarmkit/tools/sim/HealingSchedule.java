@@ -34,7 +34,7 @@ import java.util.TreeSet;
  * Simulates an hour of a small fleet whose rules restart services and machines, with faults drawn
  * from a seed: services that die or hang, a common cause that makes all of them fail together,
  * partitions, crashes and wrong clocks. A second fault that no action cures must not keep a rule
- * from its work.
+ * from its work. Each seed also runs {@link DisturbedRepairs}.
  *
  * <p>Its verdict uses only what a node could know: a peer counts as reachable if both could
  * communicate for {@value #HEARD_MILLIS} ms without a break, and as unhealthy after two unhealthy
@@ -274,6 +274,7 @@ public final class HealingSchedule {
       }
       happen();
     }
+    violations.addAll(DisturbedRepairs.violations(seed));
     return new ScenarioCampaign.Result(seed, nodes, restarts, violations);
   }
 

@@ -51,6 +51,15 @@ class ScenarioCampaignTest {
   }
 
   @Test
+  @Shortened
+  void aRuleRepairsTheNextFaultHoweverItsTaskEnded() {
+    int seeds = Sizes.of("healing.disturbed", Sizes.shortened(6, 40), 500);
+    for (long seed = FIRST; seed < FIRST + seeds; seed++) {
+      assertThat(DisturbedRepairs.violations(seed)).as("seed %d", seed).isEmpty();
+    }
+  }
+
+  @Test
   void eachLastingSilenceIsReportedOnceAndNothingElseIs() throws Exception {
     int schedules = Sizes.of("alarm.schedules", 1, 12);
     ScenarioCampaign.Summary summary =

@@ -21,7 +21,7 @@ import java.util.function.Function;
 /**
  * Runs the agent's writer of floors on a virtual node, while the swarm goes on between its steps.
  */
-final class VirtualBase implements FloorWriter.Base, Archive {
+public final class VirtualBase implements FloorWriter.Base, Archive {
   private static final int STEPS_A_CRASH = 400;
 
   /** The process ended while it worked on a floor. */
@@ -38,7 +38,7 @@ final class VirtualBase implements FloorWriter.Base, Archive {
   private FloorWriter writer;
   private long process;
 
-  VirtualBase(VirtualNode node, SplittableRandom random) {
+  public VirtualBase(VirtualNode node, SplittableRandom random) {
     this.node = node;
     this.random = random;
     this.writer = newWriter();
@@ -50,7 +50,7 @@ final class VirtualBase implements FloorWriter.Base, Archive {
   }
 
   /** Writes a floor if one is due; the node may crash at any step. */
-  void look() {
+  public void look() {
     if (process != node.startsAndStops()) {
       writer = newWriter();
     }

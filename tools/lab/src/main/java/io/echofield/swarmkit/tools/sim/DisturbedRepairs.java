@@ -1,0 +1,220 @@
+package io.echofield.swarmkit.tools.sim;
+
+import io.echofield.swarmkit.core.heal.Episode;
+import io.echofield.swarmkit.core.heal.EpisodeState;
+import io.echofield.swarmkit.core.heal.Hold;
+import io.echofield.swarmkit.core.heal.Rule;
+import io.echofield.swarmkit.core.heal.Term;
+import io.echofield.swarmkit.core.heal.Turn;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.feature.retention.KeepPoll;
+import io.echofield.swarmkit.lab.swarm.VirtualCell;
+import io.echofield.swarmkit.lab.swarm.VirtualMachine;
+import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.tools.sim.retention.VirtualBase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/**
+ * Simulates repairs whose tasks are cancelled, reopened, ended by a duplicate node, lost in a
+ * restore or forgotten, drawn from a seed.
+ *
+ * <p>The invariant: the rule repairs the next fault, and the present one unless a person cancelled
+ * its repair. Afterwards the node no longer makes its peers wait.
+ */
+final class DisturbedRepairs {
+  private static final long SECOND = 1_000;
+  private static final long MINUTE = 60_000;
+  private static final int KEEP_TASKS = 24;
+
+  /** Longer than the backoff and the rate limits after the few attempts of one seed. */
+  private static final long REPAIR_MILLIS_MAX = 180 * MINUTE;
+
+  private static final List<EpisodeState.Phase> PHASES =
+      List.of(EpisodeState.Phase.OPEN, EpisodeState.Phase.ACTS, EpisodeState.Phase.VERIFIES);
+
+  private enum Mishap {
+    CANCEL,
+    REOPEN,
+    CRASH,
+    DUPLICATE,
+    RESTORE,
+    FORGET
+  }
+
+  private static final class Web implements VirtualMachine {
+    boolean up = true;
+    boolean curable = true;
+
+    @Override
+    public Findings look() {
+      return Findings.of(
+          List.of(
+              new Reading("web_up", up ? 1_000 : 0, up ? HealthState.OK : HealthState.CRITICAL)));
+    }
+
+    @Override
+    public boolean carriesOut(Job.RunRemedy job) {
+      up |= curable;
+      return true;
+    }
+  }
+
+  private final SplittableRandom random;
+  private final VirtualSwarm swarm;
+  private final VirtualCell lan;
+  private final VirtualNode base;
+  private final VirtualNode van;
+  private final Web web = new Web();
+  private final List<String> story = new ArrayList<>();
+  private final List<String> violations = new ArrayList<>();
+  private List<List<Write>> backup = List.of();
+  private boolean cancelled;
+
+  private DisturbedRepairs(long seed) {
+    random = new SplittableRandom(seed);
+    swarm = VirtualSwarm.closed(seed);
+    lan = swarm.cell("lan");
+    base = swarm.node(lan);
+    van = swarm.node(lan);
+    van.machine = web;
+    van.remedyMillis = random.nextLong(2 * SECOND, 50 * SECOND);
+    van.rules =
+        List.of(
+            new Rule(
+                "web", List.of(Term.down("web", Hold.USUAL)), List.of(new ActionName("restart"))));
+  }
+
+  /** Runs one seed. */
+  static List<String> violations(long seed) {
+    DisturbedRepairs simulation = new DisturbedRepairs(seed);
+    simulation.disturbARepair();
+    simulation.checkRecovery();
+    return simulation.violations;
+  }
+
+  private void disturbARepair() {
+    swarm.startAll();
+    swarm.run(5 * SECOND);
+    base.command(KeepPoll.question(base.core(), KEEP_TASKS));
+    swarm.run(5 * SECOND);
+    for (VirtualNode node : swarm.nodes()) {
+      while (!node.core().ledger().index().listNext()) {}
+      KeepPoll.of(node.core()).dueAnswer().ifPresent(node::command);
+    }
+    backup = van.backup();
+    web.up = false;
+    web.curable = random.nextBoolean();
+    for (EpisodeState.Phase phase : PHASES.subList(0, random.nextInt(1, web.curable ? 3 : 4))) {
+      require(swarm.runUntil(() -> episode().phase() == phase, 5 * MINUTE) >= 0, "began no repair");
+      backup = random.nextBoolean() ? van.backup() : backup;
+    }
+    TaskId task = episode().task().flatMap(van.core().ledger()::task).orElseThrow().id();
+    swarm.run(SECOND);
+    for (int left = random.nextInt(1, 5); left > 0; left--) {
+      Mishap mishap = Mishap.values()[random.nextInt(Mishap.values().length)];
+      story.add(mishap + " in " + episode().phase());
+      cause(mishap, task);
+      swarm.run(random.nextLong(SECOND, random.nextBoolean() ? 5 * SECOND : 2 * MINUTE));
+    }
+  }
+
+  private void cause(Mishap mishap, TaskId task) {
+    VirtualNode operator = random.nextBoolean() ? base : van;
+    switch (mishap) {
+      case CANCEL -> cancel(operator, task);
+      case REOPEN -> {
+        cancel(operator, task);
+        operator.reopen(task);
+      }
+      case CRASH -> van.restart();
+      case DUPLICATE -> duplicate();
+      case RESTORE -> restore();
+      case FORGET -> forget(task);
+    }
+  }
+
+  private void cancel(VirtualNode operator, TaskId task) {
+    cancelled = true;
+    operator.cancel(task);
+  }
+
+  /** A copy of the running van's disk starts on a machine with a service of its own. */
+  private void duplicate() {
+    VirtualNode copy = swarm.copyOf(van, lan);
+    Web other = new Web();
+    other.up = random.nextBoolean();
+    copy.machine = other;
+    copy.rules = random.nextInt(4) == 0 ? List.of() : van.rules;
+    copy.start();
+    swarm.run(random.nextLong(5 * SECOND, 3 * MINUTE));
+    copy.crash();
+  }
+
+  private void restore() {
+    van.crash();
+    if (random.nextBoolean()) {
+      van.restore(backup);
+    } else {
+      van.restoreStore(backup);
+    }
+    van.start();
+  }
+
+  /** The base ends the task and forgets it, perhaps while the van is unreachable. */
+  private void forget(TaskId task) {
+    if (random.nextBoolean()) {
+      van.cut(lan);
+    }
+    cancel(base, task);
+    VirtualBase floors = new VirtualBase(base, random);
+    for (int round = 0; round < 6 && base.task(task).isPresent(); round++) {
+      for (int i = 0; i < KEEP_TASKS; i++) {
+        base.add(base, "noop");
+      }
+      swarm.run(3 * SECOND);
+      floors.look();
+      swarm.run(SECOND);
+    }
+    story.add(base.task(task).isEmpty() ? "task forgotten" : "task kept");
+    if (van.isCut(lan)) {
+      van.heal(lan);
+    }
+  }
+
+  private void checkRecovery() {
+    web.curable = true;
+    swarm.run(2 * MINUTE);
+    web.up |= cancelled;
+    require(swarm.runUntil(() -> web.up, REPAIR_MILLIS_MAX) >= 0, "gave up a repair");
+    swarm.run(random.nextLong(35 * SECOND, 3 * MINUTE));
+    web.up = false;
+    if (random.nextBoolean()) {
+      van.restart();
+    }
+    require(swarm.runUntil(() -> web.up, REPAIR_MILLIS_MAX) >= 0, "did not repair the next fault");
+    swarm.run(3 * MINUTE);
+    require(episode().phase() == EpisodeState.Phase.CALM, "stays in " + episode().phase());
+    require(Turn.of(van.core().report().orElseThrow()) == Turn.NONE, "keeps its turn");
+  }
+
+  private Episode episode() {
+    return van.core().healer().episodes().get(0);
+  }
+
+  private void require(boolean holds, String otherwise) {
+    if (!holds) {
+      violations.add(
+          Texts.format("%.0f s: %s %s after %s", swarm.nowMillis() / 1e3, van, otherwise, story));
+    }
+  }
+}
