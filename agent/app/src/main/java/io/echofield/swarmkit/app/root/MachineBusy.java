@@ -29,8 +29,14 @@ public final class MachineBusy implements SafetyGate.Machine {
   /** Minimum uptime before a restart: with less a machine might restart for ever. */
   static final long UPTIME_MILLIS_MIN = TimeUnit.MINUTES.toMillis(10);
 
-  private static final List<String> SHUTDOWN =
-      List.of("run/systemd/shutdown/scheduled", "run/nologin", "etc/nologin");
+  /** logind writes it as soon as a shutdown is planned, which may be days ahead. */
+  private static final String SHUTDOWN_PLAN = "run/systemd/shutdown/scheduled";
+
+  /** Unlike /etc/nologin, which an administrator may keep, it does not outlast a reboot. */
+  private static final String NO_LOGIN = "run/nologin";
+
+  /** Actions wait this close to a planned shutdown; logind refuses logins for as long. */
+  private static final long SHUTDOWN_NEAR_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
   /** Locked while a script runs as root, which outlives the agent that asked for it. */
   public static final String SCRIPT_LOCK = "run/echofield-root-script.lock";
@@ -150,11 +156,18 @@ public final class MachineBusy implements SafetyGate.Machine {
   }
 
   private Optional<String> shutdown() {
-    return SHUTDOWN.stream()
-        .map(root::resolve)
-        .filter(Files::exists)
-        .findFirst()
+    return Optional.of(root.resolve(SHUTDOWN_PLAN))
+        .filter(MachineBusy::isNear)
+        .or(() -> Optional.of(root.resolve(NO_LOGIN)).filter(Files::exists))
         .map(file -> "held back while this machine shuts down: " + file + " exists");
+  }
+
+  private static boolean isNear(Path plan) {
+    return KernelFiles.word(KernelFiles.whole(plan), "USEC=", 0)
+        .filter(micros -> micros.matches("[0-9]{1,18}"))
+        .map(micros -> Long.parseLong(micros) / 1_000 - System.currentTimeMillis())
+        .filter(millis -> Math.abs(millis) <= SHUTDOWN_NEAR_MILLIS)
+        .isPresent();
   }
 
   private Optional<String> young() {

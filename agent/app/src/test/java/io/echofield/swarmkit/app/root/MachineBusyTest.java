@@ -16,6 +16,8 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MachineBusyTest {
   @TempDir private Path root;
@@ -73,6 +75,29 @@ class MachineBusyTest {
     Files.writeString(root.resolve("proc/locks"), line.formatted("fe:11", inode));
     assertThat(busy(OptionalLong.empty()).held(false))
         .hasValue("held back while packages are installed: " + lock + " is locked");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1140, false", "15, false", "4, true", "0, true", "-60, false"})
+  void aPlannedShutdownHoldsActionsOnlyInItsLastMinutes(int minutes, boolean held)
+      throws Exception {
+    long micros = Instant.now().plus(Duration.ofMinutes(minutes)).toEpochMilli() * 1_000;
+    write("run/systemd/shutdown/scheduled", "USEC=" + micros + "\nWARN_WALL=1\nMODE=reboot\n");
+    assertThat(busy(OptionalLong.empty()).held(false).isPresent()).isEqualTo(held);
+  }
+
+  @Test
+  void filesThatMayStayForEverHoldNothingBack() throws Exception {
+    write("etc/nologin", "");
+    write("run/systemd/shutdown/scheduled", "USEC=18446744073709551615\n");
+    assertThat(busy(OptionalLong.empty()).held(false)).isEmpty();
+    write("run/nologin", "");
+    assertThat(busy(OptionalLong.empty()).held(false)).isPresent();
+  }
+
+  private void write(String file, String text) throws Exception {
+    Files.createDirectories(root.resolve(file).getParent());
+    Files.writeString(root.resolve(file), text);
   }
 
   private void rebooted(Duration ago) throws Exception {
