@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +36,10 @@ class ReloadIT {
   @BeforeEach
   void start() throws Exception {
     write("");
+    startFromFile();
+  }
+
+  private void startFromFile() throws AgentException {
     Surroundings here =
         new Surroundings(
             Map.of(), folder, folder.resolve("home"), "host", folder.resolve("none.yaml"));
@@ -90,6 +95,28 @@ class ReloadIT {
     write("labels: {site: north}\n");
     assertThat(ok(agent, "agent.reload", Map.of("dry_run", true)).text("state")).isEqualTo("valid");
     assertThat(agent.node()).isSameAs(before);
+  }
+
+  @Test
+  void aNodeThatAJoinRenamedAppliesEachReload() throws Exception {
+    agent.close();
+    String unnamed = "data_dir: " + folder.resolve("unnamed") + "\n";
+    Path file = Files.writeString(folder.resolve("config.yaml"), unnamed);
+    startFromFile();
+    try (Agent base = TestAgents.start(folder, "base")) {
+      ok(base, "swarm.create", Map.of("title", "North Sea", "no_broker", true));
+      ApiAnswer invitation = ok(base, "swarm.invite", Map.of("node", "van-2", "offline", true));
+      ok(agent, "join", Map.of("membership", invitation.text("membership"), "rename", true));
+    }
+
+    for (String more : List.of("", "labels: {site: north}\n", "node_id: van-2\n", "")) {
+      Files.writeString(file, unnamed + more);
+      assertThat(ok(agent, "agent.reload", Map.of()).text("state")).isEqualTo("applied");
+      assertThat(agent.name().text()).isEqualTo("van-2");
+    }
+    Files.writeString(file, unnamed + "node_id: van-3\n");
+    assertThat(agent.api().call("agent.reload", Map.of()).text("error"))
+        .contains("cannot change node_id");
   }
 
   @Test

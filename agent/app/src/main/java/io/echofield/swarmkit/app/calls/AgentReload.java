@@ -128,9 +128,12 @@ final class AgentReload {
         "the node keeps its settings; list all errors: echofield config check" + file);
   }
 
-  private static List<String> changed(SettingsResult.Loaded now, SettingsResult.Loaded next) {
+  private List<String> changed(SettingsResult.Loaded now, SettingsResult.Loaded next) {
+    // A join may have renamed the node since its settings were read.
+    boolean keepsName = next.settings().nodeId().equals(agent.name());
     return Stream.concat(next.chosen().keySet().stream(), now.chosen().keySet().stream())
         .distinct()
+        .filter(key -> !(keepsName && key.equals(SettingKey.NODE_ID.name())))
         .filter(key -> !value(now, key).equals(value(next, key)))
         .toList();
   }

@@ -4,6 +4,8 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.app.RunningAgents;
+import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.ConsentFile;
 import io.echofield.swarmkit.machine.FileErrors;
@@ -18,11 +20,13 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.ToIntFunction;
 
 /** Changes the {@link ConsentFile} of the chosen node, and makes its running agent apply it. */
 public final class StoredConsent {
   private final Globals globals;
+  private final Path dataDir;
   private final ConsentFile file;
   private final List<String> notices = new ArrayList<>();
   private final ConsentFile.Content before;
@@ -30,7 +34,7 @@ public final class StoredConsent {
   /** Reads the file. */
   public StoredConsent(Globals globals) {
     this.globals = globals;
-    Path dataDir =
+    this.dataDir =
         AgentChoice.running(globals)
             .map(RunningAgent::dataDir)
             .orElseGet(() -> AgentChoice.chosen(globals).settings().dataDir());
@@ -64,7 +68,15 @@ public final class StoredConsent {
       content.consent().items(Consent.Listed.FILES).forEach(folder -> provide(Path.of(folder)));
     }
     // Also if the file is unchanged: an earlier command may have ended between the two steps.
-    AgentChoice.running(globals).ifPresent(running -> reload(running, false));
+    running().ifPresent(running -> reload(running, false));
+  }
+
+  /** Finds the agent by its folder, since a join may have changed the name that -n gives. */
+  private Optional<RunningAgent> running() {
+    return RunningAgents.of(Surroundings.ofThisProcess())
+        .find(Optional.empty(), Optional.of(dataDir))
+        .stream()
+        .findFirst();
   }
 
   private void requireRight() {
@@ -138,9 +150,17 @@ public final class StoredConsent {
     }
     try {
       AgentChoice.running(globals).ifPresent(running -> reload(running, true));
-      return command.applyAsInt(() -> store(content));
+      return command.applyAsInt(() -> storeAsMember(content));
     } catch (OwnerProcess.Needed e) {
-      throw e.ifItSucceeds(() -> store(content));
+      throw e.ifItSucceeds(() -> storeAsMember(content));
+    }
+  }
+
+  private void storeAsMember(ConsentFile.Content content) {
+    try {
+      store(content);
+    } catch (Failure e) {
+      throw new Failure(e.exit(), "this machine is a member now, but " + e.what(), e.next(), e);
     }
   }
 }

@@ -44,6 +44,18 @@ class JoinConsentIT extends InLab {
   }
 
   @Test
+  void theConsentAppliesAlthoughTheJoinChangesTheNameThatChoseTheNode() throws Exception {
+    String code = base().ask("swarm.invite", Map.of("node", "van-2")).text("code");
+    Lab.Node van = start("raspberrypi");
+
+    assertThat(lab.run("join", code, "--accept", "logs=gpsd", "-n", van.name()).exit()).isZero();
+
+    assertThat(lab.run("agent", "reload", "-n", "van-2", "-o", "json").out())
+        .contains("\"changed\":[]");
+    assertThat(lab.data(van.name()).resolve("accept.yaml")).content().contains("gpsd");
+  }
+
+  @Test
   void theFirstMemberGivesItsConsentWhenItCreatesTheSwarm() throws Exception {
     Path file = lab.data(start("base").name()).resolve("accept.yaml");
     String[] create = {
