@@ -532,6 +532,19 @@ answers $'fetch-logs\nlines=9\nservice=system.slice\nsince=0\ntitle=t' 'untried 
 answers $'restart-any\nservice=gps' 'done restarted gps *'
 [[ $(wc -l </var/lib/echofield-root/restart-gpsd) == 2 ]] || fail 'an alias has a rate limit of its own'
 
+step 'start a generated unit only if a target wants it'
+install -D -m 755 /dev/stdin /etc/systemd/system-generators/containers <<'SCRIPT'
+#!/bin/sh
+cd "$1" && mkdir -p multi-user.target.wants
+cp /etc/systemd/system/unused.service camera.service
+cp camera.service spare.service
+ln -s ../camera.service multi-user.target.wants/
+SCRIPT
+systemctl daemon-reload
+uncovered spare 'neither enabled nor started'
+answers $'restart-any\nservice=camera' 'done *'
+systemctl is-active --quiet camera || fail 'camera does not run'
+
 step 'cancel a command that hangs'
 as ada echofield run -n base --on station -- sleep 1000 &
 hung=$!

@@ -64,7 +64,8 @@ public final class ManagedUnits {
       throw new IOException("it is not the name of a service");
     }
     String properties =
-        "--property=Id,StandardInput,Transient,Type,CanStart,CanStop,SuccessAction,FailureAction,UnitFileState,"
+        "--property=Id,StandardInput,Transient,Type,CanStart,CanStop,SuccessAction,FailureAction,"
+            + "UnitFileState,WantedBy,RequiredBy,"
             + UnitReport.PROPERTIES;
     List<String> show =
         List.of(root.resolve("usr/bin/systemctl").toString(), "show", properties, "--", name);
@@ -78,8 +79,7 @@ public final class ManagedUnits {
       }
     }
     // A unit that has crashed is "failed", until somebody resets or starts it.
-    if (unit.value("ActiveState").equals("inactive")
-        && !unit.value("UnitFileState").startsWith("enabled")) {
+    if (unit.value("ActiveState").equals("inactive") && !isEnabled(unit)) {
       throw new IOException("it is neither enabled nor started");
     }
     // The crashed daemon of an init script looks to systemd like a script that has done its work.
@@ -91,5 +91,18 @@ public final class ManagedUnits {
       throw new IOException("systemd knows no process of it");
     }
     return unit.units("Id").get(0).replaceFirst("\\.service$", "");
+  }
+
+  /**
+   * systemctl cannot enable a generated unit, such as Podman's or that of an init script. Its
+   * generator adds it to a target instead.
+   */
+  private static boolean isEnabled(UnitReport unit) {
+    String state = unit.value("UnitFileState");
+    return state.startsWith("enabled")
+        || (state.equals("generated")
+            && Stream.of("WantedBy", "RequiredBy")
+                .flatMap(property -> unit.units(property).stream())
+                .anyMatch(other -> other.endsWith(".target")));
   }
 }
