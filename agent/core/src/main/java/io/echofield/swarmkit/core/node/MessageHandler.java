@@ -169,7 +169,10 @@ final class MessageHandler {
 
     /** Takes a member's report on a node that may not be reachable here. */
     private void far(Author member, Message.Beacon beacon, Message.Beacon.Far other) {
-      if (!other.author().equals(node.self)) {
+      boolean echo =
+          received.channel() == Channel.FEED
+              && writer.runner().claims().distances().mayBeEcho(received.link(), other);
+      if (!other.author().equals(node.self) && !echo) {
         boolean goodbye = other.goodbye() && signed(member);
         // The feed only repeats what this node reported, and would keep the report young for ever.
         boolean fed = received.channel() == Channel.FEED && !far.carries(other.author());

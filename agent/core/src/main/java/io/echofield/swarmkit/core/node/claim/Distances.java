@@ -62,6 +62,23 @@ public final class Distances {
     offer(far.author(), new Route(link.name(), gateway, whole, node.now.monoMillis()));
   }
 
+  /**
+   * Whether a report in the feed of a link may only repeat what this node reported as a gateway.
+   * This node reaches that peer over another link, and the sender of the feed does not hear it
+   * directly.
+   */
+  public boolean mayBeEcho(LinkName feed, Message.Beacon.Far far) {
+    long delay = far.distance().delayMillis();
+    boolean direct =
+        far.distance().reach() == Distance.Reach.LOCAL
+            || delay <= ClaimLink.METERED_DELAY_MILLIS
+            || delay == SlowLine.DELAY_MILLIS;
+    return !direct
+        && route(far.author())
+            .filter(route -> !route.link().equals(feed) && works(far.author(), route))
+            .isPresent();
+  }
+
   private static boolean isSlow(ClaimLink link, Message.Beacon beacon) {
     return link.slow() || beacon.manner().feeding().reads();
   }

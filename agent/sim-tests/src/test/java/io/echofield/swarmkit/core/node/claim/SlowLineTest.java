@@ -81,6 +81,28 @@ class SlowLineTest {
   }
 
   @Test
+  void aSiteBehindTheLineStaysVisibleAfterAReconnect() {
+    VirtualCell site = swarm.cell("site");
+    VirtualNode gateway = swarm.node(broker, site);
+    VirtualNode pump = swarm.node(site);
+    gateway.slowLines.put(broker, new VirtualLine(1_200, 2_000, 0.05, 2));
+    start();
+    gateway.cut(broker);
+    gateway.heal(broker);
+    for (int minute = 1; minute <= 70; minute++) {
+      swarm.run(MINUTE);
+      assertThat(base.core().board().present(base.wallMillis()))
+          .as("minute %d", minute)
+          .contains(pump.author());
+    }
+    pump.goodbye();
+    swarm.run(1_000);
+    pump.crash();
+    swarm.run(2 * MINUTE);
+    assertThat(base.core().board().present(base.wallMillis())).doesNotContain(pump.author());
+  }
+
+  @Test
   void withoutAFeedTheTailOfAnAbsentNodeStillArrives() {
     start();
     van.leave();
