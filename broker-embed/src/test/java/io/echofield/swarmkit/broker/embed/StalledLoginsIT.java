@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -25,9 +26,9 @@ class StalledLoginsIT {
     InProcessBroker broker = new InProcessBroker(Swarm.settings(folder, 0));
     int port = broker.start(state -> {}).port();
     try (Client member = Client.node(port, "n1")) {
-      SocketChannel slow = call("127.0.0.2", port);
+      SocketChannel slow = call(InetAddress.getByAddress(new byte[] {127, 0, 0, 2}), port);
       for (int i = 0; i < BrokerLimits.CONNECTIONS_MAX; i++) {
-        call("127.0.0.1", port);
+        call(InetAddress.getLoopbackAddress(), port);
       }
       await(Duration.ofSeconds(20))
           .until(
@@ -47,7 +48,7 @@ class StalledLoginsIT {
     }
   }
 
-  private SocketChannel call(String from, int port) throws IOException {
+  private SocketChannel call(InetAddress from, int port) throws IOException {
     SocketChannel caller = SocketChannel.open().bind(new InetSocketAddress(from, 0));
     callers.add(caller);
     caller.connect(new InetSocketAddress("127.0.0.1", port));

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -37,7 +38,7 @@ public final class HealthBoard {
   private final FailureDetector judge;
 
   // durable: rebuilt by restore()
-  private final SortedMap<Author, KnownPeer> known = new TreeMap<>();
+  private final NavigableMap<Author, KnownPeer> known = new TreeMap<>();
   private final SortedMap<String, SortedSet<Author>> byName = new TreeMap<>();
   private final SortedMap<Author, Peer> forgotten = new TreeMap<>();
 

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.node.event.RelayedNode;
 import io.echofield.swarmkit.core.node.event.Send;
 import io.echofield.swarmkit.core.sync.LinkLimits;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -50,7 +51,7 @@ public final class HealthGateway {
   // while the process runs
   private final SortedMap<LinkName, HealthTopics> links = new TreeMap<>();
   private final SortedSet<NodeId> heardOf = new TreeSet<>();
-  private final SortedSet<NodeId> changed = new TreeSet<>();
+  private final NavigableSet<NodeId> changed = new TreeSet<>();
   private final SortedSet<NodeId> waiting = new TreeSet<>();
   private long scanMono = Long.MIN_VALUE;
   private long dueMono = HealthTopic.NEVER;
