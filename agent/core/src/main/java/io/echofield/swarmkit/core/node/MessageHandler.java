@@ -140,6 +140,9 @@ final class MessageHandler {
           // This node did not listen when it was sent.
           beacon.health().ifPresent(report -> reporter.heard(sender, report, 0));
         }
+        if (!live) {
+          writer.runner().claims().distances().retained(claimLink(), sender, beacon);
+        }
         // A reader that was cut off has missed reports, even if its own link stayed up.
         if ((beacon.manner().feeding() == Feeding.BEGINS || (returns && newer)) && live) {
           feeds.introduced(received.link());

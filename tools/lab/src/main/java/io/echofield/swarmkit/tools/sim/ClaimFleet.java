@@ -32,7 +32,7 @@ final class ClaimFleet {
   private final SplittableRandom random;
   private final List<String> parts = new ArrayList<>();
 
-  ClaimFleet(VirtualSwarm swarm, SplittableRandom random) {
+  ClaimFleet(VirtualSwarm swarm, SplittableRandom random, boolean slowLines) {
     this.swarm = swarm;
     this.random = random;
     int shape = random.nextInt(20);
@@ -45,7 +45,7 @@ final class ClaimFleet {
     } else {
       cells(shape);
     }
-    if (!hasRadio() && random.nextInt(3) > 0) {
+    if (slowLines && !hasRadio() && random.nextInt(3) > 0) {
       addSlowLines();
     }
     swarm.nodes().forEach(node -> node.maxAgeMillis = MAX_AGE_MILLIS);

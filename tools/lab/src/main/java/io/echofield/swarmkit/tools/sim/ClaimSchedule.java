@@ -52,7 +52,7 @@ public final class ClaimSchedule implements SwarmWatcher {
   private final Map<VirtualNode, Long> beganMillis = new HashMap<>();
   private final List<String> violations = new ArrayList<>();
 
-  private ClaimSchedule(long seed) {
+  private ClaimSchedule(long seed, boolean slowLines) {
     this.seed = seed;
     this.random = new SplittableRandom(seed);
     this.swarm =
@@ -64,12 +64,17 @@ public final class ClaimSchedule implements SwarmWatcher {
                 BEACON_MILLIS,
                 HEALTH_MILLIS,
                 true));
-    this.fleet = new ClaimFleet(swarm, random);
+    this.fleet = new ClaimFleet(swarm, random, slowLines);
   }
 
   /** Runs one seed; its actions are the tasks that ran. */
   public static ScenarioCampaign.Result run(long seed) {
-    return new ClaimSchedule(seed).run();
+    return new ClaimSchedule(seed, true).run();
+  }
+
+  /** Runs a seed without slow lines, which also change all that is drawn after them. */
+  static ScenarioCampaign.Result runOnFastLines(long seed) {
+    return new ClaimSchedule(seed, false).run();
   }
 
   private ScenarioCampaign.Result run() {

@@ -150,18 +150,28 @@ class ScenarioCampaignTest {
   @Test
   @Needs.Time
   void anEntryThatOvertakesARivalsClaimIsNoReceiptForIt() {
-    assertThat(ClaimSchedule.run(1259256).violations()).isEmpty();
+    assertThat(ClaimSchedule.runOnFastLines(1259256).violations()).isEmpty();
   }
 
   @Test
   void aTaskThatOvertakesItsCreatorsFirstBeaconRunsOnce() {
-    assertThat(ClaimSchedule.run(5_200_298).violations()).isEmpty();
+    assertThat(ClaimSchedule.runOnFastLines(5_200_298).violations()).isEmpty();
+  }
+
+  /**
+   * A burst fills a slow line for minutes, or a node knows such a line only by a retained beacon.
+   */
+  @ParameterizedTest(name = "seed {0}")
+  @ValueSource(longs = {10, 25, 32, 8151, 8176})
+  @Needs.Time
+  void noTaskRunsTwiceAcrossASlowLine(long seed) {
+    assertThat(ClaimSchedule.run(seed).violations()).isEmpty();
   }
 
   /** A node starts beside a radio and gets a task before it knows who is behind that. */
   @Seeded({1280, 1615, 1622, 880052})
   void aNodeThatHasJustStartedAllowsForUnknownCandidates(long seed) {
-    assertThat(ClaimSchedule.run(seed).violations()).isEmpty();
+    assertThat(ClaimSchedule.runOnFastLines(seed).violations()).isEmpty();
   }
 
   /**

@@ -55,6 +55,13 @@ public final class Distances {
     offer(sender, new Route(link.name(), sender, hop(link, sender, beacon), node.now.monoMillis()));
   }
 
+  /** Takes a retained beacon. The first live one of a peer on a slow line may be minutes away. */
+  public void retained(ClaimLink link, Author sender, Message.Beacon beacon) {
+    if (beacon.manner().has(Message.Beacon.Trait.SLOW_LINE) && route(sender).isEmpty()) {
+      heard(link, sender, beacon);
+    }
+  }
+
   /** Takes a gateway's report on a node behind it. */
   public void reported(
       ClaimLink link, Author gateway, Message.Beacon beacon, Message.Beacon.Far far) {
@@ -115,7 +122,7 @@ public final class Distances {
             || mono - route.heardMono() <= node.settings.healthMaxAgeMillis());
   }
 
-  /** Returns the way to a peer; empty if nothing live has come from or about it. */
+  /** Returns the way to a peer; empty if it is not known. */
   Optional<Route> route(Author peer) {
     return Optional.ofNullable(routes.get(peer));
   }
