@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.lab.swarm;
 
 import io.echofield.swarmkit.core.sync.SlowLine;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /**
@@ -12,6 +13,7 @@ public final class VirtualLine {
   private static final int OVERHEAD_BYTES = 200;
 
   private static final int PACKET_BYTES = 524;
+  private static final long MODEM_QUEUE_MILLIS = 30_000;
 
   /** A connection that loses one packet more often is as good as cut. */
   private static final int RESENDS_MAX = 3;
@@ -37,6 +39,16 @@ public final class VirtualLine {
   /** Returns what both directions have carried. */
   public long carriedBytes() {
     return carriedBytes;
+  }
+
+  /**
+   * Begins a new connection. Of the old one's frames, only those in the modem still use the line.
+   */
+  void connect(long nowMillis) {
+    for (Direction direction : List.of(up, down)) {
+      direction.freeAtMillis = Math.min(direction.freeAtMillis, nowMillis + MODEM_QUEUE_MILLIS);
+      direction.lastArrivalMillis = direction.freeAtMillis;
+    }
   }
 
   boolean isCongested() {

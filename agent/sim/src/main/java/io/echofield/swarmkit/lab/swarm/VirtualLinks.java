@@ -151,6 +151,9 @@ final class VirtualLinks {
     VirtualProcess connecting = node.process();
     listening.remove(cell);
     tails.remove(cell);
+    if (node.slowLines.containsKey(cell)) {
+      node.slowLines.get(cell).connect(node.swarm().nowMillis());
+    }
     connectedWallMillis.put(cell, node.wallMillis());
     cell.air.ifPresent(air -> air.connect(node));
     if (node.slowLines.containsKey(cell)

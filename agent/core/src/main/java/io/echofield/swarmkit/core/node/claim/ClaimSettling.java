@@ -216,10 +216,17 @@ final class ClaimSettling {
       return sentMono;
     }
     long latestMono = sentMono + CatchUp.RADIO_MILLIS_MAX;
-    if (distances
-        .slowLineTo(peer)
-        .filter(link -> link.up() && !link.isConfirmed(claim))
-        .isPresent()) {
+    boolean unconfirmed =
+        distances
+            .slowLineTo(peer)
+            .filter(link -> link.up() && !link.isConfirmed(claim))
+            .isPresent();
+    boolean unreceived =
+        distances
+            .slowNeighbourTo(peer)
+            .filter(next -> candidates.wasPresent(next) && !hasReceived(next, claim))
+            .isPresent();
+    if (unconfirmed || unreceived) {
       return latestMono;
     }
     return Math.min(latestMono, distances.slowEntryMono() + SlowLine.DELAY_MILLIS);

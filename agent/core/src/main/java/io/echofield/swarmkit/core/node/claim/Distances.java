@@ -168,6 +168,21 @@ public final class Distances {
         .filter(ClaimLink::onSlowLine);
   }
 
+  /**
+   * Returns the first node on the way to a peer, if that one is on a slow line and is heard here.
+   */
+  Optional<Author> slowNeighbourTo(Author peer) {
+    return route(peer).filter(this::beginsWithSlowNeighbour).map(Route::next);
+  }
+
+  private boolean beginsWithSlowNeighbour(Route route) {
+    return !node.engine.reach().isFed(route.link())
+        && node.engine
+            .claimLink(route.link())
+            .filter(link -> link.peers().has(route.next(), Message.Beacon.Trait.SLOW_LINE))
+            .isPresent();
+  }
+
   /** Whether a peer behind a radio may be there even if it is not present: statuses get lost. */
   public boolean mayBeOnAir(Author peer) {
     return of(peer).crossesRadio()

@@ -145,6 +145,10 @@ record BeaconTimes(LinkSession link) {
   /** Returns the pause while this node holds a lease. */
   long leaseMillis() {
     long usual = settings().beaconMillis();
+    if (link.onSlowLine()) {
+      // A lease lasts for four intervals or more (C-5).
+      return Math.max(3 * usual, METERED_LEASE_MILLIS);
+    }
     return link.limits.metered() ? Math.max(usual, METERED_LEASE_MILLIS) : usual;
   }
 

@@ -34,6 +34,7 @@ public final class HeadSender implements MessageSender {
   private static final long LARGE_GROUP_CHANGE_MILLIS = 15_000;
   private static final int LARGE_GROUP_WAITS = 10;
   private static final long PROMPT_MILLIS = 2_000;
+  private static final long SLOW_REPEAT_MILLIS = 180_000;
   private static final int SIGNATURE_BYTES = 160;
   private static final long NOTHING = -1;
 
@@ -215,6 +216,11 @@ public final class HeadSender implements MessageSender {
 
   @Override
   public long dueMono() {
+    boolean repeats = prompted && reportedChanges == link.context.heads().changes();
+    if (repeats && link.onSlowLine() && link.retains()) {
+      // A peer that differs has not read the last one yet, and copies would only delay it.
+      return Math.max(dueMono, lastMono + SLOW_REPEAT_MILLIS);
+    }
     return Math.max(dueMono, link.load.pauseEndMono(lastMono + LineLoad.REPORT_MILLIS));
   }
 
