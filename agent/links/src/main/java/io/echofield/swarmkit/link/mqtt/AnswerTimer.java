@@ -25,13 +25,21 @@ final class AnswerTimer {
     this.line = line;
   }
 
-  /** Starts to time a request, unless another one is being timed. */
-  synchronized void sent(long request, int bytes) {
+  synchronized boolean isIdle() {
+    return timed == NONE;
+  }
+
+  /**
+   * Starts to time a request, unless another one is being timed.
+   *
+   * @param bytesAhead of earlier requests that are still under way
+   */
+  synchronized void sent(long request, int bytes, long bytesAhead) {
     if (timed == NONE) {
       timed = request;
       requestBytes = bytes;
       startMillis = LinkThread.monoMillis();
-      startBytes = line.bytes();
+      startBytes = line.bytes() - bytesAhead;
     }
   }
 

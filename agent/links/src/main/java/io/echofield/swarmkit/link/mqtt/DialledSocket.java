@@ -331,9 +331,9 @@ final class DialledSocket extends Socket {
     public void write(byte[] source, int offset, int length) throws IOException {
       if (length == 2 && source[offset] == PINGREQ) {
         liveness.asked();
-        timer.sent(AnswerTimer.PING, length);
+        timer.sent(AnswerTimer.PING, length, 0);
       } else if (clientSpoke.getCount() > 0) {
-        timer.sent(AnswerTimer.CONNECT, length);
+        timer.sent(AnswerTimer.CONNECT, length, 0);
       }
       try {
         out.write(source, offset, length);

@@ -449,8 +449,9 @@ final class MqttSession implements BrokerConnection.Listener {
         link.rate.sent(now);
         echoes.sent(item.get().payload());
         boolean retained = item.get().retained() && limits.retains();
-        if (limits.qosMax() > 0 && link.queue.oldestInFlight().equals(item)) {
-          timer.sent(item.get().id(), item.get().payload().size());
+        if (limits.qosMax() > 0 && timer.isIdle()) {
+          int bytes = item.get().payload().size();
+          timer.sent(item.get().id(), bytes, link.queue.bytesInFlight() - bytes);
         }
         connection.publish(item.get(), retained, limits.qosMax());
       } catch (ConnectException e) {
@@ -518,6 +519,12 @@ final class MqttSession implements BrokerConnection.Listener {
         return; // a broker that protects the topics of others clears them itself
       }
       if (isHealthOfPeer(item.topic())) {
+        if (link.peerHealth.open()) {
+          log.warn(
+              "link={} topic={} reason=\"the broker does not let this node publish the health of others\"",
+              link.name(),
+              item.topic());
+        }
         link.peerHealth.denied();
         link.peerDocuments.refused(item.topic(), LinkThread.monoMillis());
         return;
