@@ -349,6 +349,7 @@ public final class BacklogGate {
   private boolean forwards(ClaimLink from, ClaimLink to) {
     return !from.name().equals(to.name())
         && (from.catchUp().behind()
+            || from.isBackedUp()
             || forwarding.keySet().stream().anyMatch(gateway -> isOnlyOn(from, to, gateway)));
   }
 

@@ -62,6 +62,11 @@ public final class ClaimLink {
     return !link.outbox.isPending(entry);
   }
 
+  /** Whether this is a slow line on which entries wait in a queue. */
+  public boolean isBackedUp() {
+    return link.up && link.onSlowLine() && (link.isCongested() || hasUnsent());
+  }
+
   /** Whether entries wait for the link's share of its channel. */
   public boolean hasUnsent() {
     return link.outbox.hasNews();

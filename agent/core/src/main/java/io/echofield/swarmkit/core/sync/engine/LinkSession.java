@@ -367,7 +367,7 @@ public final class LinkSession {
     return waits && due != MessageSender.NEVER ? due + UNREAD_DELAY_MILLIS : due;
   }
 
-  private boolean isCongested() {
+  boolean isCongested() {
     return onSlowLine() && limits.slowLine().orElseThrow().congested();
   }
 
