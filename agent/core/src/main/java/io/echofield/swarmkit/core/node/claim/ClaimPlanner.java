@@ -424,8 +424,10 @@ public final class ClaimPlanner {
    * node that is catching up, and cannot know the other candidates, need not wait.
    */
   private boolean claimsWithCreation(TaskView task, Now now) {
+    // On a slow line, the claim may wait in a queue for minutes after its task has left.
     return task.term() == 0
         && task.gen() == 0
+        && node.engine.claimLinks().stream().noneMatch(link -> link.up() && link.onSlowLine())
         && task.creator().equals(node.self)
         && backlog
             .origin(task.id().key())
