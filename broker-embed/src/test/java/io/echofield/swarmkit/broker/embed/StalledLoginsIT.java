@@ -51,7 +51,7 @@ class StalledLoginsIT {
   private SocketChannel call(InetAddress from, int port) throws IOException {
     SocketChannel caller = SocketChannel.open().bind(new InetSocketAddress(from, 0));
     callers.add(caller);
-    caller.connect(new InetSocketAddress("127.0.0.1", port));
+    caller.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
     caller.configureBlocking(false);
     return caller;
   }
