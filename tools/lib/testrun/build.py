@@ -14,7 +14,9 @@ from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 
+import users
 from project import Module, Project
+from users import outer_class
 
 WORKER = Path(__file__).with_name("TestWorker.java")
 COMPILER_FLAGS = (
@@ -145,28 +147,45 @@ class Build:
         stamp, started = _stamp(module), time.time()
         sources = module.sources()
         # tools/echofield removes the classes of modules that it does not build.
-        if not module.classes.exists() or _has_orphans(module, sources) or self._is_half_built(module):
+        if not module.classes.exists() or self._is_half_built(module):
             stamp.unlink(missing_ok=True)
-        whole = not stamp.exists()
         _refresh_resources(module, stamp)
-        changed = sources if whole else _newer_ones(sources, stamp)
-        if changed:
+        if sources and stamp.exists():
+            self._compile_changes(module, _newer_ones(sources, stamp))
+        elif sources:  # Without any source, Maven generates them.
+            self._compile_all(module)
+        _date(stamp, started)
+
+    def _compile_all(self, module: Module) -> None:
+        for later in self._from(module)[1:]:
+            _stamp(later).unlink(missing_ok=True)
+        with tempfile.TemporaryDirectory(dir=module.target) as scratch:
+            self.compile(module.sources(), Path(scratch), self.class_path(module)[1:])
+            _replace(module.classes, Path(scratch), whole=True)
+        users.clear(module)
+
+    def _compile_changes(self, module: Module, edited: list[Path]) -> None:
+        """Compiles the edited sources, and then the users of each class whose interface has changed."""
+        orphans = _orphans(module)
+        users.mark(self._from(module), {outer_class(file, module.classes) for file in orphans})
+        for file in orphans:
+            file.unlink()
+        sources = {*edited, *users.of(module, users.marked(module))}
+        while sources:
             with tempfile.TemporaryDirectory(dir=module.target) as scratch:
                 new = Path(scratch)
-                class_path = self.class_path(module)
-                if not whole:
-                    self.compile(changed, new, class_path, "-implicit:none")
-                    outer = {_outer(file, new) for file in new.rglob("*.class")}
-                    if _interface(new, outer) != _interface(module.classes, outer):
-                        # Others were compiled against the old one; even inlined constants may differ.
-                        whole = True
-                        stamp.unlink()
-                if whole:
-                    for later in self.project.modules[self.project.modules.index(module) + 1 :]:
-                        _stamp(later).unlink(missing_ok=True)
-                    self.compile(sources, new, class_path[1:])
-                _replace(module.classes, new, whole)
-        _date(stamp, started)
+                self.compile(sorted(sources), new, self.class_path(module), "-implicit:none")
+                compiled = {outer_class(file, new) for file in new.rglob("*.class")}
+                before, after = _interfaces(module.classes, compiled), _interfaces(new, compiled)
+                # First, so that a run that is interrupted here leaves them marked.
+                users.mark(self._from(module), changed := users.changed(before, after, users.marked(module)))
+                _replace(module.classes, new, whole=False)
+            sources = users.of(module, changed) - sources
+        users.clear(module)
+
+    def _from(self, module: Module) -> list[Module]:
+        """This module and those after it."""
+        return list(self.project.modules[self.project.modules.index(module) :])
 
     def _is_half_built(self, module: Module) -> bool:
         """Whether Maven or an editor compiled classes of the module after the last build of everything."""
@@ -206,15 +225,10 @@ def _newer_ones(files: Iterable[Path], than: Path) -> list[Path]:
     return [file for file in files if max(file.stat().st_mtime_ns, file.stat().st_ctime_ns) > than.stat().st_mtime_ns]
 
 
-def _has_orphans(module: Module, sources: list[Path]) -> bool:
-    """Whether a class file's source is gone. Without any source, Maven generates them."""
-    known = {file.relative_to(root).with_suffix("") for root in module.source_roots for file in root.rglob("*.java")}
-    return bool(sources) and any(_outer(file, module.classes) not in known for file in module.classes.rglob("*.class"))
-
-
-def _outer(file: Path, classes: Path) -> Path:
-    """The source of a class, without its suffix."""
-    return file.relative_to(classes).with_name(file.stem.split("$")[0])
+def _orphans(module: Module) -> list[Path]:
+    """The class files whose source is gone."""
+    known = users.sources_by_class(module)
+    return [file for file in module.classes.rglob("*.class") if outer_class(file, module.classes) not in known]
 
 
 def _refresh_resources(module: Module, stamp: Path) -> None:
@@ -229,21 +243,26 @@ def _refresh_resources(module: Module, stamp: Path) -> None:
             copy.unlink()
 
 
-def _interface(classes: Path, outer: set[Path]) -> str:
-    """What other classes can see of these, and of those in them."""
-    files = sorted(file for file in classes.rglob("*.class") if _outer(file, classes) in outer)
-    names = [str(file.relative_to(classes).with_suffix("")).replace("/", ".") for file in files]
-    visible = [name for name in names if not re.search(r"\$\d", name)]
-    command = [java_program("javap"), "-package", "-constants", "-cp", str(classes), *visible]
-    return subprocess.run(command, capture_output=True, text=True, check=False).stdout
+def _interfaces(classes: Path, outer: set[Path]) -> dict[Path, str]:
+    """What other classes can see of each of these, and of the classes in it."""
+    files = sorted(file for file in classes.rglob("*.class") if outer_class(file, classes) in outer)
+    visible = [file for file in files if not re.search(r"\$\d", file.name)]
+    interfaces: dict[Path, str] = dict.fromkeys(outer, "")
+    if visible:
+        names = [".".join(file.relative_to(classes).with_suffix("").parts) for file in visible]
+        command = [java_program("javap"), "-package", "-constants", "-cp", str(classes), *names]
+        printed = subprocess.run(command, capture_output=True, text=True, check=True).stdout
+        for file, text in zip(visible, printed.split("\n}\n")[:-1], strict=True):
+            interfaces[outer_class(file, classes)] += text + "\n"
+    return interfaces
 
 
 def _replace(classes: Path, new: Path, whole: bool) -> None:
     """Puts new classes in place of all old ones, or of those that have the same sources."""
     made = {file.relative_to(new): file for file in new.rglob("*.class")}
-    outer = {_outer(file, new) for file in made.values()}
+    outer = {outer_class(file, new) for file in made.values()}
     for old in list(classes.rglob("*.class")):
-        if whole or _outer(old, classes) in outer:
+        if whole or outer_class(old, classes) in outer:
             old.unlink()
     for name, file in made.items():
         os.utime(file, (0, 0))

@@ -111,6 +111,30 @@ class ChosenTestsIT {
   }
 
   @Test
+  void aChangeReachesUsersThatDoNotNameTheClassAndNoOthers() throws Exception {
+    String parent = "package p; public class Parent { public %s size() { return 1; } }";
+    write("core/src/main/java/p/Parent.java", parent.formatted("int"));
+    write("core/src/main/java/p/Child.java", "package p; public class Child extends Parent {}");
+    write(
+        "core/src/main/java/p/Maker.java",
+        "package p; public class Maker { public static Child ONE = new Child(); }");
+    write(
+        "app/src/main/java/p/app/Far.java",
+        "package p.app; class Far { static long SIZE = p.Maker.ONE.size(); }");
+    write("app/src/test/java/p/app/FarTest.java", test("p.app", "FarTest", "Far.SIZE == 1"));
+    assertThat(run("--test", "FarTest")).satisfies(ends("1 passed, 0 failed, 0 skipped"));
+    Path unrelated = project.resolve("app/target/classes/p/app/User.class");
+    Object compiled = Files.getAttribute(unrelated, "unix:ctime");
+
+    write("core/src/main/java/p/Parent.java", parent.formatted("long"));
+
+    // This run builds the first module only.
+    assertThat(run("--test", "LimitTest")).satisfies(ends("1 passed, 0 failed, 0 skipped"));
+    assertThat(run("--test", "FarTest")).satisfies(ends("1 passed, 0 failed, 0 skipped"));
+    assertThat(Files.getAttribute(unrelated, "unix:ctime")).isEqualTo(compiled);
+  }
+
+  @Test
   void aDeletedClassBreaksTheCompilationOfItsUsers() throws Exception {
     write("core/src/main/java/p/Box.java", box("static class Lid {}"));
     write("core/src/main/java/p/User.java", "package p;\n\nclass User {}\n");
