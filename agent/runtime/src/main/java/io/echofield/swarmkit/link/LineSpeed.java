@@ -103,6 +103,11 @@ public final class LineSpeed {
         : Optional.empty();
   }
 
+  /** Returns the round trip if the line is slow. */
+  public Optional<RoundTrip> slowRoundTrip() {
+    return roundTrip().filter(RoundTrip::slow);
+  }
+
   /** Returns the timeout for a TCP connection, given that of a fast line. */
   public synchronized int dialTimeoutMillis(long fastMillis) {
     return (int)

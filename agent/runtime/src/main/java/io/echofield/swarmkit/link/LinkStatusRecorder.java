@@ -61,8 +61,7 @@ public final class LinkStatusRecorder {
    * entry changes only if the state does.
    */
   public synchronized void enter(State entered, String why, String whatNext) {
-    reachedOverSlowLine =
-        state != State.UP && speed.roundTrip().filter(RoundTrip::slow).isPresent();
+    reachedOverSlowLine = state != State.UP && speed.slowRoundTrip().isPresent();
     if (state != entered) {
       sinceWallMillis = System.currentTimeMillis();
       sinceNanos = System.nanoTime();

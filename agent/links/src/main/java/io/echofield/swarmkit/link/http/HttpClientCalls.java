@@ -35,7 +35,7 @@ import javax.net.ssl.SSLContext;
 /** Makes the HTTP calls of one link. Any thread. */
 final class HttpClientCalls {
   /** The timeout for a connection and its TLS handshake on a fast line. */
-  static final Duration DIAL_MAX = Duration.ofSeconds(5);
+  private static final Duration DIAL_MAX = Duration.ofSeconds(5);
 
   /** The time for a byte of an answer on a slow line: 800 bit/s. */
   private static final long SLOW_MILLIS_PER_BYTE = 10;
@@ -123,6 +123,14 @@ final class HttpClientCalls {
   /** Sets whether new connections may take longer than {@link #DIAL_MAX}. */
   synchronized void allowSlowDial(boolean allowed) {
     dialTimeout = allowed ? Duration.ofMillis(LineSpeed.LOGIN_MILLIS_MAX) : DIAL_MAX;
+  }
+
+  /**
+   * Gives new connections twice the time that the first one took, but at least {@link #DIAL_MAX}.
+   */
+  synchronized void expectDial(long firstMillis) {
+    // In few steps, because each timeout needs a client of its own.
+    dialTimeout = DIAL_MAX.multipliedBy(1 + 2 * firstMillis / DIAL_MAX.toMillis());
   }
 
   /**

@@ -47,7 +47,7 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
 
   /** Names a slow line as the likely cause of a failed attempt, unless the cause is known. */
   HttpFault on(LineSpeed speed) {
-    Optional<RoundTrip> trip = speed.roundTrip().filter(RoundTrip::slow);
+    Optional<RoundTrip> trip = speed.slowRoundTrip();
     return slow || trip.isEmpty()
         ? this
         : passing(LineMode.explain(reason, trip.get()), LineMode.ADVICE);

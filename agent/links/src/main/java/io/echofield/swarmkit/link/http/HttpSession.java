@@ -173,8 +173,11 @@ final class HttpSession {
                   out.write(proof.membership().toArray());
                 }));
     answered(LinkThread.monoMillis() - startMillis, 0);
-    link.calls.allowSlowDial(
-        link.line.isSlow() || firstMillis > HttpClientCalls.DIAL_MAX.toMillis() / 2);
+    if (link.line.isSlow()) {
+      link.calls.allowSlowDial(true);
+    } else {
+      link.calls.expectDial(firstMillis);
+    }
     feeds = answer.length > HttpWire.SESSION_BYTES;
     if (feeds) {
       link.calls.hubReadsHeaders();
@@ -211,8 +214,7 @@ final class HttpSession {
 
   /** Returns how much of a call's time was for its bytes. */
   private long transferMillis(long millis) {
-    return millis
-        - link.speed.roundTrip().filter(RoundTrip::slow).map(RoundTrip::millis).orElse(0L);
+    return millis - link.speed.slowRoundTrip().map(RoundTrip::millis).orElse(0L);
   }
 
   private boolean metered() {

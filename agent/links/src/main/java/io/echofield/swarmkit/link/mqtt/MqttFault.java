@@ -96,7 +96,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
 
   /** Names a slow line as the likely cause of a failed attempt, unless the cause is known. */
   MqttFault on(LineSpeed speed) {
-    Optional<RoundTrip> trip = speed.roundTrip().filter(RoundTrip::slow);
+    Optional<RoundTrip> trip = speed.slowRoundTrip();
     if (slow || trip.isEmpty()) {
       return this;
     }

@@ -23,7 +23,6 @@ import io.echofield.swarmkit.link.mqtt.ConnectNegotiator.RefusedException;
 import io.echofield.swarmkit.link.mqtt.MqttSession.Ending;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
@@ -545,10 +544,8 @@ public final class MqttLink extends RecordingLink {
    * Topics#meteredSubscriptions}.
    */
   List<Filter> feedSubscriptions(Listening wish, boolean own, boolean enrolment) {
-    List<Filter> all = topics.meteredSubscriptions(hello.node(), wish, own, enrolment);
     // A slow line that costs nothing reads single tails on demand.
-    String everyTail = topics.tails(new TailFilter(Optional.empty(), OptionalInt.empty())).topic();
-    return all.stream().filter(filter -> isMetered() || !filter.topic().equals(everyTail)).toList();
+    return topics.meteredSubscriptions(hello.node(), wish, own, enrolment, isMetered());
   }
 
   /** Returns what a metered link is to receive. */

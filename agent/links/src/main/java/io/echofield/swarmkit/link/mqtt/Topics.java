@@ -138,16 +138,17 @@ record Topics(String prefix, String root, String cell) {
    * @param own whether to read its own retained topics, which each connection does once. The beacon
    *     is last, so that both have arrived when it does
    * @param enrolment whether the node waits for an enrolment message
+   * @param allTails whether to read all tails while there is no feed
    */
   List<Filter> meteredSubscriptions(
-      NodeId self, Listening listening, boolean own, boolean enrolment) {
+      NodeId self, Listening listening, boolean own, boolean enrolment, boolean allTails) {
     List<Filter> all = new ArrayList<>();
     if (own) {
       all.add(new Filter(own("ledger/head/" + self), false, true));
       all.add(new Filter(own("beacon/" + self), false, true));
     }
     all.add(new Filter(own("feed/+"), true, false));
-    if (listening != Listening.FEED) {
+    if (allTails && listening != Listening.FEED) {
       all.add(new Filter(own("ledger/tail/+/+"), true, true));
     }
     if (listening == Listening.ALL) {
