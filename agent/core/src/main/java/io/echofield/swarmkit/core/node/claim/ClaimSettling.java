@@ -110,6 +110,9 @@ final class ClaimSettling {
         neighbours.add(peer);
       }
     }
+    if (!witnessed && neighbours.isEmpty()) {
+      wait = forUnheardPeers(task, wait);
+    }
     for (Author site : distances.sitesOnAir()) {
       if (!candidates.isAtHome(task) && !hasReceived(site, claim)) {
         if (candidates.mayRun(site, task)) {
@@ -133,6 +136,29 @@ final class ClaimSettling {
       }
     }
     return wait;
+  }
+
+  /**
+   * Extends a wait while a candidate is known only by a retained beacon. It may be a neighbour that
+   * has not received the first beacon of this node yet.
+   */
+  private Wait forUnheardPeers(TaskView task, Wait wait) {
+    Optional<Author> unheard =
+        candidates.present().stream()
+            .filter(peer -> distances.route(peer).isEmpty() && candidates.mayRun(peer, task))
+            .findFirst();
+    if (unheard.isEmpty() || task.creator().equals(node.self)) {
+      return wait;
+    }
+    Wait longest = wait;
+    for (ClaimLink link : node.engine.claimLinks()) {
+      if (link.up() && !link.slow() && link.peers().count() > 0) {
+        longest =
+            longest.orLater(
+                link.catchUp().upMono() + node.settings.leaseMillis() / 2, unheard.get());
+      }
+    }
+    return longest;
   }
 
   private boolean hasReceived(Author peer, StoredEntry claim) {
