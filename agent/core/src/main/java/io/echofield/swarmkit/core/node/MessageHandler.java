@@ -256,8 +256,8 @@ final class MessageHandler {
       head.signatures().forEach(this::admit);
       heads(head.heads());
       received.writer().ifPresent(name -> headOf(name, head.heads()));
-      if (live && !mine && frame.sender().isPresent()) {
-        link.head(frame.sender().get(), head.heads());
+      if (!mine && frame.sender().isPresent()) {
+        link.head(frame.sender().get(), head.heads(), live);
         writer.runner().receiptMayHaveCome();
       }
       return null;

@@ -162,7 +162,10 @@ class ScenarioCampaignTest {
    * A burst fills a slow line for minutes, or a node knows such a line only by a retained beacon.
    */
   @ParameterizedTest(name = "seed {0}")
-  @ValueSource(longs = {10, 25, 32, 8151, 8176, 11255, 11291, 13067, 13259, 14267})
+  @ValueSource(
+      longs = {
+        10, 25, 32, 8151, 8176, 11255, 11291, 13067, 13212, 13259, 13296, 14155, 14267, 15153
+      })
   @Needs.Time
   void noTaskRunsTwiceAcrossASlowLine(long seed) {
     assertThat(ClaimSchedule.run(seed).violations()).isEmpty();

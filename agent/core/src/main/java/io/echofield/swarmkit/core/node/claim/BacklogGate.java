@@ -17,7 +17,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * Holds back the any-node tasks whose end may still be on its way to this node, and announces that
@@ -62,6 +64,9 @@ public final class BacklogGate {
   /** The members whose last beacon named a roster that this node lacked, with its version. */
   private final SortedMap<Author, Long> rosters = new TreeMap<>();
 
+  /** The tasks that first appeared here when all of these gateways were already forwarding. */
+  private final SortedSet<TaskKey> newTasks = new TreeSet<>();
+
   private Optional<Outage> outage = Optional.empty();
   private long startedMono = NEVER;
   private boolean compared;
@@ -86,7 +91,15 @@ public final class BacklogGate {
 
   /** Notes from where news of an unsettled any-node task came. */
   void came(TaskKey key, Kind kind, Optional<LinkName> link) {
-    origins.put(key, new Origin(kind, link, node.now.monoMillis()));
+    boolean first = origins.put(key, new Origin(kind, link, node.now.monoMillis())) == null;
+    boolean live =
+        kind == Kind.OWN
+            || link.flatMap(node.engine::claimLink)
+                .filter(over -> !over.catchUp().unsure())
+                .isPresent();
+    if (first && live && !forwarding.isEmpty()) {
+      newTasks.add(key);
+    }
   }
 
   /** Notes a task about which nothing has arrived since the start. */
@@ -96,6 +109,7 @@ public final class BacklogGate {
 
   void drop(TaskKey key) {
     origins.remove(key);
+    newTasks.remove(key);
   }
 
   Optional<Origin> origin(TaskKey key) {
@@ -124,7 +138,9 @@ public final class BacklogGate {
   /** Takes a peer's newest live beacon. */
   void heard(Author sender, Message.Beacon beacon) {
     if (beacon.manner().has(Trait.FORWARDS_BACKLOG) && !beacon.goodbye()) {
-      forwarding.put(sender, node.now.monoMillis());
+      if (forwarding.put(sender, node.now.monoMillis()) == null) {
+        newTasks.clear();
+      }
     } else {
       forwarding.remove(sender);
     }
@@ -155,7 +171,7 @@ public final class BacklogGate {
         return Optional.of(WaitCode.WAIT_CATCH_UP.reason().with("link", link.name().text()));
       }
     }
-    if (!forwarding.isEmpty() && !cameFromCreator(task, origin)) {
+    if (!forwarding.isEmpty() && !cameFromCreator(task, origin) && !isNewAtThisSite(task)) {
       String gateway = node.board.peer(forwarding.firstKey()).map(Peer::name).orElse("a gateway");
       return Optional.of(WaitCode.WAIT_GATEWAY.reason().with("node", gateway));
     }
@@ -241,6 +257,17 @@ public final class BacklogGate {
         && task.term() == 0
         && !forwarding.containsKey(task.creator())
         && distances.fastLinkTo(task.creator()).isPresent();
+  }
+
+  /**
+   * Whether a task is younger than the backlogs, and the nodes that send them let this site go
+   * first.
+   */
+  private boolean isNewAtThisSite(TaskView task) {
+    return newTasks.contains(task.id().key())
+        && !distances.isRemote()
+        && distances.isLocal(task.creator())
+        && forwarding.keySet().stream().noneMatch(distances::isLocal);
   }
 
   /**
@@ -357,7 +384,13 @@ public final class BacklogGate {
   private boolean isOnlyOn(ClaimLink link, ClaimLink not, Author gateway) {
     return link.peers().has(gateway, Trait.FORWARDS_BACKLOG)
         && !not.peers().heardSince(gateway, Long.MIN_VALUE)
-        && node.now.monoMillis() < link.lastEntryMono() + CatchUp.QUIET_MILLIS;
+        && node.now.monoMillis() < quietMono(link);
+  }
+
+  /** Returns when a link has brought no entry for so long that no backlog arrives there. */
+  private long quietMono(ClaimLink link) {
+    boolean slow = link.slow() || link.peers().anyOnSlowLine();
+    return link.lastEntryMono() + (slow ? giveUpMillis() : CatchUp.QUIET_MILLIS);
   }
 
   /** Whether the peers on a link were told not to wait for this node. */
@@ -399,9 +432,7 @@ public final class BacklogGate {
     }
     forwarding.values().forEach(saidMono -> times.add(saidMono + giveUpMillis()));
     if (!forwarding.isEmpty()) {
-      node.engine
-          .claimLinks()
-          .forEach(link -> times.add(link.lastEntryMono() + CatchUp.QUIET_MILLIS));
+      node.engine.claimLinks().forEach(link -> times.add(quietMono(link)));
     }
     return times.stream().filter(mono -> mono > nowMono).min(Long::compare).orElse(NEVER);
   }

@@ -8,10 +8,12 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.LinkLimits.Medium;
 import io.echofield.swarmkit.core.sync.Message;
+import io.echofield.swarmkit.core.sync.Message.Beacon.Trait;
 import io.echofield.swarmkit.core.sync.SyncHost;
 import io.echofield.swarmkit.core.sync.pace.LineLoad;
 import io.echofield.swarmkit.core.sync.pace.Trickle;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -266,8 +268,8 @@ final class BeaconSender implements MessageSender {
     if (trickle.isPresent()) {
       return Math.min(trickle.get().dueMono(), soonMono);
     }
-    long renewal =
-        link.up && link.context.host().holdsLeases() ? lastMono + times.leaseMillis() : NEVER;
+    boolean renews = link.context.host().holdsLeases() || link.backlog.needsBeacons();
+    long renewal = link.up && renews ? lastMono + times.leaseMillis() : NEVER;
     long extra = Math.min(repairMono, earlyMono());
     if (complete.isPresent()) { // otherwise it has news
       extra = Math.max(extra, link.load.pauseEndMono(lastMono + LineLoad.REPORT_MILLIS));
@@ -353,7 +355,7 @@ final class BeaconSender implements MessageSender {
             : new Message.Beacon.Manner(
                 (int) ((pauseMillis + SECOND_MILLIS - 1) / SECOND_MILLIS),
                 link.feeding(),
-                link.context.host().traits(link.name));
+                traits(nowMono));
     Message.Beacon beacon = link.beacon(next, form).with(manner);
     link.began(next);
     lastMono = nowMono;
@@ -367,6 +369,14 @@ final class BeaconSender implements MessageSender {
     completeMono = nowMono;
     withoutProfile = form == SyncHost.BeaconForm.WITH_PROFILE ? 0 : withoutProfile + 1;
     link.sendBeacon(beacon, signed(form, beacon), nowMono);
+  }
+
+  private List<Trait> traits(long nowMono) {
+    List<Trait> traits = new ArrayList<>(link.context.host().traits(link.name));
+    if (link.backlog.announce(nowMono) && !traits.contains(Trait.FORWARDS_BACKLOG)) {
+      traits.add(Trait.FORWARDS_BACKLOG);
+    }
+    return traits;
   }
 
   /** A reader checks the signature only for parts that a frame on an expensive link may lack. */

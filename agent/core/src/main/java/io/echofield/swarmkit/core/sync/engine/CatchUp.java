@@ -196,7 +196,7 @@ public final class CatchUp {
     long rounds = heardLive ? QUIET_BEACONS * link.context.settings().beaconMillis() : 0;
     long first = link.limits.metered() ? ListeningSender.FEED_MILLIS + QUIET_MILLIS : QUIET_MILLIS;
     return Math.max(
-        Math.max(first + 2 * link.lagMillis(), rounds), QUIET_PAUSES * longestPauseMillis);
+        Math.max(first + link.roundTripLagMillis(), rounds), QUIET_PAUSES * longestPauseMillis);
   }
 
   private long giveUpMillis() {

@@ -114,6 +114,9 @@ public final class LinkReceiver {
       link.beacon.now(nowMono);
     }
     boolean unused = beacon(sender, beacon, true, nowMono);
+    if (link.backlog.isNews(beacon)) {
+      link.beacon.now(nowMono);
+    }
   }
 
   /** Whether a member hears only the feed, and not what is sent in this session. */
@@ -192,10 +195,13 @@ public final class LinkReceiver {
     link.crowding.heard(nowMono);
   }
 
-  /** Takes a live HEAD, after {@link #heads}: it lists the logs that changed last. */
-  public void head(Author sender, Message.Heads heads) {
-    link.peers.receipts(sender).reported(heads.items(), context.self(), context.ledger());
-    if (!heads.partial() && !readsFeed(sender) && !context.settings().liveOnly()) {
+  /** Takes a HEAD, after {@link #heads}: it lists the logs that changed last. */
+  public void head(Author sender, Message.Heads heads, boolean live) {
+    // Without a feed, a metered link misses most live messages.
+    if (live || link.limits.metered()) {
+      link.peers.receipts(sender).reported(heads.items(), context.self(), context.ledger());
+    }
+    if (live && !heads.partial() && !readsFeed(sender) && !context.settings().liveOnly()) {
       link.catchUp.listedAll();
     }
   }

@@ -96,6 +96,7 @@ public final class LinkSession {
   final ListeningSender listening;
   final BeaconTimes times = new BeaconTimes(this);
   final CatchUp catchUp = new CatchUp(this);
+  final LineBacklog backlog = new LineBacklog(this);
   final ClaimLink forClaims = new ClaimLink(this);
   final LinkReceiver receiver;
   private final List<MessageSender> senders;
@@ -216,9 +217,14 @@ public final class LinkSession {
     return onSlowLine() && !limits.paid();
   }
 
-  /** Returns how much longer than usual an answer may take here. */
+  /** Returns how much longer than usual a message may take here. */
   long lagMillis() {
     return onSlowLine() ? SlowLine.DELAY_MILLIS : 0;
+  }
+
+  /** Returns the same for a request and its answer. */
+  long roundTripLagMillis() {
+    return 2 * lagMillis();
   }
 
   public void linkUp(LinkLimits newLimits, long nowMono) {
@@ -235,6 +241,7 @@ public final class LinkSession {
     fragments = new Fragments(Math.max(FRAGMENT_MILLIS, backoffMaxMillis()));
     peers.clear();
     catchUp.linkUp(nowMono);
+    backlog.linkUp();
     senders.forEach(sender -> sender.linkUp(nowMono));
   }
 

@@ -140,7 +140,7 @@ final class ListeningSender implements MessageSender {
 
   private void attend(long waitMillis, long nowMono) {
     if (listening == Listening.FEED) {
-      dueMono = Math.min(dueMono, nowMono + waitMillis + 2 * link.lagMillis());
+      dueMono = Math.min(dueMono, nowMono + waitMillis + link.roundTripLagMillis());
     } else if (listening == Listening.TAILS) {
       dueMono = nowMono;
     }

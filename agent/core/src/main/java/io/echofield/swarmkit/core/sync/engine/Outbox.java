@@ -202,7 +202,7 @@ final class Outbox implements MessageSender {
    */
   boolean onItsWay(StoredEntry stored, long nowMono) {
     long arrival = stored.arrival();
-    long sinceMono = nowMono - ON_ITS_WAY_MILLIS - 2 * link.lagMillis();
+    long sinceMono = nowMono - ON_ITS_WAY_MILLIS - link.roundTripLagMillis();
     return !link.limits.radio()
         && !link.learnedHere.contains(arrival)
         && (arrival > sent || handed.stream().anyMatch(h -> h.covers(arrival, sinceMono)));
@@ -234,7 +234,7 @@ final class Outbox implements MessageSender {
     replayMono =
         link.limits.radio()
             ? Math.min(replayMono, nowMono + REPLAY_DELAY_MILLIS)
-            : nowMono + COMPARING_MILLIS + 2 * link.lagMillis();
+            : nowMono + COMPARING_MILLIS + link.roundTripLagMillis();
   }
 
   /**
@@ -248,7 +248,7 @@ final class Outbox implements MessageSender {
   /** Postpones the replay: peers are requesting and receiving what they lack. */
   private void compared(long nowMono) {
     if (replayMono != NEVER && !link.limits.radio()) {
-      replayMono = Math.max(replayMono, nowMono + COMPARING_MILLIS + 2 * link.lagMillis());
+      replayMono = Math.max(replayMono, nowMono + COMPARING_MILLIS + link.roundTripLagMillis());
     }
   }
 
@@ -274,6 +274,11 @@ final class Outbox implements MessageSender {
   /** Returns whether entries have arrived that the outbox has not looked at yet. */
   boolean hasNews() {
     return sent < link.context.ledger().arrivals();
+  }
+
+  /** Returns whether any of these did not come over this link, and so must be sent. */
+  boolean hasUnsent() {
+    return afterLearned(sent) < link.context.ledger().arrivals();
   }
 
   @Override

@@ -199,9 +199,13 @@ public final class WantPlan implements MessageSender {
   @Override
   public long dueMono() {
     long due = Math.min(dueMono, link.fragments.dueMono());
+    if (link.isFeed()) {
+      // Each request delays the acknowledgements that a slow reader needs before it can answer.
+      return Math.max(due, link.load.pauseEndMono(askedMono + SlowLine.DELAY_MILLIS));
+    }
     // A request that crosses its answer would make a slow line carry that answer twice.
     return link.onSlowLine() && awaitedEntries > 0
-        ? Math.max(due, askedMono + 2 * link.lagMillis())
+        ? Math.max(due, askedMono + link.roundTripLagMillis())
         : due;
   }
 

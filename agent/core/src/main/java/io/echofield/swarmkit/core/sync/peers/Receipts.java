@@ -23,7 +23,7 @@ public final class Receipts {
   private final SortedMap<LogId, Long> received = new TreeMap<>();
   private long agreedArrivals;
 
-  /** Takes a live HEAD of the peer. */
+  /** Takes a HEAD of the peer. */
   public void reported(List<Message.Heads.Item> items, Author self, Ledger ledger) {
     settle(self, ledger, false);
     oldest = oldest.isEmpty() ? items : oldest;

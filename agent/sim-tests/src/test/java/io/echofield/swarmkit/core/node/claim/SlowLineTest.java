@@ -127,6 +127,33 @@ class SlowLineTest {
     assertThat(van.executed).isEmpty();
   }
 
+  @ParameterizedTest(name = "beside a metered node: {0}")
+  @ValueSource(booleans = {false, true})
+  @Shows("C-18")
+  void tasksThatTheVanRanAloneDoNotRunAgainWhileItsBacklogArrives(boolean metered) {
+    swarm.node(broker).metered = metered;
+    start();
+    van.cut(broker);
+    van.remedyMillis = 1_000;
+    swarm.run(20 * MINUTE);
+    List<TaskId> tasks = new ArrayList<>();
+    for (int i = 0; i < 100; i++) {
+      tasks.add(addAny(van, "noop"));
+    }
+    swarm.run(10 * MINUTE);
+    assertThat(van.executed).hasSize(100);
+
+    van.heal(broker);
+    swarm.run(2 * MINUTE);
+    TaskId meanwhile = addAny(base, "noop");
+    swarm.run(10_000);
+    assertThat(runs(swarm, meanwhile)).isEqualTo(1);
+    swarm.run(20 * MINUTE);
+
+    assertThat(van.core().ledger().entries()).isEqualTo(base.core().ledger().entries());
+    assertThat(tasks).allSatisfy(task -> assertThat(runs(swarm, task)).isEqualTo(1));
+  }
+
   @ParameterizedTest(name = "metered: {0}")
   @ValueSource(booleans = {false, true})
   void bothEndsKnowWhetherTheLineCostsMoney(boolean metered) {
