@@ -293,6 +293,7 @@ class SupportedCallsIT {
             "task.show",
             "task.history",
             "task.output",
+            "task.live",
             "file.list",
             "why.task",
             "schedule.list",

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature;
 
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.remedy.Action;
@@ -35,6 +36,11 @@ public interface ExecutionHook {
    * it need not. Asked only on a node that accepts such scripts. The node's thread.
    */
   default Optional<String> scriptAwaited(TaskView task, Optional<Action> order) {
+    return Optional.empty();
+  }
+
+  /** Returns why a command cannot start with its input; empty if it can. The node's thread. */
+  default Optional<ExecutionGate.Verdict> inputMissing(TaskView command) {
     return Optional.empty();
   }
 

@@ -59,6 +59,7 @@ public final class SafetyGate implements ExecutionGate {
   private final DryRuns rehearsals;
   private final Supplier<Situation> situation;
   private final ScriptSource scripts;
+  private final InputSource inputs;
 
   /**
    * @param policy decides which precautions apply to an action
@@ -70,7 +71,9 @@ public final class SafetyGate implements ExecutionGate {
       PrecautionPolicy policy,
       DryRuns rehearsals,
       Supplier<Situation> situation,
-      ScriptSource scripts) {
+      ScriptSource scripts,
+      InputSource inputs) {
+    this.inputs = inputs;
     this.scripts = scripts;
     this.catalog = catalog.withoutOrders();
     this.orders = catalog::orders;
@@ -109,6 +112,12 @@ public final class SafetyGate implements ExecutionGate {
   public interface ScriptSource {
     /** Returns why an order, or a task for an unknown action, must wait; empty if it need not. */
     Optional<String> awaited(TaskView task, Optional<Action> order);
+  }
+
+  /** Knows whether the input of a command is here; must not block. */
+  public interface InputSource {
+    /** Returns why a command cannot start with its input; empty if it can, or needs none. */
+    Optional<Verdict> missing(TaskView command);
   }
 
   /** Checked before a disruptive action; must not block. */
@@ -287,6 +296,12 @@ public final class SafetyGate implements ExecutionGate {
             () ->
                 machine(action.get(), order.isPresent(), false, situation)
                     .map(wait -> refusedLater(asked, action.get(), situation).orElse(wait)))
+        // Last, because a node fetches the input only while nothing else holds the command back.
+        .or(
+            () ->
+                order.isPresent() && RemoteCommands.is(task)
+                    ? inputs.missing(task)
+                    : Optional.empty())
         .orElseGet(() -> run(checked, action.get(), order.isPresent(), situation.mode()));
   }
 

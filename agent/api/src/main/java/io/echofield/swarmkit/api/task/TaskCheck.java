@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Capability;
+import io.echofield.swarmkit.core.ledger.CommandInput;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.node.PeerAbilities;
@@ -103,6 +104,11 @@ public record TaskCheck(SwarmNode node, KnownActions own) {
         return Found.wrong(
             name + " does not accept commands",
             "on " + name + ", type sudo echofield config accept scripts");
+      } else if (CommandInput.isRequired(task.spec().parameters())
+          && !new PeerAbilities(node, target)
+              .takes(task.action(), CommandInput.PARAMETER)
+              .orElse(true)) {
+        return Found.wrong(name + " has an earlier release without --stdin", "upgrade it first");
       }
     }
     if (target.equals(node.self())) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.jobs;
 
 import io.echofield.swarmkit.core.heal.Precautions;
 import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.feature.transfer.RunningOutputs;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.SafetyGate;
 import java.util.List;
@@ -9,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What an agent knows of its jobs, and keeps when it restarts its node. */
-public record AgentJobs(RunningScripts scripts, StartHold hold) {
+public record AgentJobs(RunningScripts scripts, StartHold hold, RunningOutputs outputs) {
   public AgentJobs() {
-    this(new RunningScripts(), new StartHold());
+    this(new RunningScripts(), new StartHold(), new RunningOutputs());
   }
 
   /** Returns the state of a machine together with that of these jobs. */

@@ -42,6 +42,7 @@ import io.echofield.swarmkit.feature.schedules.ScheduleSource;
 import io.echofield.swarmkit.feature.shared.NodeConfiguration;
 import io.echofield.swarmkit.feature.traffic.Tariffs;
 import io.echofield.swarmkit.feature.transfer.LogSource;
+import io.echofield.swarmkit.feature.transfer.RunningOutputs;
 import io.echofield.swarmkit.feature.transfer.SecretFiles;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.proxy.Proxies;
@@ -172,6 +173,11 @@ final class FeaturePorts extends AbstractModule {
   @Provides
   ScheduleSource schedules() {
     return new NodeSchedules(node);
+  }
+
+  @Provides
+  RunningOutputs runningOutputs() {
+    return node.jobs().outputs();
   }
 
   @Provides

@@ -22,12 +22,15 @@ import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.feature.ExecutionHook;
+import io.echofield.swarmkit.feature.transfer.CommandInputs;
+import io.echofield.swarmkit.feature.transfer.RunningOutputs;
 import io.echofield.swarmkit.feature.transfer.TaskOutputs;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.machine.mount.Mounts;
 import io.echofield.swarmkit.machine.network.Interfaces;
 import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.machine.process.ScriptHome;
+import io.echofield.swarmkit.machine.process.ScriptStreams;
 import io.echofield.swarmkit.machine.service.Services;
 import io.echofield.swarmkit.notice.AlertSink;
 import io.echofield.swarmkit.remedy.Action;
@@ -156,7 +159,8 @@ final class RemedyModule extends AbstractModule {
         new PrecautionPolicy(settings.remediation().repairs().limits()),
         new DryRunSettings(settings),
         () -> situation(hooks),
-        (task, order) -> scriptAwaited(task, order, hooks));
+        (task, order) -> scriptAwaited(task, order, hooks),
+        command -> hooks.stream().flatMap(hook -> hook.inputMissing(command).stream()).findFirst());
   }
 
   private Optional<String> scriptAwaited(
@@ -210,8 +214,7 @@ final class RemedyModule extends AbstractModule {
     // Not among the handlers by name: a plugin may have one of its own with that name.
     boolean isScript = job.order() && action.handler().equals(Orders.SCRIPT);
     boolean restarts = action.handler().equals(RestartHandler.NAME);
-    return Optional.ofNullable(
-            isScript ? new ScriptHandler(output::text) : handlers.get(action.handler()))
+    return Optional.ofNullable(isScript ? script(job, output) : handlers.get(action.handler()))
         .map(any -> any instanceof NotifyHandler notify ? notify.of(action.name().text()) : any)
         .map(any -> any instanceof RestartHandler restart ? restart.reporting(output::text) : any)
         .map(any -> any instanceof CollectDiagnosticsHandler ? diagnostics : any)
@@ -220,6 +223,19 @@ final class RemedyModule extends AbstractModule {
         .map(handler -> hooked(action, job, handler, hooks))
         .map(handler -> restarts ? new DiagnosedHandler(handler, diagnostics) : handler)
         .map(handler -> output.around(handler, restarts));
+  }
+
+  private RemediationHandler script(Job.RunRemedy job, KeptOutput output) {
+    RunningOutputs running = memory.jobs().outputs();
+    Optional<Path> input = CommandInputs.file(settings.dataDir(), job.task(), job.parameters());
+    return (parameters, dryRun, deadlineNanos) -> {
+      try {
+        return new ScriptHandler(output::text, new ScriptStreams(input, running.open(job)))
+            .run(parameters, dryRun, deadlineNanos);
+      } finally {
+        running.close(job);
+      }
+    };
   }
 
   private KeptOutput output(Job.RunRemedy job) {

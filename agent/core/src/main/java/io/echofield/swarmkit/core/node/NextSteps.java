@@ -3,6 +3,7 @@ package io.echofield.swarmkit.core.node;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.ArrivingFloors;
+import io.echofield.swarmkit.core.ledger.CommandInput;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
@@ -95,9 +96,9 @@ final class NextSteps {
       return new NextStep.Waits(restored.get());
     }
     boolean isTransfer = TransferKind.of(task).isPresent();
-    if (isTransfer) {
+    if (movesBytes(task)) {
       transfers.put(task);
-      if (!task.target().equals(Optional.of(node.self))) {
+      if (!task.target().orElse(node.self).equals(node.self)) {
         undone(task).ifPresent(first -> due.behind(task.id().key(), first));
         return new NextStep.Rests();
       }
@@ -205,7 +206,11 @@ final class NextSteps {
   boolean takesPart(TaskView task) {
     return task.target().isEmpty()
         || task.target().get().equals(node.self)
-        || (task.creator().equals(node.self) && TransferKind.of(task).isPresent());
+        || (task.creator().equals(node.self) && movesBytes(task));
+  }
+
+  private static boolean movesBytes(TaskView task) {
+    return TransferKind.of(task).isPresent() || CommandInput.of(task).isPresent();
   }
 
   private boolean runs(TaskView task) {

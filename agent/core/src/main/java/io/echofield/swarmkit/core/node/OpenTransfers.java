@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The unsettled transfers that a node has created or is the target of. One thread. */
+/**
+ * The unsettled transfers and commands with input that a node has created or may run. One thread.
+ */
 final class OpenTransfers {
   private final SortedMap<TaskKey, TaskView> tasks = new TreeMap<>();
 

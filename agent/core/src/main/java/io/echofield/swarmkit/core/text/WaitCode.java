@@ -28,6 +28,7 @@ public enum WaitCode implements Reason.Code {
   WAIT_APPROVAL,
   WAIT_OTHER_ACTION,
   WAIT_COMMANDS,
+  WAIT_INPUT,
   /** {@code text}: why the machine is busy; the ledger stores the same if root refuses for it. */
   WAIT_MACHINE,
   // claims

@@ -11,13 +11,13 @@ import java.util.Optional;
 record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
   /** Throws with the reason if this node may not store the transfer. */
   void check(Transfer transfer) throws IOException {
-    if (transfer.kind() == TransferKind.PUT) {
+    if (transfer.isPutToPath()) {
       folders.forWriting(transfer.text(Transfer.PATH)).close();
     }
   }
 
   PartialFile open(Transfer transfer, Manifest manifest) throws IOException {
-    if (transfer.kind() == TransferKind.PUT) {
+    if (transfer.isPutToPath()) {
       String path = transfer.text(Transfer.PATH);
       spool.mark(transfer, partPath(transfer));
       return new PartialFile(

@@ -117,8 +117,7 @@ final class Download {
 
   /** Returns where a put stores its file; empty for a fetch. */
   Optional<String> path() {
-    return Optional.of(transfer.text(Transfer.PATH))
-        .filter(any -> transfer.kind() == TransferKind.PUT);
+    return Optional.of(transfer.text(Transfer.PATH)).filter(any -> transfer.isPutToPath());
   }
 
   boolean isAfter(Download other) {
@@ -181,9 +180,11 @@ final class Download {
             take(offer, window);
           } else if (content == Refusal.GONE) {
             throw new IOException(
-                transfer.kind() == TransferKind.PUT
-                    ? "the sender no longer has the file; put it again"
-                    : "it was removed or cut while it was sent; ask again");
+                transfer.isInput()
+                    ? "the sender no longer has it; run the command again"
+                    : transfer.kind() == TransferKind.PUT
+                        ? "the sender no longer has the file; put it again"
+                        : "it was removed or cut while it was sent; ask again");
           } else if (content instanceof Refusal why) {
             refusedMillis = refusal.isEmpty() ? nowMillis : refusedMillis;
             againMillis = nowMillis + RequestWindow.pauseMillis(nowMillis - refusedMillis);

@@ -57,7 +57,10 @@ record FileCalls(FeatureContext node, TransferParts parts) {
     if (file.isPresent() || arguments.number("offset", 0, 0, Long.MAX_VALUE) == 0) {
       parts.runner().wake(); // so that the copy is deleted if no task follows
     }
-    return Documents.of("file.upload").with("file", file.map(Bytes::hex)).with("takes_raw", true);
+    return Documents.of("file.upload")
+        .with("file", file.map(Bytes::hex))
+        .with("takes_raw", true)
+        .with("sends_input", true);
   }
 
   Row read(Arguments arguments) throws IOException {

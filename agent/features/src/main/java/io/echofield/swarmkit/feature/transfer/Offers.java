@@ -223,7 +223,7 @@ final class Offers implements AutoCloseable {
    */
   Optional<Source> of(TransferMessage request) throws IOException {
     Transfer put = puts.get(request.task().key());
-    if (put == null || !put.reader().equals(request.from())) {
+    if (put == null || !put.task().target().orElse(request.from()).equals(request.from())) {
       return fetched(request.task().key())
           .filter(source -> source.transfer().reader().equals(request.from()))
           .filter(source -> source.transfer().attempt() == request.attempt());

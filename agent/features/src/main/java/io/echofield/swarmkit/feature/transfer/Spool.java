@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.transfer;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.CommandInput;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.FolderSync;
@@ -63,8 +64,15 @@ final class Spool {
 
   /** Returns where the bytes of a fetch are, once they are complete. */
   Path fetched(Transfer transfer) {
+    if (transfer.isInput()) {
+      return input(transfer.task().id(), CommandInput.of(transfer.task()).orElseThrow());
+    }
     return folder.resolve(
         transfer.task().id() + "-" + transfer.attempt() + (transfer.isText() ? ".gz" : ""));
+  }
+
+  Path input(TaskId command, CommandInput input) {
+    return folder.resolve(command + "-" + input.file().hex() + ".input");
   }
 
   /** Notes where a task has a partial file, so that it is found even if the task is forgotten. */

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.id.Utf8;
+import io.echofield.swarmkit.core.ledger.CommandInput;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
@@ -12,10 +13,16 @@ import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Optional;
 
-/** A task of a {@link TransferKind}, with the meaning of its parameters. */
-public record Transfer(TaskView task, TransferKind kind) {
+/**
+ * A task of a {@link TransferKind}, with the meaning of its parameters. The input of a command is a
+ * put into the spool.
+ *
+ * @param inputFor for such input, the node that would run the command
+ */
+public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputFor) {
   // Names of parameters.
   public static final String PATH = "path";
   public static final String FILE = "file";
@@ -37,8 +44,28 @@ public record Transfer(TaskView task, TransferKind kind) {
   /** Up to this size a transfer uses metered links without being asked. */
   public static final long UNASKED_BYTES_MAX = 100_000;
 
+  Transfer(TaskView task, TransferKind kind) {
+    this(task, kind, Optional.empty());
+  }
+
+  /** Like {@link #of}, and also for a command with input. */
+  static Optional<Transfer> orInputOf(TaskView task, Author self) {
+    return CommandInput.of(task).isPresent()
+        ? Optional.of(new Transfer(task, TransferKind.PUT, Optional.of(task.target().orElse(self))))
+        : of(task);
+  }
+
   static Optional<Transfer> of(TaskView task) {
     return TransferKind.of(task).map(kind -> new Transfer(task, kind));
+  }
+
+  boolean isInput() {
+    return inputFor.isPresent();
+  }
+
+  /** Whether it stores a file at a path of its target. */
+  boolean isPutToPath() {
+    return kind == TransferKind.PUT && !isInput();
   }
 
   TaskKey key() {
@@ -46,7 +73,7 @@ public record Transfer(TaskView task, TransferKind kind) {
   }
 
   Author target() {
-    return task.target().orElseThrow();
+    return inputFor.or(task::target).orElseThrow();
   }
 
   /** Returns the node that has the bytes. */
@@ -80,7 +107,7 @@ public record Transfer(TaskView task, TransferKind kind) {
   }
 
   boolean runs() {
-    return task.status() == TaskStatus.RUNNING;
+    return isInput() || task.status() == TaskStatus.RUNNING;
   }
 
   boolean isExpired(long wallMillis) {
@@ -93,7 +120,12 @@ public record Transfer(TaskView task, TransferKind kind) {
 
   /** Returns a parameter; empty if it is missing. */
   String text(String name) {
-    return task.spec().parameters().getOrDefault(name, "");
+    return CommandInput.of(task)
+        .map(
+            input ->
+                Map.of(FILE, input.file().hex(), SIZE, "" + input.size(), PAID, "" + input.paid()))
+        .orElse(task.spec().parameters())
+        .getOrDefault(name, "");
   }
 
   /** Returns a parameter that is a number up to {@code max}, or else the default. */

@@ -3,15 +3,19 @@ package io.echofield.swarmkit.feature.transfer;
 import static io.echofield.swarmkit.api.call.ApiServer.RAW;
 
 import io.echofield.swarmkit.api.DataUseSource;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.api.task.TransferProgress;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.ledger.CommandInput;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.driver.NodeDriver;
+import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.link.Incoming;
@@ -23,13 +27,16 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Joins transfers to the node. All their parts are made only when the first one is needed. */
-final class TransferFeature implements Feature, TransferProgress {
+final class TransferFeature implements Feature, TransferProgress, ExecutionHook {
   private final FeatureContext node;
+  private final RunningOutputs running;
   private final Supplier<TransferParts> maker;
 
   // guarded by this
   private Optional<TransferParts> parts = Optional.empty();
   private boolean stopped;
+  private List<Link> knownLinks = List.of();
+  private boolean expectsFiles;
 
   // the node's thread
   private List<TaskView> seen = List.of();
@@ -39,9 +46,11 @@ final class TransferFeature implements Feature, TransferProgress {
       FrameWire frames,
       DataUseSource dataUse,
       LogSource logs,
-      SecretFiles secrets) {
+      SecretFiles secrets,
+      RunningOutputs running) {
+    this.running = running;
     this.node = node;
-    this.maker = () -> TransferParts.of(node, frames.transfers(), dataUse, logs, secrets);
+    this.maker = () -> TransferParts.of(node, frames.transfers(), dataUse, logs, secrets, running);
   }
 
   private synchronized TransferParts parts() {
@@ -56,6 +65,7 @@ final class TransferFeature implements Feature, TransferProgress {
 
   @Override
   public void start() {
+    running.onOpen(this::subscribe);
     if (node.isLive() && node.dataDir().resolve(Spool.FOLDER).toFile().exists()) {
       parts().runner().wake();
     }
@@ -67,12 +77,30 @@ final class TransferFeature implements Feature, TransferProgress {
     List<Link> links = driver.links();
     // A gateway and a node that sends a feed pass on the packets of others.
     boolean passesOn = links.size() > 1 || (links.size() == 1 && core.feeds(links.get(0).name()));
-    boolean expected = !open.isEmpty() || (passesOn && !core.roster().open());
-    links.forEach(link -> link.expectPackets(expected));
+    synchronized (this) {
+      knownLinks = links;
+      expectsFiles = !open.isEmpty() || (passesOn && !core.roster().open());
+      subscribe();
+    }
     if (!open.equals(seen)) {
       parts().runner().follow(open);
     }
     seen = open;
+  }
+
+  /** Lets the links receive packets only while any can come. */
+  private synchronized void subscribe() {
+    boolean watches = parts.isPresent() && parts.get().watches().anyLeft();
+    boolean expected =
+        expectsFiles || ((watches || running.any()) && node.swarmTitle().isPresent());
+    knownLinks.forEach(link -> link.expectPackets(expected));
+  }
+
+  @Override
+  public Optional<ExecutionGate.Verdict> inputMissing(TaskView command) {
+    return CommandInput.isRequired(command.spec().parameters())
+        ? parts().runner().inputs().missing(command)
+        : Optional.empty();
   }
 
   /** Takes what a link received, if it is a packet. Never blocks. */
@@ -102,6 +130,10 @@ final class TransferFeature implements Feature, TransferProgress {
         Call.of(
                 CallSignature.of("task.output", id).forReaders(),
                 given -> fileCalls().output(given))
+            .brief(),
+        Call.of(
+                CallSignature.of("task.live", id, Argument.text("watcher"), offset).forReaders(),
+                given -> Documents.of("task.live", parts().watches().poll(given, this::subscribe)))
             .brief(),
         Call.of(
                 CallSignature.of("file.list").forReaders(),

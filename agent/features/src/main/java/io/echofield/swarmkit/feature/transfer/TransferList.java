@@ -122,7 +122,23 @@ record TransferList(FeatureContext node, TransferParts parts) {
   Optional<String> progress(TaskView task, SwarmNode core) {
     return parts.runner().open().stream()
         .filter(one -> one.runs() && one.task().id().equals(task.id()))
+        .filter(one -> !one.isInput() || delaysCommand(one, core))
         .findFirst()
         .map(transfer -> text(row(transfer, core), 10));
+  }
+
+  /** Otherwise the state of the command says more than that of its input. */
+  private boolean delaysCommand(Transfer input, SwarmNode core) {
+    return !input.task().isTaken()
+        && !input.isExpired(System.currentTimeMillis())
+        && waits(input, core)
+            .map(why -> !why.equals("away"))
+            .orElseGet(
+                () ->
+                    parts
+                        .board()
+                        .of(input.key())
+                        .flatMap(ProgressBoard.Progress::secondsLeft)
+                        .isPresent());
   }
 }

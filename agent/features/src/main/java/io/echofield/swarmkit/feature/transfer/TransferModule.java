@@ -5,6 +5,7 @@ import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.FrameInterceptor;
+import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
@@ -36,12 +37,18 @@ public final class TransferModule extends FeatureModule {
       FrameWire frames,
       DataUseSource dataUse,
       LogSource logs,
-      SecretFiles secrets) {
-    return new TransferFeature(node, frames, dataUse, logs, secrets);
+      SecretFiles secrets,
+      RunningOutputs running) {
+    return new TransferFeature(node, frames, dataUse, logs, secrets, running);
   }
 
   @ProvidesIntoSet
   Feature feature(TransferFeature transfers) {
+    return transfers;
+  }
+
+  @ProvidesIntoSet
+  ExecutionHook awaitInput(TransferFeature transfers) {
     return transfers;
   }
 

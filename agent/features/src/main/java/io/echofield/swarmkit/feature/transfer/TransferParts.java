@@ -17,13 +17,16 @@ record TransferParts(
     ProgressBoard board,
     TransferRouter router,
     Sender sender,
-    TransferRunner runner) {
+    TransferRunner runner,
+    LiveSender liveSender,
+    LiveWatches watches) {
   static TransferParts of(
       FeatureContext node,
       TransferWire wire,
       DataUseSource dataUse,
       LogSource logs,
-      SecretFiles secrets) {
+      SecretFiles secrets,
+      RunningOutputs running) {
     List<Path> closed = new ArrayList<>(secrets.all());
     closed.addAll(node.setting(TransferModule.CONFIGURATION));
     closed.add(node.dataDir());
@@ -39,7 +42,15 @@ record TransferParts(
     TransferRunner runner =
         new TransferRunner(node, router, offers, new Destinations(folders, spool, texts), board);
     router.deliverTo(sender::take, runner::take);
-    return new TransferParts(folders, spool, texts, board, router, sender, runner);
+    LiveSender liveSender =
+        new LiveSender(
+            running,
+            router,
+            watcher -> LiveWatches.mayWatch(node, watcher, node.signer().author()));
+    LiveWatches watches = new LiveWatches(node, router);
+    router.deliverLiveTo(liveSender::take, watches::take);
+    return new TransferParts(
+        folders, spool, texts, board, router, sender, runner, liveSender, watches);
   }
 
   /** Whether this process has taken part in a transfer. */
@@ -49,6 +60,7 @@ record TransferParts(
 
   void close() {
     sender.close();
+    liveSender.close();
     runner.close();
   }
 }

@@ -52,6 +52,8 @@ final class TransferRouter {
   // set before the first message
   private Consumer<TransferMessage> sender = message -> {};
   private Consumer<TransferMessage> runner = message -> {};
+  private Consumer<TransferMessage> liveSender = message -> {};
+  private Consumer<TransferMessage> watches = message -> {};
 
   private final Map<Author, Found> nextHops = new ConcurrentHashMap<>();
   private final Map<Author, NextHop> waysBack = new ConcurrentHashMap<>();
@@ -88,6 +90,12 @@ final class TransferRouter {
     runner = running;
   }
 
+  /** Sets who takes this node's requests and answers about live output; neither may block. */
+  void deliverLiveTo(Consumer<TransferMessage> requests, Consumer<TransferMessage> answers) {
+    liveSender = requests;
+    watches = answers;
+  }
+
   boolean isOwn(TransferMessage message) {
     return message.to().equals(self);
   }
@@ -110,7 +118,12 @@ final class TransferRouter {
   }
 
   private void deliver(TransferMessage message) {
-    (isOwn(message) && !(message.content() instanceof Request) ? runner : sender).accept(message);
+    boolean isRequest = message.content() instanceof Request;
+    if (isOwn(message) && RunningOutputs.concern(message)) {
+      (isRequest ? liveSender : watches).accept(message);
+    } else {
+      (isOwn(message) && !isRequest ? runner : sender).accept(message);
+    }
   }
 
   private static int partBytes(Link link) {

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Command.EndTransfers.End;
 import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.link.LinkThread;
@@ -72,6 +73,7 @@ final class TransferRunner implements AutoCloseable {
   private final Destinations destinations;
   private final Spool spool;
   private final ProgressBoard board;
+  private final CommandInputs inputs;
   private final OnDemandTimer timer = new OnDemandTimer("transfers", this::run);
 
   // any thread
@@ -107,20 +109,28 @@ final class TransferRunner implements AutoCloseable {
     this.destinations = destinations;
     this.spool = destinations.spool();
     this.board = board;
+    this.inputs = new CommandInputs(node.dataDir());
     this.downloads = new Downloads(router::to, this::moved);
     this.stored = new StoredPuts(node.dataDir());
   }
 
   /** Sets the open transfers. Never blocks. */
   void follow(List<TaskView> tasks) {
-    open = tasks.stream().flatMap(task -> Transfer.of(task).stream()).toList();
-    followed = true;
+    open = tasks.stream().flatMap(task -> Transfer.orInputOf(task, self).stream()).toList();
+    inputs.keep(open);
+    if (!open.stream().allMatch(Transfer::isInput)) {
+      followed = true;
+    }
     wake();
   }
 
   void wake() {
     changed.set(true);
     timer.plan(0);
+  }
+
+  CommandInputs inputs() {
+    return inputs;
   }
 
   boolean hasFollowed() {
@@ -193,7 +203,7 @@ final class TransferRunner implements AutoCloseable {
       if (transfer.source().equals(self) && transfer.kind() != TransferKind.PUT) {
         prepare(transfer);
       }
-      if (transfer.reader().equals(self)) {
+      if (transfer.reader().equals(self) && (!transfer.isInput() || isAwaited(transfer))) {
         reading.add(
             downloads
                 .of(transfer.key())
@@ -208,9 +218,22 @@ final class TransferRunner implements AutoCloseable {
       stored.unload();
     }
     boolean runs = all.stream().anyMatch(one -> one.runs() && !one.isExpired(wallMillis));
-    boolean mustEnd = all.stream().anyMatch(one -> one.runs() && one.target().equals(self));
+    boolean mustEnd = all.stream().anyMatch(this::endsHere);
     judgeMillis = runs || mustEnd ? LinkThread.monoMillis() + JUDGE_MILLIS : Long.MAX_VALUE;
     return !stopped.isEmpty();
+  }
+
+  /** Whether a transfer is running, and this node must end its task. */
+  private boolean endsHere(Transfer transfer) {
+    return transfer.runs() && !transfer.isInput() && transfer.target().equals(self);
+  }
+
+  /** Whether the gate would let a command start here if it had its input. */
+  private boolean isAwaited(Transfer input) {
+    return node.client()
+        .ask(core -> core.waitingFor(input.key()))
+        .filter(why -> why.is(WaitCode.WAIT_INPUT))
+        .isPresent();
   }
 
   /** An earlier release stores puts in any order, so its sender cancels all but the last (Y-7). */
@@ -218,7 +241,7 @@ final class TransferRunner implements AutoCloseable {
     Map<List<Object>, Transfer> last = new HashMap<>();
     List<Transfer> newestFirst =
         all.stream()
-            .filter(one -> one.kind() == TransferKind.PUT && one.source().equals(self))
+            .filter(one -> one.isPutToPath() && one.source().equals(self))
             .sorted(Comparator.comparing((Transfer one) -> one.task().create().hlc()).reversed())
             .toList();
     for (Transfer put : newestFirst) {
@@ -242,7 +265,7 @@ final class TransferRunner implements AutoCloseable {
     node.client()
         .inSlices(
             all.stream()
-                .filter(one -> one.runs() && one.target().equals(self))
+                .filter(this::endsHere)
                 .map(Transfer::task)
                 .filter(task -> !verdicts.containsKey(task))
                 .toList(),
@@ -250,7 +273,7 @@ final class TransferRunner implements AutoCloseable {
   }
 
   private boolean isAllowed(Transfer transfer, long wallMillis) {
-    if (!transfer.target().equals(self)) {
+    if (transfer.isInput() || !transfer.target().equals(self)) {
       return !transfer.isExpired(wallMillis);
     } else if (!transfer.runs()) {
       return transfer.kind() == TransferKind.PUT;
@@ -375,7 +398,11 @@ final class TransferRunner implements AutoCloseable {
   private void end(Transfer transfer, Download.End end) {
     TaskView task = transfer.task();
     String text = end.text().replaceAll("[\\p{Cc}\\p{Cf}]", " ");
-    ends.add(new End(transfer.key(), task.gen(), task.term(), end.done(), text));
+    if (!transfer.isInput()) {
+      ends.add(new End(transfer.key(), task.gen(), task.term(), end.done(), text));
+    } else if (!end.done()) {
+      inputs.failed(transfer.key(), text);
+    }
   }
 
   /** If the store refuses them, the next judgement tries again. */
@@ -395,7 +422,9 @@ final class TransferRunner implements AutoCloseable {
     long wallMillis = System.currentTimeMillis();
     for (TaskId id : spool.tasks()) {
       Optional<Transfer> task =
-          node.client().ask(core -> core.ledger().task(id.key())).flatMap(Transfer::of);
+          node.client()
+              .ask(core -> core.ledger().task(id.key()))
+              .flatMap(one -> Transfer.orInputOf(one, self));
       if (task.filter(one -> one.task().counts() && !one.task().settled())
           .filter(one -> !one.isExpired(wallMillis))
           .isEmpty()) {

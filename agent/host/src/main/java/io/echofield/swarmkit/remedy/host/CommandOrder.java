@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.remedy.host;
 
+import io.echofield.swarmkit.core.ledger.CommandInput;
 import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.machine.process.CommandOutput;
 import io.echofield.swarmkit.remedy.Action;
@@ -26,7 +27,9 @@ public final class CommandOrder {
               List.of(
                   Parameter.required(RemoteCommands.COMMAND, new Parameter.Anything()),
                   Parameter.optional(
-                      RemoteCommands.MAX_TIME, new Parameter.Span(1_000, MILLIS_MAX), "10m")))
+                      RemoteCommands.MAX_TIME, new Parameter.Span(1_000, MILLIS_MAX), "10m"),
+                  Parameter.optional(
+                      CommandInput.PARAMETER, new Parameter.Anything(), CommandInput.NONE)))
           .withHelp("for echofield run");
 
   private CommandOrder() {}

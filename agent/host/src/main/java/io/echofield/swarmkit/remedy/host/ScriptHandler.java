@@ -1,9 +1,11 @@
 package io.echofield.swarmkit.remedy.host;
 
+import io.echofield.swarmkit.core.ledger.CommandInput;
 import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.machine.process.CommandOutput;
 import io.echofield.swarmkit.machine.process.Program;
+import io.echofield.swarmkit.machine.process.ScriptStreams;
 import io.echofield.swarmkit.machine.process.ScriptText;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;
@@ -34,10 +36,17 @@ public final class ScriptHandler implements RemediationHandler {
   public static final String ARGUMENT = "argument";
 
   private final Consumer<String> whole;
+  private final ScriptStreams streams;
 
   /** {@code whole}: receives the output if the result has only its end. */
   public ScriptHandler(Consumer<String> whole) {
+    this(whole, ScriptStreams.NONE);
+  }
+
+  /** The same with input or live output. */
+  public ScriptHandler(Consumer<String> whole, ScriptStreams streams) {
     this.whole = whole;
+    this.streams = streams;
   }
 
   /** Returns an order that runs a script of the package as root, with one argument. */
@@ -107,16 +116,21 @@ public final class ScriptHandler implements RemediationHandler {
     return end;
   }
 
-  private static Program.Ended run(String file, Map<String, String> parameters, long deadlineNanos)
+  private Program.Ended run(String file, Map<String, String> parameters, long deadlineNanos)
       throws IOException, InterruptedException {
     if (parameters.containsKey(RemoteCommands.COMMAND)) {
+      if (CommandInput.isRequired(parameters) && streams.input().isEmpty()) {
+        throw new IOException("the input of the command is missing");
+      }
       return ScriptText.run(
-          file, "exec " + parameters.get(RemoteCommands.COMMAND), true, deadlineNanos);
+          file, "exec " + parameters.get(RemoteCommands.COMMAND), true, streams, deadlineNanos);
     } else if (parameters.containsKey(SharedScript.TEXT)) {
-      return ScriptText.run(file, parameters.get(SharedScript.TEXT), false, deadlineNanos);
+      return ScriptText.run(file, parameters.get(SharedScript.TEXT), false, streams, deadlineNanos);
     }
     return Program.runVerboseScript(
         parameters.containsKey(ARGUMENT) ? List.of(file, parameters.get(ARGUMENT)) : List.of(file),
+        false,
+        streams.live(),
         deadlineNanos);
   }
 }

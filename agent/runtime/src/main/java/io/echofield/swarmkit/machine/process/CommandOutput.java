@@ -16,6 +16,9 @@ import java.util.regex.Pattern;
  * @param complete false if a part of either is missing
  */
 public record CommandOutput(Bytes out, String errors, boolean complete) {
+  /** Replaces the middle of a stream that is too long. */
+  public static final String GAP = "\n[... the middle is left out ...]\n";
+
   private static final String MARK = "\n--- end of standard output";
   private static final String BASE64 = " in Base64";
   private static final String INCOMPLETE = ", incomplete";

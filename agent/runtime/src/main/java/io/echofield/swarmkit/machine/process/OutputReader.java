@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.ObjIntConsumer;
 
 /** Reads the whole output of a program and keeps its beginning and its end. */
 final class OutputReader implements Runnable {
@@ -16,6 +17,7 @@ final class OutputReader implements Runnable {
 
   private final InputStream from;
   private final Thread thread;
+  private final ObjIntConsumer<byte[]> copy;
 
   /** Replaces the part that is left out. */
   private final byte[] gap;
@@ -28,7 +30,8 @@ final class OutputReader implements Runnable {
 
   private volatile boolean stopped;
 
-  private OutputReader(InputStream from, int bytesMax, String gap) {
+  private OutputReader(InputStream from, int bytesMax, String gap, ObjIntConsumer<byte[]> copy) {
+    this.copy = copy;
     this.from = from;
     this.gap = gap.getBytes(StandardCharsets.UTF_8);
     this.end = new byte[bytesMax - BEGINNING_BYTES];
@@ -36,14 +39,12 @@ final class OutputReader implements Runnable {
   }
 
   static OutputReader of(InputStream from) {
-    return started(new OutputReader(from, Program.OUTPUT_BYTES_MAX, "\n"));
+    return started(new OutputReader(from, Program.OUTPUT_BYTES_MAX, "\n", (bytes, length) -> {}));
   }
 
-  /** Keeps more, for people to read. */
-  static OutputReader ofLong(InputStream from) {
-    return started(
-        new OutputReader(
-            from, Program.LONG_OUTPUT_BYTES_MAX, "\n[... the middle is left out ...]\n"));
+  /** Keeps more, for people to read. {@code copy} gets each buffer and its length. */
+  static OutputReader ofLong(InputStream from, ObjIntConsumer<byte[]> copy) {
+    return started(new OutputReader(from, Program.LONG_OUTPUT_BYTES_MAX, CommandOutput.GAP, copy));
   }
 
   private static OutputReader started(OutputReader reader) {
@@ -65,6 +66,7 @@ final class OutputReader implements Runnable {
   }
 
   private synchronized void keep(byte[] buffer, int read) {
+    copy.accept(buffer, read);
     int first = Math.min(read, BEGINNING_BYTES - beginning.size());
     beginning.write(buffer, 0, first);
     int more = read - first;

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 
 /**
  * Runs programs of this machine without a shell, with standard input closed and an empty
@@ -119,11 +118,29 @@ public final class Program {
       Judge judge,
       boolean apart,
       boolean script,
-      boolean verbose) {
+      boolean verbose,
+      Optional<LiveOutput> live) {
     static final Terms VERBOSE = new Terms(false, true, pid -> false, false, false, true);
 
     Terms(boolean launches, boolean reads) {
       this(launches, reads, pid -> false, false, false, false);
+    }
+
+    Terms(
+        boolean launches,
+        boolean reads,
+        Judge judge,
+        boolean apart,
+        boolean script,
+        boolean verbose) {
+      this(launches, reads, judge, apart, script, verbose, Optional.empty());
+    }
+
+    OutputReader reader(InputStream from, int descriptor) {
+      return verbose
+          ? OutputReader.ofLong(
+              from, (bytes, length) -> live.ifPresent(log -> log.append(descriptor, bytes, length)))
+          : OutputReader.of(from);
     }
 
     boolean isCheck() {
@@ -131,7 +148,7 @@ public final class Program {
     }
 
     Terms ofScript() {
-      return new Terms(launches, reads, judge, apart, true, verbose);
+      return new Terms(launches, reads, judge, apart, true, verbose, live);
     }
   }
 
@@ -178,18 +195,20 @@ public final class Program {
   /** Like {@link #runVerbose}, for a script. Its children get some time to finish. */
   public static Ended runVerboseScript(List<String> command, long deadlineNanos)
       throws IOException, InterruptedException {
-    return runVerboseScript(command, false, deadlineNanos);
+    return runVerboseScript(command, false, Optional.empty(), deadlineNanos);
   }
 
   /**
    * Like {@link #runVerboseScript}.
    *
    * @param exact whether the output is the text of a {@link CommandOutput}
+   * @param live gets a copy of the output while the script runs
    */
-  static Ended runVerboseScript(List<String> command, boolean exact, long deadlineNanos)
+  public static Ended runVerboseScript(
+      List<String> command, boolean exact, Optional<LiveOutput> live, long deadlineNanos)
       throws IOException, InterruptedException {
     return script(
-        command, "", new Terms(false, true, pid -> false, exact, true, true), deadlineNanos);
+        command, "", new Terms(false, true, pid -> false, exact, true, true, live), deadlineNanos);
   }
 
   /** Like {@link #askAndLaunch}, for a script without input. */
@@ -280,10 +299,8 @@ public final class Program {
       OutputReader output = null;
       OutputReader errors = null;
       try {
-        Function<InputStream, OutputReader> reader =
-            terms.verbose() ? OutputReader::ofLong : OutputReader::of;
-        output = reader.apply(pipe.output());
-        errors = terms.apart() ? reader.apply(process.getErrorStream()) : null;
+        output = terms.reader(pipe.output(), LiveOutput.STDOUT);
+        errors = terms.apart() ? terms.reader(process.getErrorStream(), LiveOutput.STDERR) : null;
         give(process, input);
         boolean late =
             (terms.script() && terms.verbose())

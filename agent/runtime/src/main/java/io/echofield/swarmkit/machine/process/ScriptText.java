@@ -4,6 +4,7 @@ import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -24,6 +25,8 @@ public final class ScriptText {
   private static final String IN_HOME =
       "mkdir \"$0\" && cd \"$0\" && export HOME=\"$0\" USER=nobody LOGNAME=nobody && exec \"$@\"";
 
+  private static final String WITH_INPUT = "exec \"$@\" <\"$0\"";
+
   private ScriptText() {}
 
   /**
@@ -34,16 +37,24 @@ public final class ScriptText {
    */
   public static Program.Ended run(String name, String text, boolean exact, long deadlineNanos)
       throws IOException, InterruptedException {
+    return run(name, text, exact, ScriptStreams.NONE, deadlineNanos);
+  }
+
+  /** The same with input or live output. */
+  public static Program.Ended run(
+      String name, String text, boolean exact, ScriptStreams streams, long deadlineNanos)
+      throws IOException, InterruptedException {
     if (ThisUser.isRoot()) {
-      return runAsNobody(name, text, exact, deadlineNanos);
+      return runAsNobody(name, text, exact, streams, deadlineNanos);
     }
     try (WorkFolder copy = WorkFolder.forCopy()) {
-      return Program.runVerboseScript(command(copy.write(name, text)), exact, deadlineNanos);
+      return Program.runVerboseScript(
+          command(copy.write(name, text), streams), exact, streams.live(), deadlineNanos);
     }
   }
 
   private static Program.Ended runAsNobody(
-      String name, String text, boolean exact, long deadlineNanos)
+      String name, String text, boolean exact, ScriptStreams streams, long deadlineNanos)
       throws IOException, InterruptedException {
     List<String> nobody =
         List.of(
@@ -55,7 +66,7 @@ public final class ScriptText {
       Path file = copy.write(name, text);
       command.addAll(nobody);
       command.addAll(List.of(Interpreter.SHELL, "-c", IN_HOME, copy.path() + "/.home"));
-      command.addAll(command(file));
+      command.addAll(command(file, streams));
       Files.setAttribute(file, "unix:uid", Integer.valueOf(NOBODY));
       Files.setAttribute(copy.path(), "unix:uid", Integer.valueOf(NOBODY));
     } catch (IOException e) {
@@ -63,7 +74,7 @@ public final class ScriptText {
       throw e;
     }
     try {
-      return Program.runVerboseScript(command, exact, deadlineNanos);
+      return Program.runVerboseScript(command, exact, streams.live(), deadlineNanos);
     } finally {
       // Root must not walk a folder that another user can change.
       Stream<String> removal = Stream.of("/bin/rm", "-rf", copy.path().toString());
@@ -72,9 +83,18 @@ public final class ScriptText {
   }
 
   /** Names the interpreter, because all temporary folders may be mounted with noexec. */
-  private static List<String> command(Path file) throws IOException {
-    return Stream.concat(Interpreter.ofScript(file).words().stream(), Stream.of(file.toString()))
-        .toList();
+  private static List<String> command(Path file, ScriptStreams streams) throws IOException {
+    List<String> words = new ArrayList<>();
+    if (streams.input().isPresent()) {
+      // Not a pipe: if the agent died, the script would take a part of its input for all of it.
+      Path input = Files.copy(streams.input().get(), file.resolveSibling(".input"));
+      // The folder keeps all users but the script's out.
+      Files.setPosixFilePermissions(input, PosixFilePermissions.fromString("r--r--r--"));
+      words.addAll(List.of(Interpreter.SHELL, "-c", WITH_INPUT, input.toString()));
+    }
+    words.addAll(Interpreter.ofScript(file).words());
+    words.add(file.toString());
+    return words;
   }
 
   private static String setpriv() throws IOException {

@@ -1,0 +1,52 @@
+package io.echofield.swarmkit.core.ledger;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The standard input of a command, as its task names it (Y-8). The bytes are not in the ledger.
+ *
+ * @param file the ID of the bytes, as for a file that is put
+ * @param paid whether the operator has accepted the cost of metered links
+ */
+public record CommandInput(Bytes file, int size, boolean paid) {
+  public static final String PARAMETER = "stdin";
+
+  /** The parameter's default. */
+  public static final String NONE = "none";
+
+  public static final int BYTES_MAX = 1_000_000;
+
+  private static final Pattern FORM = Pattern.compile("([0-9a-f]{64}):([0-9]{1,7})(:paid)?");
+
+  /** Whether a command with these parameters must not start without input. */
+  public static boolean isRequired(Map<String, String> parameters) {
+    return !parameters.getOrDefault(PARAMETER, NONE).equals(NONE);
+  }
+
+  /** Returns the input of a task; empty unless it is a command with valid input. */
+  public static Optional<CommandInput> of(TaskView task) {
+    return RemoteCommands.is(task) ? of(task.spec().parameters()) : Optional.empty();
+  }
+
+  /** The same for the parameters of a command. */
+  public static Optional<CommandInput> of(Map<String, String> parameters) {
+    return Optional.of(FORM.matcher(parameters.getOrDefault(PARAMETER, NONE)))
+        .filter(Matcher::matches)
+        .map(
+            form ->
+                new CommandInput(
+                    Bytes.ofHex(form.group(1)),
+                    Integer.parseInt(form.group(2)),
+                    form.group(3) != null))
+        .filter(input -> input.size <= BYTES_MAX);
+  }
+
+  /** Returns the value of the parameter. */
+  public String text() {
+    return file.hex() + ":" + size + (paid ? ":paid" : "");
+  }
+}

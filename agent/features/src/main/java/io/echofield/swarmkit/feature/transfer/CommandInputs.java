@@ -1,0 +1,54 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.CommandInput;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.context.ExecutionGate;
+import io.echofield.swarmkit.core.text.WaitCode;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Holds each command back until its input has arrived in the {@link Spool} (Y-8). Any thread. */
+public final class CommandInputs {
+  private final Path dataDir;
+
+  /** Why the input of an open command cannot arrive. */
+  private final Map<TaskKey, String> failures = new ConcurrentHashMap<>();
+
+  CommandInputs(Path dataDir) {
+    this.dataDir = dataDir;
+  }
+
+  /** Returns where the complete input of a command is stored; empty if it has none. */
+  public static Optional<Path> file(Path dataDir, TaskId task, Map<String, String> parameters) {
+    return CommandInput.of(parameters).map(input -> new Spool(dataDir).input(task, input));
+  }
+
+  /** Returns why a command that requires input cannot start; empty if it can. */
+  Optional<ExecutionGate.Verdict> missing(TaskView command) {
+    Optional<Path> file = file(dataDir, command.id(), command.spec().parameters());
+    String failure = failures.get(command.id().key());
+    if (file.isEmpty()) {
+      return Optional.of(new ExecutionGate.Refuse("parameter stdin must be set by run --stdin"));
+    } else if (failure != null) {
+      return Optional.of(new ExecutionGate.Refuse("its input did not arrive: " + failure));
+    }
+    return Files.exists(file.get())
+        ? Optional.empty()
+        : Optional.of(new ExecutionGate.Wait(WaitCode.WAIT_INPUT.reason()));
+  }
+
+  void failed(TaskKey command, String reason) {
+    failures.put(command, reason);
+  }
+
+  /** Forgets the failures of all other commands, so that a retry fetches the input again. */
+  void keep(List<Transfer> open) {
+    failures.keySet().removeIf(key -> open.stream().noneMatch(one -> one.key().equals(key)));
+  }
+}

@@ -1,0 +1,155 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.transfer.RunningOutputs.Attempt;
+import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
+import io.echofield.swarmkit.wire.TransferMessage;
+import io.echofield.swarmkit.wire.TransferMessage.Part;
+import io.echofield.swarmkit.wire.TransferMessage.Refusal;
+import io.echofield.swarmkit.wire.TransferMessage.Request;
+import java.util.Optional;
+
+/**
+ * Reads the live output of one attempt for one watcher, a little ahead of it (Y-9). It has no
+ * timer: if the watcher stops polling, the requests stop. Any thread.
+ */
+final class LiveWatch {
+  /** A watcher that has not polled for this long gets nothing read ahead. */
+  static final long ACTIVE_MILLIS = 2_000;
+
+  private static final int LENGTH_BYTES_MIN = 1_024;
+
+  /** Parts grow only while they take less time than this, so that they never fill a slow link. */
+  private static final long QUICK_MILLIS = 500;
+
+  /** A request and the headers of its answer, roughly. */
+  private static final int OVERHEAD_BYTES = 400;
+
+  // The backoff of unanswered requests: usually, and on a metered or slow link.
+  private static final int RETRY_SECONDS_MAX = 4;
+  private static final int COSTLY_RETRY_SECONDS_MAX = 32;
+
+  // fixed
+  private final Author self;
+  private final Author runner;
+  private final Attempt attempt;
+  private final TransferRouter router;
+
+  // what the watcher has not confirmed
+  private long start;
+  private Bytes buffer = Bytes.EMPTY;
+
+  // of its last poll
+  private long polledMillis;
+  private Optional<NextHop> nextHop = Optional.empty();
+  private boolean costly;
+  private int bufferBytesMax;
+
+  // of the requests
+  private int lengthBytes = LENGTH_BYTES_MIN;
+  private long requestedMillis;
+  private long requests;
+  private Optional<Refusal> refusal = Optional.empty();
+
+  /** 0 while no request is unanswered. */
+  private int retrySeconds;
+
+  LiveWatch(Author self, Author runner, Attempt attempt, TransferRouter router, long nowMillis) {
+    this.self = self;
+    this.runner = runner;
+    this.attempt = attempt;
+    this.router = router;
+    this.polledMillis = nowMillis;
+  }
+
+  /** Sets the way to the machine; {@code isCostly}: whether it is metered or slow. */
+  synchronized void route(Optional<NextHop> hop, boolean isCostly) {
+    nextHop = hop;
+    costly = isCostly;
+  }
+
+  /**
+   * Returns what has arrived from an offset on, and requests more unless that is {@code bytesMax}.
+   */
+  synchronized Bytes poll(long offset, int bytesMax, long nowMillis) {
+    boolean continues = start <= offset && offset <= end();
+    buffer = continues ? buffer.slice((int) (offset - start), buffer.size()) : Bytes.EMPTY;
+    start = offset;
+    polledMillis = nowMillis;
+    bufferBytesMax = bytesMax;
+    if (retrySeconds == 0 || nowMillis - requestedMillis >= 1_000L * retrySeconds) {
+      request(nowMillis);
+    }
+    return buffer;
+  }
+
+  /** Takes any answer about live output, and ignores those for others. Never blocks. */
+  synchronized void take(TransferMessage message, long nowMillis) {
+    if (!message.from().equals(runner) || !Attempt.of(message).equals(attempt)) {
+      return;
+    }
+    if (message.content() instanceof Refusal why) {
+      refusal = Optional.of(why);
+    } else if (message.content() instanceof Part part
+        && part.offset() == end()
+        && retrySeconds > 0) {
+      if (part.bytes().size() >= lengthBytes) {
+        lengthBytes =
+            nowMillis - requestedMillis < QUICK_MILLIS
+                ? Math.min(TransferMessage.PART_BYTES_MAX, 2 * lengthBytes)
+                : Math.max(LENGTH_BYTES_MIN, lengthBytes / 2);
+      }
+      buffer = buffer.concat(part.bytes());
+      refusal = Optional.empty();
+      retrySeconds = 0;
+      if (nowMillis - polledMillis < ACTIVE_MILLIS) {
+        request(nowMillis);
+      }
+    }
+  }
+
+  private void request(long nowMillis) {
+    if (nextHop.isEmpty() || buffer.size() >= bufferBytesMax) {
+      return;
+    }
+    requestedMillis = nowMillis;
+    retrySeconds =
+        costly || isTooExpensive()
+            ? Math.min(COSTLY_RETRY_SECONDS_MAX, Math.max(RETRY_SECONDS_MAX, 2 * retrySeconds))
+            : Math.min(RETRY_SECONDS_MAX, Math.max(1, 2 * retrySeconds));
+    requests++;
+    boolean paid = end() + requests * OVERHEAD_BYTES < Transfer.UNASKED_BYTES_MAX;
+    // It is held until the retry, which needs a poll, has arrived.
+    int holdSeconds = retrySeconds + (int) (ACTIVE_MILLIS / 1_000);
+    Request request =
+        new Request(
+            Bytes.EMPTY,
+            holdSeconds,
+            end(),
+            lengthBytes,
+            nextHop.get().partBytesMax(),
+            lengthBytes,
+            paid);
+    Optional<Refusal> own = router.cost(nextHop.get(), request);
+    if (own.isPresent()) {
+      refusal = own;
+    } else {
+      router.send(
+          nextHop, new TransferMessage(self, runner, 0, attempt.task(), attempt.number(), request));
+    }
+  }
+
+  private long end() {
+    return start + buffer.size();
+  }
+
+  /** Whether a metered link on the way carries no more of it. */
+  synchronized boolean isTooExpensive() {
+    return refusal.filter(why -> why == Refusal.METERED || why == Refusal.BUDGET).isPresent();
+  }
+
+  synchronized long polledMillis() {
+    return polledMillis;
+  }
+}

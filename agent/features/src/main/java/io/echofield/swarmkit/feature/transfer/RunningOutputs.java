@@ -1,0 +1,61 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.machine.process.LiveOutput;
+import io.echofield.swarmkit.wire.TransferMessage;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * The output of the scripts that run on this machine. Like them, it outlives a reload. Any thread.
+ */
+public final class RunningOutputs {
+  private final Map<Attempt, LiveOutput> outputs = new ConcurrentHashMap<>();
+  private volatile Runnable opened = () -> {};
+
+  /** One run of a task. {@code number}: as in messages, with the highest bit set (Y-9). */
+  record Attempt(TaskId task, int number) {
+    static Attempt of(TaskId task, int gen, int term) {
+      return new Attempt(task, Integer.MIN_VALUE | (gen << 16) | term);
+    }
+
+    static Attempt of(TransferMessage message) {
+      return new Attempt(message.task(), message.attempt());
+    }
+  }
+
+  /** Whether a message is about live output, and not about a file. */
+  static boolean concern(TransferMessage message) {
+    return message.attempt() < 0;
+  }
+
+  /** Returns where a job records its output until {@link #close}; empty if it has no task. */
+  public Optional<LiveOutput> open(Job.RunRemedy job) {
+    if (job.term() == Job.RunRemedy.NO_TASK) {
+      return Optional.empty();
+    }
+    LiveOutput output = new LiveOutput();
+    outputs.put(Attempt.of(job.task(), job.gen(), job.term()), output);
+    opened.run();
+    return Optional.of(output);
+  }
+
+  public void close(Job.RunRemedy job) {
+    outputs.remove(Attempt.of(job.task(), job.gen(), job.term()));
+  }
+
+  /** Replaces the listener of the previous node. */
+  void onOpen(Runnable listener) {
+    opened = listener;
+  }
+
+  boolean any() {
+    return !outputs.isEmpty();
+  }
+
+  Optional<LiveOutput> of(Attempt attempt) {
+    return Optional.ofNullable(outputs.get(attempt));
+  }
+}
