@@ -5,7 +5,7 @@ import { counted, number, shortened } from './text.js';
 const TITLE_MAX = 120;
 
 /** Such a value names a file or a task for programs. */
-export const isHash = (value) => /^[0-9a-f]{32,}$/.test(value);
+export const isHash = (value) => /^[0-9a-f]{32,}(:\d+(:paid)?)?$/.test(value);
 
 /** A script may have the name of a built-in action, but not its parameters. */
 const TITLES = new Map(

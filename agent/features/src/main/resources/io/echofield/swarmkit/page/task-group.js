@@ -1,6 +1,7 @@
 // The tasks of one command for several machines: a line for each machine.
 import { askedMarkup, progress } from './asked.js';
 import { html } from './html.js';
+import { printedSoFar } from './live.js';
 import { unbroken, whole } from './names.js';
 import { printed } from './output.js';
 import { gist, signed, standing } from './parts.js';
@@ -41,6 +42,6 @@ function line({ node, id, status, seconds, text, result = '', cancelling: stops 
     <small>${seconds !== undefined && short(seconds)}</small>
     <p>${text && !(isLong && status === 'done') && unbroken(text)}</p>
     ${id && stopButton({ id, status, cancelling: stops })}
-    ${isLong && html`<div class="printed">${printed(result)}</div>`}
+    ${isLong ? html`<div class="printed">${printed(result)}</div>` : printedSoFar(id)}
   </li>`;
 }

@@ -4,6 +4,7 @@ import { askedMarkup, isHash } from './asked.js';
 import { nextSteps } from './task-buttons.js';
 import { groupDetail } from './task-group.js';
 import { html } from './html.js';
+import { printedSoFar, watch } from './live.js';
 import { unbroken } from './names.js';
 import { printed } from './output.js';
 import { margin, nameList, standing, typed } from './parts.js';
@@ -15,6 +16,7 @@ const OUTPUTS_MAX = 10;
 
 /** @param {string} id */
 export async function loadDetail(id) {
+  const address = location.hash;
   const [shown, history, why] = await Promise.all([
     ask('task.show', { id }),
     ask('task.history', { id, limit: ENTRIES_MAX }),
@@ -22,6 +24,8 @@ export async function loadDetail(id) {
   ]);
   const output = shown.machines ? {} : await ask('task.output', { id });
   const machines = shown.machines && (await withWholeOutputs(shown.machines));
+  const running = (machines || [shown.task]).filter((one) => one.id && one.status === 'running' && !output.transfer);
+  watch(running.slice(0, OUTPUTS_MAX).map((one) => one.id), address);
   return { task: shown.task, machines, entries: history.entries, why, output };
 }
 
@@ -68,7 +72,7 @@ export function detail({ task, machines, entries, why, output }, overview) {
         )}
       </dl>`
     }
-    ${hasOutput && printed(output.text)}
+    ${hasOutput ? printed(output.text) : printedSoFar(task.id)}
     ${
       output.more_there &&
       !output.stored &&
