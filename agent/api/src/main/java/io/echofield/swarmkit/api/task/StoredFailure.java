@@ -24,6 +24,8 @@ enum StoredFailure implements Reason.Code {
   FAILED_PARAMETER_MISSING("parameter (\\S+) is missing"),
   FAILED_PARAMETER_INVALID("parameter (\\S+) must .*"),
   FAILED_PARAMETER_UNKNOWN("parameter (\\S+) .+"),
+  /** The same text, for the input of a command. */
+  FAILED_NO_INPUT("parameter stdin is not declared here"),
   FAILED_TOO_LATE(SafetyGate.EXPIRED),
   FAILED_OPEN_SWARM(SafetyGate.OPEN_SWARM + ".*"),
   FAILED_STALE_EPOCH("stale epoch.*"),
@@ -57,6 +59,9 @@ enum StoredFailure implements Reason.Code {
   static Reason read(ActionName action, String stored, boolean isOver) {
     Reason kind = read(stored, isOver);
     if (action.equals(RemoteCommands.ACTION)) {
+      if (FAILED_NO_INPUT.text.matcher(stored).matches()) {
+        return FAILED_NO_INPUT.reason();
+      }
       return kind.is(FAILED_UNSUPPORTED)
           ? FAILED_NO_COMMANDS.reason()
           : kind.is(FAILED_SCRIPT_LATE) ? FAILED_COMMAND_LATE.reason() : kind;

@@ -3,14 +3,12 @@ package io.echofield.swarmkit.remedy.host;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.echofield.swarmkit.core.node.RepairNote;
+import io.echofield.swarmkit.core.text.TerminalCodes;
 import java.util.regex.Pattern;
 
 /** Makes the end of what a script printed fit for a task's result. Pure. */
 final class ScriptOutput {
   static final String NOTHING = "(no output)";
-
-  /** Colours and movements of a terminal's cursor. */
-  private static final Pattern ESCAPE = Pattern.compile("\\e\\[[0-?]{0,32}[ -/]?[@-~]");
 
   private static final Pattern LINE_END = Pattern.compile("\\R");
   private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}&&[^\n]]");
@@ -32,7 +30,7 @@ final class ScriptOutput {
   }
 
   private static String plain(String output) {
-    String lines = LINE_END.matcher(ESCAPE.matcher(output).replaceAll("")).replaceAll("\n");
+    String lines = LINE_END.matcher(TerminalCodes.strip(output)).replaceAll("\n");
     String plain = UNPRINTABLE.matcher(lines.replace('\t', ' ')).replaceAll("?").stripTrailing();
     return plain.replaceFirst("^\n+", "");
   }

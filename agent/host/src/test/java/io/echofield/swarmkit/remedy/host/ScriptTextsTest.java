@@ -51,7 +51,7 @@ class ScriptTextsTest {
   @Test
   void outputKeepsItsLinesAndLosesTerminalControlCodes() {
     assertThat(ScriptOutput.end("\n\033[1;31mred\033[0m\r\n50%\r100%\ta\007\u202e\n\n"))
-        .isEqualTo("red\n50%\n100% a??");
+        .isEqualTo("red\n50%\n100% a");
     assertThat(ScriptOutput.end(" \n")).isEqualTo(ScriptOutput.NOTHING);
   }
 

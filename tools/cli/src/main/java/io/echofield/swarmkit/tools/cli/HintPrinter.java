@@ -21,11 +21,13 @@ public final class HintPrinter {
    * --quiet}.
    */
   public static void notice(Globals globals, AnswerFields answer) {
+    answer.text("notice").lines().forEach(line -> warn(globals, line));
+  }
+
+  /** Prints a line to standard error in any format, unless the user chose {@code --quiet}. */
+  public static void warn(Globals globals, String line) {
     if (!globals.isQuiet()) {
-      answer
-          .text("notice")
-          .lines()
-          .forEach(line -> globals.terminal().err().println("echofield: " + Table.printable(line)));
+      globals.terminal().err().println("echofield: " + Table.printable(line));
     }
   }
 }

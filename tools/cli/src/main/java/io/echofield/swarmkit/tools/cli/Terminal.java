@@ -1,8 +1,11 @@
 package io.echofield.swarmkit.tools.cli;
 
 import io.echofield.swarmkit.tools.show.Colours;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /**
  * The streams of a command.
@@ -22,6 +25,12 @@ public record Terminal(
     boolean errIsTerminal) {
   public static final int COLUMNS = 80;
 
+  // See inode(7) and open(2).
+  private static final int S_IFMT = 0170000;
+  private static final int S_IFIFO = 0010000;
+  private static final int S_IFSOCK = 0140000;
+  private static final int O_NONBLOCK = 04000;
+
   /**
    * Returns the streams of this process. The launcher script sets a property that says which are
    * terminals.
@@ -40,6 +49,29 @@ public record Terminal(
   /** Returns whether {@code out} can redraw lines in place. */
   public boolean redraws() {
     return outIsTerminal && !"dumb".equals(System.getenv("TERM"));
+  }
+
+  /** Whether {@code out} is a pipe whose reader has stopped early, as {@code head} does. */
+  public boolean readerHasLeft() {
+    try {
+      // A PrintStream hides the cause of an error. A blocking pipe or socket can have no other.
+      return out.checkError() && out.equals(System.out) && isBlockingPipe();
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private static boolean isBlockingPipe() throws IOException {
+    int type = (Integer) Files.getAttribute(Path.of("/proc/self/fd/1"), "unix:mode") & S_IFMT;
+    String flags =
+        Files.readString(Path.of("/proc/self/fdinfo/1"))
+            .replaceFirst("(?s).*?flags:\\s*([0-7]+).*", "$1");
+    return (type == S_IFIFO || type == S_IFSOCK) && (Long.parseLong(flags, 8) & O_NONBLOCK) == 0;
+  }
+
+  /** Whether output was lost that somebody wanted, as on a full disk. */
+  public boolean hasLostOutput() {
+    return out.checkError() && !readerHasLeft();
   }
 
   Colours outPaint(boolean colourAllowed) {

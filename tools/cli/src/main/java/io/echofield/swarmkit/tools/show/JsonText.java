@@ -9,6 +9,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /** Writes maps, lists, strings, numbers, booleans and {@code null} as JSON on one line. */
 public final class JsonText {
@@ -22,6 +23,9 @@ public final class JsonText {
           .enable(JSON.Feature.WRITE_NULL_PROPERTIES, JSON.Feature.FAIL_ON_UNKNOWN_TYPE_WRITE)
           .disable(JSON.Feature.HANDLE_JAVA_BEANS)
           .build();
+
+  /** The control characters that Jackson does not escape. They could steer a terminal. */
+  private static final Pattern UNESCAPED = Pattern.compile("[\\x7f-\\x9f]");
 
   private JsonText() {}
 
@@ -39,7 +43,8 @@ public final class JsonText {
     } catch (IOException e) {
       throw new IllegalArgumentException(e.getMessage(), e);
     }
-    // Jackson escapes all control characters but this one.
-    return bytes.toString(StandardCharsets.UTF_8).replace("\u007f", "\\u007f");
+    return UNESCAPED
+        .matcher(bytes.toString(StandardCharsets.UTF_8))
+        .replaceAll(found -> "\\\\u00" + Integer.toHexString(found.group().charAt(0)));
   }
 }

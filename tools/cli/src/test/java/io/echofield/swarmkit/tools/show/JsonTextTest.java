@@ -33,8 +33,8 @@ class JsonTextTest {
 
   @Test
   void controlCharactersAndSurrogatesAreEscaped() {
-    assertThat(JsonText.of("\u001b\u007f\ud83d\ude00ü"))
-        .isEqualTo("\"\\u001b\\u007f\\ud83d\\ude00ü\"");
+    assertThat(JsonText.of("\u001b\u007f\u009b\ud83d\ude00ü"))
+        .isEqualTo("\"\\u001b\\u007f\\u009b\\ud83d\\ude00ü\"");
   }
 
   @Test

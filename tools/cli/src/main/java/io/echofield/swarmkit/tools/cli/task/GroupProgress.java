@@ -34,6 +34,7 @@ final class GroupProgress {
 
   private final Globals globals;
   private final Optional<TerminalRedraw> screen;
+  private final SilenceReport silence;
   private final Set<String> printed = new HashSet<>();
   private final Set<String> told = new HashSet<>();
 
@@ -45,6 +46,9 @@ final class GroupProgress {
         live
             ? Optional.of(new TerminalRedraw(globals.terminal().out(), new TerminalSize()))
             : Optional.empty();
+    this.silence =
+        new SilenceReport(
+            globals, () -> screen.ifPresent(one -> one.draw(List.of(), size -> List.of())));
   }
 
   /**
@@ -53,6 +57,7 @@ final class GroupProgress {
    * @param explains whether to say, without a terminal, what holds machines back
    */
   void show(TaskShow answer, boolean explains) {
+    silence.update(answer.allMachines());
     if (globals.format() != Format.TABLE) {
       return;
     }
@@ -82,6 +87,7 @@ final class GroupProgress {
    */
   int end(ApiAnswer last) {
     TaskShow answer = AnswerFields.of(last).as(TaskShow.class);
+    silence.update(answer.allMachines());
     if (globals.format() == Format.TABLE) {
       print(answer, answer.allMachines(), size -> List.of());
     }

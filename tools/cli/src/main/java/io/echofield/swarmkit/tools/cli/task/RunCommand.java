@@ -5,13 +5,16 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.CommandInput;
 import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.core.time.WallTime;
+import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DurationArgument;
 import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.transfer.FilePutCommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Table;
 import io.echofield.swarmkit.tools.show.TaskFormatter;
@@ -19,6 +22,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -30,12 +34,13 @@ import picocli.CommandLine.Spec;
 @Command(
     customSynopsis = {
       "echofield run (--on NODE | --all | --any) [--batch N] [--expires TIME]",
-      "                     [--max-time TIME] [--no-wait] -- COMMAND [ARGUMENT]..."
+      "                     [--max-time TIME] [--stdin] [--no-wait]",
+      "                     -- COMMAND [ARGUMENT]..."
     },
     description = {
-      "Runs a command on other machines, and prints its output.",
+      "Runs a command on other machines, and prints its output as it appears.",
       "The machines must accept \"scripts\". The command runs once, beside other jobs, never as",
-      "root and without input. No shell reads it: for a pipe, write sh -c 'a | b'. It expires",
+      "root. It gets input only with --stdin. No shell reads it: for a pipe, write sh -c 'a | b'. It expires",
       "unless it starts within an hour. Ctrl-C ends only the wait.",
       "",
       "All members of the swarm can read the command and its output, so type no secrets."
@@ -47,6 +52,7 @@ import picocli.CommandLine.Spec;
     footer = {
       "  echofield run --on 'van-*' -- df -h /data",
       "  echofield run --on van-2 -- cat /data/rover.csv | wc -l",
+      "  echofield run --all --stdin -- tee /srv/app/app.conf <app.conf",
       "  echofield run --all --batch 5 -- sh -c 'du -s /data/* | sort -n | tail -3'"
     })
 public final class RunCommand extends AddingCommand {
@@ -64,6 +70,9 @@ public final class RunCommand extends AddingCommand {
       paramLabel = "TIME",
       description = "end the command after this time, at most 12h (default: 10m)")
   private Duration maxTime;
+
+  @Option(names = "--stdin", description = "pass on standard input, at most 1 MB")
+  private boolean passesInput;
 
   @Option(names = "--no-wait", description = "only add the task, and print its ID")
   private boolean detached;
@@ -90,19 +99,42 @@ public final class RunCommand extends AddingCommand {
           RemoteCommands.MAX_TIME, Spans.text(1_000 * DurationArgument.seconds(maxTime)));
     }
     String action = RemoteCommands.ACTION.text();
+    Optional<RunInput> input =
+        passesInput
+            ? Optional.of(RunInput.read(globals)).filter(one -> !one.isEmpty())
+            : Optional.empty();
+    input.ifPresent(one -> parameters.put(CommandInput.PARAMETER, one.forCheck()));
     if (globals.isDryRun()) {
       return check(
           task("task.check", action, parameters, false),
           "add a task that runs " + Table.printable(line()) + " for");
     }
-    try (AgentCalls agent = globals.agent(effort(!detached))) {
+    try (AgentCalls agent = globals.agent(effort(!detached || passesInput))) {
+      input.ifPresent(
+          one -> parameters.put(CommandInput.PARAMETER, one.upload(agent, metered(agent))));
+      boolean isInputSettled = passesInput || RunInput.warnIfIgnored(globals);
       ApiAnswer answer = task("task.add", action, parameters, false).send(agent);
       AnswerFields added = AnswerPrinter.check(answer);
       notice(added);
-      return detached
-          ? print(answer, (doc, colours, now) -> TaskFormatter.added(doc.as(TaskAdded.class)))
-          : new RunReport(globals, agent, added.text("id")).untilEnd();
+      int exit =
+          detached
+              ? print(answer, (doc, colours, now) -> TaskFormatter.added(doc.as(TaskAdded.class)))
+              : new RunReport(globals, agent, added.text("id")).untilEnd();
+      if (!isInputSettled) {
+        boolean unused = RunInput.warnIfIgnored(globals); // a slow program has written since
+      }
+      return exit;
     }
+  }
+
+  /**
+   * Returns the chosen machines behind a metered link. Errors are left to the check of the task.
+   */
+  private List<String> metered(AgentCalls agent) {
+    AgentRequest check = request("file.check").with("action", RemoteCommands.ACTION.text());
+    return machines.hasNames()
+        ? FilePutCommand.named(AnswerFields.of(machines.addTo(check).send(agent)), "metered")
+        : List.of();
   }
 
   private String line() {

@@ -87,10 +87,19 @@ final class RunOutput {
         : ScriptEnd.exitCode(task.reason()).map(Integer::valueOf);
   }
 
+  /** Whether {@link #result} would not have to wait. */
+  boolean isReady() {
+    return transfer.map(this::output).filter(this::moves).isEmpty();
+  }
+
+  private boolean moves(AnswerFields fetched) {
+    return isOpen(fetched) && mayMove(fetched.doc("transfer").text("waits"));
+  }
+
   /** Waits for the transfer as long as it moves, and cancels it otherwise. */
   private void await(String id) {
     AnswerFields fetched = output(id);
-    while (isOpen(fetched) && mayMove(fetched.doc("transfer").text("waits"))) {
+    while (moves(fetched)) {
       calls.sleep(PAUSE_MILLIS);
       fetched = output(id);
     }

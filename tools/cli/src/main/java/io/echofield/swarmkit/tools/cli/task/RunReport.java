@@ -22,23 +22,40 @@ import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.GroupFormatter;
 import io.echofield.swarmkit.tools.show.Lists;
 import io.echofield.swarmkit.tools.show.Table;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Waits for the tasks of {@code echofield run}, and prints the output of each as it ends. Standard
- * output gets nothing but what the commands wrote to theirs.
+ * Waits for the tasks of {@code echofield run}, and prints the output of each as it arrives.
+ * Standard output gets nothing but what the commands wrote to theirs.
  */
 public final class RunReport {
+  /** Shorter commands need no live output, and the lines of each machine stay together. */
+  private static final long LIVE_AFTER_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
+
+  /** How long the exit code is still awaited after the reader of a pipe has left. */
+  private static final long UNREAD_NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
+
   private final Globals globals;
   private final String id;
   private final TaskWait wait;
   private final SortedMap<String, RunOutcome> results = new TreeMap<>();
+
+  // by the prefix of their lines
+  private final Map<String, MachineOutput> outputs = new HashMap<>();
+  private final Map<String, Long> runningSinceNanos = new HashMap<>();
+
+  /** The machines of a group whose output is being fetched, in the order in which they ended. */
+  private final Map<String, RunOutput> ended = new LinkedHashMap<>();
+
+  private long readNanos = System.nanoTime();
 
   RunReport(Globals globals, AgentCalls agent, String id) {
     this.globals = globals;
@@ -62,14 +79,19 @@ public final class RunReport {
     StopHook hook = StopHook.of(() -> HintPrinter.print(globals, List.of("", stop)));
     TaskShow last;
     try {
-      last = wait.follow(this::printEnded);
+      last = wait.follow(this::printNews);
     } finally {
       hook.close();
     }
+    if (!TaskWait.hasEnded(last)) {
+      HintPrinter.print(
+          globals,
+          List.of("The command continues. To stop it: echofield task cancel " + Lists.shortId(id)));
+      return results.values().stream().allMatch(this::isGood) ? Exit.OK : Exit.FAILED;
+    }
     int exit = last.machines().isPresent() ? endOfGroup(last) : endOfOne(last.row());
-    if (globals.terminal().out().checkError()) {
-      throw new Failure(
-          Exit.FAILED, "cannot write the output: the disk may be full, or the pipe is closed", "");
+    if (globals.terminal().hasLostOutput()) {
+      throw new Failure(Exit.FAILED, "cannot write the output: the disk may be full", "");
     }
     List<Row> machines = results.values().stream().map(RunOutcome::json).toList();
     Row document = Documents.of("run").with("id", id).with("machines", machines);
@@ -77,13 +99,52 @@ public final class RunReport {
         globals, new ApiAnswer(exit, document), "machines", (doc, colours, now) -> List.of());
   }
 
+  /** Returns whether anybody still reads the output. */
+  private boolean printNews(TaskShow task) {
+    if (task.machines().isEmpty() && task.row().status().equals("running")) {
+      printLive("", id);
+    }
+    for (Machine one : task.allMachines()) {
+      if (one.status().equals("running") && one.id().isPresent()) {
+        printLive(prefix(task, one.node()), one.id().get());
+      }
+    }
+    printEnded(task);
+    if (!globals.terminal().readerHasLeft()) {
+      readNanos = System.nanoTime();
+    }
+    return System.nanoTime() - readNanos < UNREAD_NANOS_MAX;
+  }
+
+  private void printLive(String prefix, String task) {
+    long since = runningSinceNanos.computeIfAbsent(prefix, any -> System.nanoTime());
+    if (globals.format() == Format.TABLE
+        && System.nanoTime() - since >= LIVE_AFTER_NANOS
+        && !globals.terminal().out().checkError()) {
+      output(prefix).printNew(task);
+    }
+  }
+
+  private MachineOutput output(String prefix) {
+    return outputs.computeIfAbsent(prefix, any -> new MachineOutput(globals, wait, prefix));
+  }
+
+  private RunOutcome printRest(String prefix, RunOutcome result) {
+    RunOutcome printed = globals.format() == Format.TABLE ? output(prefix).finish(result) : result;
+    outputs.remove(prefix);
+    return printed;
+  }
+
+  /** Incomplete output is no failure if the reader did not want all of it. */
+  private boolean isGood(RunOutcome result) {
+    return result.isGood()
+        || (result.exitCode().equals(Optional.of(0)) && globals.terminal().readerHasLeft());
+  }
+
   private int endOfOne(TaskRow task) {
-    RunOutcome result = new RunOutput(wait, task, globals.isYes()).result();
+    RunOutcome result = printRest("", new RunOutput(wait, task, globals.isYes()).result());
     results.put(result.node(), result);
-    if (globals.format() == Format.TABLE) {
-      globals.terminal().out().writeBytes(result.output().out().toArray());
-      globals.terminal().out().flush();
-      globals.terminal().err().print(result.output().errors());
+    if (globals.format() == Format.TABLE && !isGood(result)) {
       result
           .error()
           .ifPresent(
@@ -92,21 +153,28 @@ public final class RunReport {
         wait.printNext();
       }
     }
-    return result.isGood()
+    return isGood(result)
         ? Exit.OK
         : result.exitCode().filter(code -> code != 0).orElse(Exit.FAILED);
   }
 
   private void printEnded(TaskShow group) {
     // All transfers begin before the first is awaited.
-    Map<String, RunOutput> ended = new LinkedHashMap<>();
     for (Machine one : group.allMachines()) {
-      if (!results.containsKey(one.node()) && one.id().isPresent() && !GroupProgress.isOpen(one)) {
+      if (!results.containsKey(one.node())
+          && !ended.containsKey(one.node())
+          && one.id().isPresent()
+          && !GroupProgress.isOpen(one)) {
         TaskRow task = wait.ask("task.show", Map.of("id", one.id().get())).as(TaskShow.class).row();
         ended.put(one.node(), new RunOutput(wait, task, globals.isYes()));
       }
     }
-    ended.forEach((node, output) -> print(group, node, output.result()));
+    for (String node : List.copyOf(ended.keySet())) {
+      if (!TaskWait.hasEnded(group) && !ended.get(node).isReady()) {
+        break;
+      }
+      print(group, node, ended.remove(node).result());
+    }
   }
 
   private int endOfGroup(TaskShow group) {
@@ -126,31 +194,29 @@ public final class RunReport {
       }
     }
     HintPrinter.print(globals, GroupFormatter.summary(group, true, new Colours(false)));
-    return results.values().stream().allMatch(RunOutcome::isGood)
+    return results.values().stream().allMatch(this::isGood)
         ? Exit.OK
-        : results.values().stream().allMatch(one -> one.isGood() || one.isOpen())
+        : results.values().stream().allMatch(one -> isGood(one) || one.isOpen())
             ? Exit.DEGRADED
             : Exit.FAILED;
   }
 
   /** Each line begins with its machine, so that grep and sort work on the whole fleet. */
-  private void print(TaskShow group, String node, RunOutcome result) {
+  private static String prefix(TaskShow group, String node) {
+    int width = group.allMachines().stream().mapToInt(one -> one.node().length()).max().orElse(0);
+    return Table.printable(node) + ":" + " ".repeat(width - node.length() + 1);
+  }
+
+  private void print(TaskShow group, String node, RunOutcome outcome) {
+    String prefix = prefix(group, node);
+    RunOutcome result = printRest(prefix, outcome);
     results.put(node, result);
-    if (globals.format() == Format.TABLE) {
-      int width = group.allMachines().stream().mapToInt(one -> one.node().length()).max().orElse(0);
-      String name = Table.printable(node) + ":" + " ".repeat(width - node.length() + 1);
-      result
-          .output()
-          .outText()
-          .lines()
-          .forEach(line -> globals.terminal().out().println(name + Table.printableOutput(line)));
-      globals.terminal().out().flush();
-      Stream<String> end =
-          Stream.concat(
+    if (globals.format() == Format.TABLE && !isGood(result)) {
+      Stream.concat(
               result.exitCode().filter(code -> code != 0).map(code -> "exit code " + code).stream(),
-              result.error().stream());
-      Stream.concat(result.output().errors().lines(), end.map(text -> "(" + text + ")"))
-          .forEach(line -> globals.terminal().err().println(name + Table.printableOutput(line)));
+              result.error().stream())
+          .forEach(
+              text -> globals.terminal().err().println(prefix + "(" + Table.printable(text) + ")"));
     }
   }
 }

@@ -3,12 +3,15 @@ package io.echofield.swarmkit.tools.cli.task;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.node.NodeRow;
 import io.echofield.swarmkit.api.task.Remark;
 import io.echofield.swarmkit.api.task.TaskCode;
+import io.echofield.swarmkit.api.task.TaskLive;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskWhy;
 import io.echofield.swarmkit.app.RunningAgent;
+import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.remedy.host.OneLine;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
@@ -22,8 +25,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -35,10 +38,15 @@ public final class TaskWait {
   private static final long PAUSE_MILLIS_MIN = 100;
   private static final long PAUSE_MILLIS_MAX = 1_000;
 
+  /** The pause while output may appear. */
+  private static final long LIVE_PAUSE_MILLIS = 250;
+
   private final Globals globals;
   private final String id;
   private final Duration restart;
+  private final SilenceReport silence;
   private AgentCalls agent;
+  private long presenceNanos = System.nanoTime();
 
   public TaskWait(Globals globals, AgentCalls agent, String id) {
     this(globals, agent, id, Duration.ofMinutes(2));
@@ -50,6 +58,7 @@ public final class TaskWait {
     this.agent = agent;
     this.globals = globals;
     this.id = id;
+    this.silence = new SilenceReport(globals, () -> {});
   }
 
   /** Returns the exit code: 0 only if the task, or every task of the group, is done. */
@@ -57,22 +66,36 @@ public final class TaskWait {
     ApiAnswer first = ask("task.show");
     return read(first).machines().isPresent()
         ? untilGroupEnds(first, (any, answer) -> answer)
-        : print(until(task -> isOver(task.row()), first, task -> List.of(task.row().why())));
+        : print(
+            until(
+                task -> isOver(task.row()),
+                first,
+                task -> List.of(task.row().why()),
+                PAUSE_MILLIS_MAX));
   }
 
   /** Waits until no machine runs a cancelled task or group any more, and returns its last state. */
   ApiAnswer untilStopped() {
-    return until(this::hasStopped, ask("task.show"), task -> Paragraph.lines(task.row().why()));
+    return until(
+        this::hasStopped,
+        ask("task.show"),
+        task -> Paragraph.lines(task.row().why()),
+        PAUSE_MILLIS_MAX);
   }
 
-  /** Waits as long as {@link #untilEnd}, but leaves it to the caller to print each state. */
-  TaskShow follow(Consumer<TaskShow> shown) {
-    Predicate<TaskShow> ends =
-        task -> {
-          shown.accept(task);
-          return task.machines().isPresent() ? !isUnderWay(task) : isOver(task.row());
-        };
-    return read(until(ends, ask("task.show"), TaskWait::holdUps));
+  /**
+   * Waits as long as {@link #untilEnd}, but leaves it to the caller to print each state.
+   *
+   * @param shown returns false to end the wait early
+   */
+  TaskShow follow(Predicate<TaskShow> shown) {
+    Predicate<TaskShow> ends = task -> !shown.test(task) || hasEnded(task);
+    return read(until(ends, ask("task.show"), TaskWait::holdUps, LIVE_PAUSE_MILLIS));
+  }
+
+  /** Whether there is nothing more to wait for. */
+  static boolean hasEnded(TaskShow task) {
+    return task.machines().isPresent() ? !isUnderWay(task) : isOver(task.row());
   }
 
   /** Returns what keeps a task, or the machines of a group, from starting. */
@@ -133,22 +156,65 @@ public final class TaskWait {
 
   /** Returns the first answer that ends the wait, and meanwhile prints each new reason. */
   private ApiAnswer until(
-      Predicate<TaskShow> ends, ApiAnswer first, Function<TaskShow, List<String>> reasons) {
+      Predicate<TaskShow> ends,
+      ApiAnswer first,
+      Function<TaskShow, List<String>> reasons,
+      long runningPauseMillis) {
     ApiAnswer answer = first;
     List<String> told = List.of();
     for (long pause = PAUSE_MILLIS_MIN; ; pause = Math.min(2 * pause, PAUSE_MILLIS_MAX)) {
       TaskShow task = read(answer);
+      reportSilence(task);
       if (ends.test(task)) {
         return answer;
       }
       // A task that ends within a second needs no word about its steps.
-      if (pause == PAUSE_MILLIS_MAX && !reasons.apply(task).equals(told)) {
+      if (pause == PAUSE_MILLIS_MAX
+          && !task.row().code().equals(TaskCode.HOLDER_ABSENT.word())
+          && !reasons.apply(task).equals(told)) {
         told = reasons.apply(task);
         HintPrinter.print(globals, told);
       }
-      sleep(pause + task.allMachines().size());
+      boolean runs = task.row().status().equals("running");
+      sleep((runs ? Math.min(pause, runningPauseMillis) : pause) + task.allMachines().size());
       answer = ask("task.show");
     }
+  }
+
+  private void reportSilence(TaskShow task) {
+    TaskRow row = task.row();
+    String node = row.holder().orElse(row.target());
+    if (task.machines().isPresent()) {
+      silence.update(task.allMachines());
+    } else if (isOver(row)) {
+      if (silence.isSilent(node)) {
+        silence.update(node, SilenceReport.hasReported(row.status()) || !isSilent(node));
+      }
+    } else if (row.status().equals("running")) {
+      silence.update(node, !row.code().equals(TaskCode.HOLDER_ABSENT.word()));
+    } else if (System.nanoTime() - presenceNanos
+        >= TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS_MAX)) {
+      // The code of a waiting task names only its first obstacle.
+      presenceNanos = System.nanoTime();
+      silence.update(node, !isSilent(node));
+    }
+  }
+
+  private boolean isSilent(String node) {
+    return AnswerFields.of(agent.call("node.list", Map.of())).docs("nodes").stream()
+        .filter(one -> one.text("node").equals(node))
+        .map(one -> one.text("state"))
+        .findFirst()
+        .map(state -> NodeRow.isGone(state) || state.equals(PeerState.SUSPECT.word()))
+        .orElse(silence.isSilent(node));
+  }
+
+  /** Returns what a running task has printed from an offset on; empty if the agent cannot tell. */
+  Optional<TaskLive> live(String task, String watcher, long offset) {
+    return Optional.of(
+            agent.call("task.live", Map.of("id", task, "watcher", watcher, "offset", offset)))
+        .filter(answer -> !answer.isError())
+        .map(answer -> AnswerFields.of(answer).as(TaskLive.class));
   }
 
   private static boolean isOver(TaskRow task) {

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.text.ShellWord;
+import io.echofield.swarmkit.core.text.TerminalCodes;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.Transfer;
@@ -18,11 +19,11 @@ import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.ProgressDisplay;
+import io.echofield.swarmkit.tools.cli.task.SilenceReport;
 import io.echofield.swarmkit.tools.cli.task.TaskWait;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.ProgressLine;
-import io.echofield.swarmkit.tools.show.Table;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Base64;
@@ -113,8 +114,10 @@ final class Fetch implements AutoCloseable {
     TaskWait task = new TaskWait(globals, agent, id);
     AnswerFields output = AnswerFields.of(task.ask("task.output"));
     try (ProgressLine line = ProgressDisplay.line(globals)) {
+      SilenceReport silence = new SilenceReport(globals, line::close);
       for (int looks = 1; isUnderWay(output.doc("transfer")) && !isHere(output); looks++) {
         AnswerFields transfer = output.doc("transfer");
+        silence.update(transfer.text("node"), !transfer.text("waits").equals("away"));
         if (looks == HINT_LOOKS && transfer.number("bytes") == 0) {
           explain(task, transfer, line);
         }
@@ -122,6 +125,9 @@ final class Fetch implements AutoCloseable {
             transfer.text("node"), transfer.number("bytes"), Math.max(1, transfer.number("size")));
         task.sleep(Math.min(PAUSE_MILLIS_MAX, looks * PAUSE_MILLIS_MIN));
         output = AnswerFields.of(task.ask("task.output"));
+      }
+      if (SilenceReport.hasReported(output.doc("transfer").text("status"))) {
+        silence.update(output.doc("transfer").text("node"), true);
       }
     }
     AnswerFields transfer = output.doc("transfer");
@@ -217,7 +223,9 @@ final class Fetch implements AutoCloseable {
     HintPrinter.print(globals, Paragraph.lines(text));
   }
 
-  /** Prints the text of an answer of {@code task.output}, without control characters. */
+  /**
+   * Prints the text of an answer of {@code task.output}. Only a terminal gets it without its codes.
+   */
   int print(AnswerFields output) {
     if (output.has("transfer") && !output.flag("stored")) {
       throw new Failure(
@@ -233,7 +241,12 @@ final class Fetch implements AutoCloseable {
         globals,
         new ApiAnswer(Exit.OK, output.fields()),
         "",
-        (doc, colours, now) -> doc.text("text").lines().map(Table::printableOutput).toList());
+        (doc, colours, now) -> lines(doc.text("text")));
+  }
+
+  private List<String> lines(String text) {
+    String shown = globals.terminal().outIsTerminal() ? TerminalCodes.strip(text) : text;
+    return shown.isEmpty() ? List.of() : List.of(shown.replaceFirst("\n\\z", ""));
   }
 
   /** Copies a fetched file out of the node, and returns its size. */

@@ -82,7 +82,7 @@ public final class FilePutCommand extends Subcommand {
   static final AgentRequirement EFFORT = new AgentRequirement(Duration.ofMinutes(2), false, true);
 
   /** Larger calls overflow the agent's young generation, and then cause full collections. */
-  private static final int CALL_BYTES = 64 * 1_024;
+  public static final int CALL_BYTES = 64 * 1_024;
 
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "a file on this machine")
   private List<String> typedFiles;
@@ -229,7 +229,8 @@ public final class FilePutCommand extends Subcommand {
     }
   }
 
-  private static List<String> named(AnswerFields checked, String way) {
+  /** Returns the machines with this way in an answer of {@code file.check}. */
+  public static List<String> named(AnswerFields checked, String way) {
     return checked.docs("machines").stream()
         .filter(machine -> machine.text("way").equals(way))
         .map(machine -> machine.text("node"))
@@ -237,7 +238,7 @@ public final class FilePutCommand extends Subcommand {
   }
 
   /** Returns whether the transfer may use metered links; throws if it needs them and may not. */
-  static boolean acceptsCost(Globals globals, List<String> metered, long bytes) {
+  public static boolean acceptsCost(Globals globals, List<String> metered, long bytes) {
     if (metered.isEmpty()) {
       return globals.isYes();
     }

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.PathArgument;
+import io.echofield.swarmkit.tools.cli.RemoteStream;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Table;
 import java.io.File;
@@ -123,9 +124,11 @@ record LocalFile(Globals globals, Path file) {
 
   private String write(AnswerFields output, FileAccess.Writer content) throws IOException {
     if (file.equals(OUTPUT)) {
-      content.to(globals.terminal().out());
-      if (globals.terminal().out().checkError()) {
-        throw new IOException("the disk may be full, or the pipe is closed");
+      try (OutputStream out = RemoteStream.toOut(globals.terminal(), "")) {
+        content.to(out);
+      }
+      if (globals.terminal().hasLostOutput()) {
+        throw new IOException("the disk may be full");
       }
       return "";
     } else if (isDevice(file)) {

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.Subcommand;
+import io.echofield.swarmkit.tools.cli.task.MachineOutput;
 import io.echofield.swarmkit.tools.cli.task.RunReport;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.util.LinkedHashMap;
@@ -25,7 +26,8 @@ import picocli.CommandLine.Parameters;
       "Prints all that a script printed, up to 1 MB, or the report before a repair.",
       "The ledger has only the last 512 bytes, so the rest is fetched from its machine.",
       "With the ID of a transfer, it prints what that has fetched. For a command of",
-      "\"echofield run\" it waits, prints and exits as that does."
+      "\"echofield run\" it waits, prints and exits as that does. Of a running script it",
+      "prints the output so far, with exit code 1."
     },
     footerHeading = "%nExit code 2 if the machine is away.%n%nExamples%n",
     footer = {"  echofield task output 3f2a", "  echofield task output 7c1e --to rover.csv"})
@@ -65,9 +67,15 @@ public final class TaskOutputCommand extends Subcommand {
         Map<String, String> parameters = Map.of(Transfer.TASK, output.text("id"));
         return fetch.run(TransferKind.OUTPUT, output.text("node"), parameters, fetch::print);
       } else if (List.of("open", "claimed", "running").contains(output.text("status"))) {
+        if (output.text("status").equals("running")
+            && !output.has("transfer")
+            && globals.format() == Format.TABLE
+            && !globals.isDryRun()) {
+          MachineOutput.printSoFar(globals, fetch.agent, output.text("id"));
+        }
         throw new Failure(
             Exit.FAILED,
-            "the task has not ended, so it has no output yet",
+            "the task has not ended, so its output is incomplete",
             "wait for it: echofield task show " + id + " --wait");
       }
       Map<String, Object> plain = new LinkedHashMap<>(output.fields());

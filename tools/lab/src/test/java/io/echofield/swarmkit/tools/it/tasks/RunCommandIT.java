@@ -8,7 +8,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.CommandInput;
 import io.echofield.swarmkit.core.ledger.RemoteCommands;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.machine.Daemons;
+import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.cli.Globals;
@@ -16,7 +21,9 @@ import io.echofield.swarmkit.tools.cli.Terminal;
 import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
 import io.echofield.swarmkit.tools.it.harness.Lab;
 import io.echofield.swarmkit.tools.it.harness.OrderedFleet;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -24,6 +31,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -61,11 +70,22 @@ class RunCommandIT {
 
   /** Returns standard output with one character for each byte. */
   private static Lab.Result run(String options, String... command) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    return run(InputStream.nullInputStream(), options, command);
+  }
+
+  private static Lab.Result run(InputStream in, String options, String... command) {
+    return run(in, new ByteArrayOutputStream(), new ByteArrayOutputStream(), options, command);
+  }
+
+  private static Lab.Result run(
+      InputStream in,
+      ByteArrayOutputStream out,
+      ByteArrayOutputStream err,
+      String options,
+      String... command) {
     Terminal pipes =
         new Terminal(
-            InputStream.nullInputStream(),
+            in,
             new PrintStream(out, true, UTF_8),
             new PrintStream(err, true, UTF_8),
             false,
@@ -79,6 +99,37 @@ class RunCommandIT {
     System.out.println(
         List.of(words) + ": exit " + exit + ", " + out.size() + " bytes\n" + result.err());
     return result;
+  }
+
+  /** A command that runs beside the test. */
+  private static final class Background {
+    final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    final CompletableFuture<Lab.Result> result;
+
+    Background(String options, String line) {
+      result =
+          CompletableFuture.supplyAsync(
+              () -> run(InputStream.nullInputStream(), out, err, options, "sh", "-c", line),
+              work -> Daemons.start("run", work));
+    }
+  }
+
+  private static void awaitText(ByteArrayOutputStream stream, String text) {
+    await(PATIENCE).until(() -> stream.toString(UTF_8), all -> all.contains(text));
+  }
+
+  private static InputStream input(String text) {
+    return new ByteArrayInputStream(text.getBytes(ISO_8859_1));
+  }
+
+  private static String whileExists(Path file) {
+    return "while [ -e " + file + " ]; do sleep 0.1; done";
+  }
+
+  /** Returns a file that the user of commands can see. */
+  private static Path holdFile() throws IOException {
+    return Files.createTempFile(Path.of("/tmp"), "echofield-hold-", "");
   }
 
   private static Lab.Result shell(String line) {
@@ -136,6 +187,89 @@ class RunCommandIT {
   }
 
   @Test
+  @Shows("Y-8")
+  void inputArrivesByteForByteAtOneMachineOrManyButNotInTheLedger() {
+    byte[] bytes = new byte[CommandInput.BYTES_MAX];
+    new Random(1).nextBytes(bytes);
+    String hash = Bytes.copyOf(SwarmHash.sha256().digest(bytes)).hex();
+    assertThat(
+            run(new ByteArrayInputStream(bytes), "--on van-* --batch 1 --stdin -- sha256sum").out())
+        .isEqualTo("van-1:  " + hash + "  -\nvan-22: " + hash + "  -\n");
+    assertThat(run(input("a\0\377"), "--on van-1 --stdin -- cat /dev/stdin").out())
+        .isEqualTo("a\0\377");
+    assertThat(run(input("exit 3 # secret"), "--any --stdin -- sh").exit()).isEqualTo(3);
+    assertThat(run(input(""), "--on van-1 --stdin -- wc -c").out()).isEqualTo("0\n");
+    assertThat(fleet.type("task list --all -o json").out()).doesNotContain("secret");
+    await(PATIENCE)
+        .until(() -> FolderListing.orEmpty(fleet.file("van-1", "data/transfers")), List::isEmpty);
+  }
+
+  @Test
+  @Shows("Y-8")
+  void aCommandNeverStartsWithoutItsInput() {
+    int before = count("run-command");
+    Lab.Result large =
+        run(input("x".repeat(CommandInput.BYTES_MAX + 1)), "--on van-1 --stdin -- cat");
+    assertThat(large.exit()).isEqualTo(Exit.USAGE);
+    assertThat(count("run-command")).isEqualTo(before);
+    String add = "task add run-command --on van-1 --wait --param command=true --param stdin=";
+    assertThat(fleet.type(add + "0".repeat(64) + ":5").err()).contains("its input did not arrive");
+    assertThat(fleet.type(add + "hello").err()).contains("must be set by run --stdin");
+  }
+
+  @Test
+  void withoutTheOptionInputStaysUnreadAndGetsOneWarning() {
+    InputStream names = input("van-22\n");
+    Lab.Result result = run(names, "--on van-1 -- wc -c");
+    assertThat(result.out()).isEqualTo("0\n");
+    assertThat(result.err()).containsOnlyOnce("--stdin");
+    assertThat(names).hasContent("van-22\n");
+  }
+
+  @Test
+  @Shows("Y-9")
+  void outputAppearsWhileTheCommandRunsAndIsNotRepeated() throws Exception {
+    Path hold = holdFile();
+    String line = "printf 'a\\nb'; echo oops >&2; " + whileExists(hold) + "; echo c; exit 3";
+    Background one = new Background("--on van-1", line);
+    Background many = new Background("--on van-*", line);
+    try {
+      awaitText(one.out, "a\nb");
+      awaitText(one.err, "oops\n");
+      awaitText(many.out, "van-1:  a\n");
+      awaitText(many.err, "van-22: oops\n");
+    } finally {
+      Files.delete(hold);
+    }
+    assertThat(one.result.get()).isEqualTo(new Lab.Result(3, "a\nbc\n", "oops\n"));
+    assertThat(many.result.get().out().lines())
+        .containsExactlyInAnyOrder("van-1:  a", "van-1:  bc", "van-22: a", "van-22: bc");
+  }
+
+  @Test
+  void aWaitSaysWhenItsMachineFallsSilentAndWhenItIsBack() throws Exception {
+    Path hold = holdFile();
+    String line = "echo begun; " + whileExists(hold);
+    List<Background> waits =
+        new ArrayList<>(
+            List.of(new Background("--on van-22", line), new Background("--on van-2*", line)));
+    try {
+      waits.forEach(one -> awaitText(one.out, "begun"));
+      fleet.stop("van-22");
+      waits.add(new Background("--on van-22 -o json", "true"));
+      waits.forEach(one -> awaitText(one.err, "van-22 is silent"));
+    } finally {
+      Files.delete(hold);
+      fleet.awaitAll();
+    }
+    for (Background one : waits) {
+      assertThat(one.result.get().err())
+          .containsOnlyOnce("van-22 is silent")
+          .containsOnlyOnce("van-22 is back");
+    }
+  }
+
+  @Test
   void outputBeyondOneMegabyteIsAFailureThatSaysSo() {
     Lab.Result cut = run("--on van-1 --", "head", "-c1000001", "/dev/zero");
     assertThat(cut.exit()).isEqualTo(Exit.FAILED);
@@ -186,7 +320,7 @@ class RunCommandIT {
   @Test
   void eachLineOfSeveralMachinesBeginsWithItsName() {
     Lab.Result all = run("--on van-* --batch 1 --", "printf", "a\\tb\\033c\\nd");
-    assertThat(all.out()).isEqualTo("van-1:  a\tb?c\nvan-1:  d\nvan-22: a\tb?c\nvan-22: d\n");
+    assertThat(all.out()).isEqualTo("van-1:  a\tb\033c\nvan-1:  d\nvan-22: a\tb\033c\nvan-22: d\n");
     assertThat(all.exit()).isZero();
 
     Lab.Result some = run("--all -- sh -c", "echo bad >&2; exit 4");

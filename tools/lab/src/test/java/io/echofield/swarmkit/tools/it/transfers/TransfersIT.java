@@ -89,7 +89,7 @@ class TransfersIT {
     assertThat(ok("logs van-1 " + log + " --lines 2").out())
         .startsWith("two\n")
         .endsWith("three ä\n")
-        .doesNotContain("\033");
+        .contains("\033]0;x\007");
     assertThat(fleet.type("logs van-2 nginx").err()).contains("config accept logs=nginx");
     assertThat(fleet.type("file get van-2 /etc/passwd --to " + folder).err())
         .contains("has not accepted the folder /etc")

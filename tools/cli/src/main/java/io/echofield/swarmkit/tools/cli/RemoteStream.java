@@ -1,0 +1,104 @@
+package io.echofield.swarmkit.tools.cli;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.text.TerminalCodes;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * Prints output of another machine as it arrives: unchanged into a pipe or file, and without {@link
+ * TerminalCodes} on a terminal. Closing it prints what it has held back, and leaves the target
+ * open.
+ */
+public final class RemoteStream extends OutputStream {
+  private final PrintStream target;
+  private final Optional<TerminalCodes> codes;
+  private final String prefix;
+
+  // held back
+  private Bytes character = Bytes.EMPTY;
+  private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+
+  private RemoteStream(PrintStream target, boolean isTerminal, String prefix) {
+    this.target = target;
+    this.codes = isTerminal ? Optional.of(new TerminalCodes()) : Optional.empty();
+    this.prefix = prefix;
+  }
+
+  /** Prints to standard output. With a prefix it prints only whole lines, each after that. */
+  public static RemoteStream toOut(Terminal terminal, String prefix) {
+    return new RemoteStream(terminal.out(), terminal.outIsTerminal(), prefix);
+  }
+
+  /** The same for standard error. */
+  public static RemoteStream toErr(Terminal terminal, String prefix) {
+    return new RemoteStream(terminal.err(), terminal.errIsTerminal(), prefix);
+  }
+
+  /** Returns the length without a last character of UTF-8 whose bytes are incomplete. */
+  public static int wholeCharacters(Bytes bytes) {
+    for (int count = 1; count <= Math.min(3, bytes.size()); count++) {
+      int first = Byte.toUnsignedInt(bytes.at(bytes.size() - count));
+      if (first < 0x80 || first >= 0xc0) {
+        int needed = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : first >= 0xc0 ? 2 : 1;
+        return bytes.size() - (count < needed ? count : 0);
+      }
+    }
+    return bytes.size();
+  }
+
+  @Override
+  public void write(int value) {
+    write(new byte[] {(byte) value}, 0, 1);
+  }
+
+  @Override
+  public void write(byte[] bytes, int offset, int length) {
+    print(Bytes.copyOf(bytes, offset, offset + length));
+  }
+
+  public void print(Bytes bytes) {
+    Bytes all = character.concat(bytes);
+    int end = codes.isPresent() ? wholeCharacters(all) : all.size();
+    character = all.slice(end, all.size());
+    pass(all.slice(0, end).toArray());
+  }
+
+  private void pass(byte[] bytes) {
+    byte[] safe =
+        codes
+            .map(
+                filter ->
+                    filter
+                        .next(new String(bytes, StandardCharsets.UTF_8))
+                        .getBytes(StandardCharsets.UTF_8))
+            .orElse(bytes);
+    target.writeBytes(prefix.isEmpty() ? safe : wholeLines(safe));
+    target.flush();
+  }
+
+  private byte[] wholeLines(byte[] bytes) {
+    ByteArrayOutputStream lines = new ByteArrayOutputStream();
+    for (byte next : bytes) {
+      line.write(next);
+      if (next == '\n') {
+        lines.writeBytes(prefix.getBytes(StandardCharsets.UTF_8));
+        lines.writeBytes(line.toByteArray());
+        line.reset();
+      }
+    }
+    return lines.toByteArray();
+  }
+
+  @Override
+  public void close() {
+    pass(character.toArray());
+    character = Bytes.EMPTY;
+    if (line.size() > 0) {
+      write('\n');
+    }
+  }
+}

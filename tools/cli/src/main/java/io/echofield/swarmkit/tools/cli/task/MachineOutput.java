@@ -1,0 +1,90 @@
+package io.echofield.swarmkit.tools.cli.task;
+
+import io.echofield.swarmkit.api.AgentCalls;
+import io.echofield.swarmkit.api.task.TaskLive;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.machine.process.CommandOutput;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.RemoteStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Prints the output of one machine's command or script, while it runs and when it has ended. */
+public final class MachineOutput {
+  private static final long PAUSE_MILLIS = 250;
+
+  /** {@link #printSoFar} waits for so many pauses. */
+  private static final int LOOKS_MAX = 8;
+
+  private final Globals globals;
+  private final TaskWait calls;
+  private final String prefix;
+  private final LiveStream out;
+  private final LiveStream errors;
+  private final String watcher = UUID.randomUUID().toString();
+  private String attempt = "";
+  private long offset;
+  private boolean isLimited;
+
+  /** {@code prefix}: of each line; empty for none. */
+  MachineOutput(Globals globals, TaskWait calls, String prefix) {
+    this.globals = globals;
+    this.calls = calls;
+    this.prefix = prefix;
+    this.out = new LiveStream(RemoteStream.toOut(globals.terminal(), prefix));
+    this.errors = new LiveStream(RemoteStream.toErr(globals.terminal(), prefix));
+  }
+
+  /** Prints what a running script has printed, as far as that arrives within two seconds. */
+  public static void printSoFar(Globals globals, AgentCalls agent, String task) {
+    MachineOutput output = new MachineOutput(globals, new TaskWait(globals, agent, task), "");
+    output.printNew(task);
+    for (int looks = 0; looks < LOOKS_MAX; looks++) {
+      output.calls.sleep(PAUSE_MILLIS);
+      output.printNew(task);
+    }
+  }
+
+  /** Prints what has arrived since the last call. */
+  void printNew(String task) {
+    if (!isLimited) {
+      calls
+          .live(task, watcher, offset)
+          .filter(live -> offset == 0 || live.attempt().equals(attempt))
+          .ifPresent(this::print);
+    }
+  }
+
+  private void print(TaskLive live) {
+    attempt = live.attempt();
+    offset = live.offset();
+    for (TaskLive.Piece piece : live.pieces()) {
+      (piece.stderr() ? errors : out)
+          .print(Bytes.copyOf(Base64.getDecoder().decode(piece.base64())));
+    }
+    isLimited = live.limit().isPresent();
+    live.limit().ifPresent(why -> HintPrinter.print(globals, List.of(prefix + why)));
+  }
+
+  /**
+   * Prints the rest, and returns the outcome. It is a failure if other output was printed before.
+   */
+  RunOutcome finish(RunOutcome result) {
+    CommandOutput all = result.output();
+    boolean continues = out.finish(all.out());
+    boolean unused = errors.finish(Bytes.copyOf(all.errors().getBytes(StandardCharsets.UTF_8)));
+    return continues || result.error().isPresent()
+        ? result
+        : new RunOutcome(
+            result.node(),
+            result.id(),
+            result.status(),
+            result.exitCode(),
+            new CommandOutput(all.out(), all.errors(), false),
+            Optional.of("the output above begins with that of another attempt"));
+  }
+}

@@ -1,0 +1,54 @@
+package io.echofield.swarmkit.tools.cli.task;
+
+import io.echofield.swarmkit.api.task.TaskShow.Machine;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Says on standard error when a machine that a command waits for falls silent, and when it is back.
+ */
+public final class SilenceReport {
+  private final Globals globals;
+  private final Runnable clearProgress;
+  private final Set<String> seen = new HashSet<>();
+  private final Set<String> silent = new HashSet<>();
+
+  /** {@code clearProgress}: runs before each line. */
+  public SilenceReport(Globals globals, Runnable clearProgress) {
+    this.globals = globals;
+    this.clearProgress = clearProgress;
+  }
+
+  /** Prints a line if this is news. */
+  public void update(String node, boolean reachable) {
+    if (reachable ? silent.remove(node) : silent.add(node)) {
+      clearProgress.run();
+      HintPrinter.warn(globals, node + (reachable ? " is back" : " is silent; waiting for it"));
+    }
+  }
+
+  /** The same for a group, which does not wait for machines that were away from the start. */
+  void update(List<Machine> machines) {
+    for (Machine one : machines) {
+      if (one.reachable() || hasReported(one.status())) {
+        seen.add(one.node());
+        update(one.node(), true);
+      } else if (GroupProgress.isOpen(one)
+          && (seen.contains(one.node()) || !one.status().equals("waiting"))) {
+        update(one.node(), false);
+      }
+    }
+  }
+
+  /** Whether the machine has ended its task. That may arrive before its beacon. */
+  public static boolean hasReported(String status) {
+    return status.equals("done") || status.equals("failed");
+  }
+
+  boolean isSilent(String node) {
+    return silent.contains(node);
+  }
+}

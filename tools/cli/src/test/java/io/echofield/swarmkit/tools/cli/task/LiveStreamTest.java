@@ -1,0 +1,55 @@
+package io.echofield.swarmkit.tools.cli.task;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.machine.process.CommandOutput;
+import io.echofield.swarmkit.tools.cli.RemoteStream;
+import io.echofield.swarmkit.tools.cli.Terminal;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class LiveStreamTest {
+  /** All texts have one character for each byte. */
+  private static String printed(String live, String all, boolean continues) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    PrintStream out = new PrintStream(bytes, true, UTF_8);
+    Terminal pipes = new Terminal(InputStream.nullInputStream(), out, out, false, false, false);
+    LiveStream stream = new LiveStream(RemoteStream.toOut(pipes, ""));
+    stream.print(Bytes.copyOf(live.getBytes(ISO_8859_1)));
+    assertThat(stream.finish(Bytes.copyOf(all.getBytes(ISO_8859_1)))).isEqualTo(continues);
+    return bytes.toString(ISO_8859_1);
+  }
+
+  @Test
+  void theOutputIsTheSameWhereverItsLivePartEnds() {
+    String all = "a\303\274\377\0\n\346\265";
+    for (int end = 0; end <= all.length(); end++) {
+      assertThat(printed(all.substring(0, end), all, true)).isEqualTo(all);
+    }
+  }
+
+  @Test
+  void cutOutputRepeatsNothing() {
+    String whole = IntStream.range(0, 3_000).mapToObj(i -> i + "\n").collect(Collectors.joining());
+    String cut = whole.substring(0, 100) + CommandOutput.GAP + whole.substring(5_000);
+    for (int end : List.of(2_000, 9_000)) {
+      assertThat(printed(whole.substring(0, end), cut, false))
+          .isEqualTo(
+              whole.substring(0, end) + CommandOutput.GAP + whole.substring(Math.max(5_000, end)));
+    }
+  }
+
+  @Test
+  void otherFinalOutputIsNoticed() {
+    assertThat(printed("first", "second\n", false)).isEqualTo("first\nsecond\n");
+    assertThat(printed("\377 a", "\357\277\275 a b", false)).isEqualTo("\377 a b");
+  }
+}
