@@ -52,8 +52,8 @@ def main() -> int:
     # For JUnit, which also knows the tags of each method.
     tags = "!long" if options.changed else "any() | none()"
     is_some = bool(options.test or options.changed)
-    is_whole = options.system or options.gate or options.long
-    is_main = not (is_some or is_whole)
+    is_whole = options.system or options.long
+    is_main = not (is_some or is_whole or options.gate)
     if is_main:
         tests, tags = [test for test in tests if test.is_main], "!system & !long"
     if options.fast:

@@ -33,6 +33,8 @@ import io.echofield.swarmkit.link.mqtt.MqttLink;
 import io.echofield.swarmkit.remedy.TimeSpan;
 import io.echofield.swarmkit.store.mapdb.MapDbStore;
 import io.echofield.swarmkit.testing.Checkout;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,6 +53,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who may use whom. A deterministic core inside a thin shell: app, adapters, ports, core, JDK. */
+@Needs.Time
+@Gate
 class ArchitectureTest {
   private static final String ROOT = "io.echofield.swarmkit";
   private static final String CORE = ROOT + ".core..";

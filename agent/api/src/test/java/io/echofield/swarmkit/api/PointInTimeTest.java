@@ -2,6 +2,8 @@ package io.echofield.swarmkit.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Seeded;
 import java.time.DayOfWeek;
 import java.time.Duration;
@@ -89,6 +91,8 @@ class PointInTimeTest {
   }
 
   @Seeded({1, 2, 3})
+  @Needs.Time
+  @Gate
   void aWeekdayOrTimeMeansItsNextOccurrence(long seed) {
     Random random = new Random(seed);
     for (int i = 0; i < 2_000; i++) {

@@ -9,6 +9,8 @@ import io.echofield.swarmkit.notice.Alert;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.host.HostSenders;
 import io.echofield.swarmkit.testing.Checkout;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,6 +98,8 @@ class AlertManualTest {
 
   /** Source: matrix-org/matrix-spec, data/api/client-server/room_send.yaml. */
   @Test
+  @Needs.Time
+  @Gate
   void matrixGetsANewTransactionIdForEachMessage() throws IOException {
     Request request = REQUESTS.get("matrix");
     assertThat(request.line())

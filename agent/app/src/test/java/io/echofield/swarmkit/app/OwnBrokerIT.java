@@ -13,6 +13,7 @@ import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.LocalBroker;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.security.BrokerCertificate;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
 import java.util.Map;
@@ -23,7 +24,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node says about its own broker, in a program that lacks the broker's package. */
-@Needs.Nothing
+@Needs.Time
+@Gate
 class OwnBrokerIT {
   @TempDir Path folder;
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.feature.dashboard.DashboardModule;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -54,6 +55,8 @@ class PageHostIT {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void aReaderSeesTheHealthOfAllMachines() throws Exception {
     String drop = "file:" + folder.resolve("drop");
     try (Agent a = TestAgents.start(folder, "node-a", drop)) {
@@ -86,6 +89,8 @@ class PageHostIT {
         "/page",
         "/%2e%2e/%2e%2e/http.token"
       })
+  @Needs.Time
+  @Gate
   void theReadersKeyOpensNothingElse(String path) throws Exception {
     try (Agent agent = TestAgents.start(folder, "node-a")) {
       HttpResponse<String> answer = get(Link.of(agent).request(path));

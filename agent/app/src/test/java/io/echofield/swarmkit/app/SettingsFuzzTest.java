@@ -10,6 +10,8 @@ import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Fuzzer;
 import io.echofield.swarmkit.testing.Fuzzer.NoRefusal;
 import io.echofield.swarmkit.testing.Fuzzer.Target;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -76,6 +78,8 @@ class SettingsFuzzTest {
           "file:/srv/swarm_sync");
 
   @Test
+  @Needs.Time
+  @Gate
   void aDamagedConfigurationIsReadOrItsFaultsAreReported(@TempDir Path folder) {
     SettingsFixture machine = new SettingsFixture(folder);
     List<String> files = List.of(sample(), LONG_FORMS);
@@ -108,6 +112,8 @@ class SettingsFuzzTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void damagedKeptSettingsAreReadOrRefused(@TempDir Path folder) throws Exception {
     Settings configured = new SettingsFixture(folder).settings(AgentFlags.none());
     NodeFolders folders = new NodeFolders(folder);

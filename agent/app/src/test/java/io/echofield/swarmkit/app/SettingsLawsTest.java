@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.app.settings.ConfigTemplate;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Sizes;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -70,6 +72,8 @@ class SettingsLawsTest {
   @Campaign
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Needs.Time
+  @Gate
   void aDamagedFileNeverThrowsAndEachFaultIsOneLine(long seed) {
     Random random = new Random(seed);
     SettingsFixture machine = new SettingsFixture(folder);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.app.ledger.LedgerMaintenance;
 import io.echofield.swarmkit.store.Progress;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +58,8 @@ class SnapshotIT {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void aRestoreReportsASnapshotThatIsCutOffOrChanged() throws Exception {
     assertThat(snapshot(file, false)).isPositive();
     byte[] whole = Files.readAllBytes(file);

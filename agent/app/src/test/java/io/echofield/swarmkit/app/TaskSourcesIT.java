@@ -21,6 +21,7 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.retention.RetentionModule;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -39,7 +40,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The calls about tasks, on a node with single tasks and groups in its ledger and its archive. */
-@Needs.Nothing
+@Needs.Time
+@Gate
 class TaskSourcesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Map<String, Object> TASK =

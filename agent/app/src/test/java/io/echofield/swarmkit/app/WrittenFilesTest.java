@@ -19,6 +19,8 @@ import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.testing.Fuzzer;
 import io.echofield.swarmkit.testing.Fuzzer.NoRefusal;
 import io.echofield.swarmkit.testing.Fuzzer.Target;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -82,6 +84,8 @@ class WrittenFilesTest {
 
   @ParameterizedTest
   @EnumSource
+  @Needs.Time
+  @Gate
   void certificatesAreRead(Editor editor) throws Exception {
     String pem = BrokerCertificate.loadOrCreate(folder.resolve("keys")).authorityPem() + "\n";
     assertThat(certificates(editor.save(folder.resolve("ca.pem"), pem, pem))).isEqualTo(2);
@@ -154,6 +158,8 @@ class WrittenFilesTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void longLinesAndManyLinesOfAConfigurationTakeLittleTime() {
     String blanks = " ".repeat(LONG);
     String keys =

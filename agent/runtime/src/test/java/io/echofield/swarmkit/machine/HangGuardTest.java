@@ -4,6 +4,8 @@ import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -18,6 +20,8 @@ class HangGuardTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void aCallThatHasReturnedNeverBlocksTheNext() throws Exception {
     for (int i = 0; i < 5_000; i++) {
       int number = i;

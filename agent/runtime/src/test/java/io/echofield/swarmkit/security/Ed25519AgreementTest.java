@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.hash.Hashing;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Sizes;
 import java.math.BigInteger;
@@ -94,6 +95,8 @@ class Ed25519AgreementTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Campaign
+  @Needs.Time
+  @Gate
   void agreesWhenKeyAndNonceHaveAPartOfSmallOrder(long seed) {
     Random random = new Random(seed);
     BigInteger secret = new BigInteger(250, random);
@@ -118,6 +121,8 @@ class Ed25519AgreementTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void agreesWhenTheAuthorIsBusy() {
     Random random = new Random(4);
     BigInteger nonce = new BigInteger(250, random);

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.core.ledger.SwarmHash;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.wire.v1.BundleRecord;
@@ -166,6 +167,8 @@ final class BundleTest {
 
   @Test
   @Shows("B-10")
+  @Needs.Time
+  @Gate
   void anEncryptedBundleShowsOnlyTheRosterWithoutItsKey() throws Exception {
     Entry roster =
         CODEC.compose(

@@ -8,6 +8,8 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.testing.Checkout;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -160,6 +162,8 @@ final class GoldenTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource({"frameNames", "compressedNames"})
+  @Needs.Time
+  @Gate
   void aFrameDamagedByAMemberNeverThrows(String name) throws IOException {
     Bytes good = golden(name);
     int refused = 0;

@@ -27,6 +27,8 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testkit.Messages;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +43,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A member of a closed swarm that misbehaves. It has valid keys, so the other nodes read its
  * frames; what it may cause is up to their own rules.
  */
+@Needs.Time
+@Gate
 class MisbehavingMemberTest {
   /** Most bytes that the three honest nodes send during one misdeed, some ten minutes. */
   private static final long ANSWERS_BYTES_MAX = 500_000;

@@ -24,12 +24,16 @@ class FuzzerTest {
   private static final Pattern QUADRATIC = Pattern.compile("[a-z]+=");
 
   @Test
+  @Needs.Time
+  @Gate
   void aQuadraticParserFails() {
     assertThatThrownBy(() -> readWord(text -> QUADRATIC.matcher(text).find()))
         .hasMessageFindingMatch("times the reference work|does not end");
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void anEndlessLoopFails() {
     AtomicBoolean isOver = new AtomicBoolean();
     TextParser loops =

@@ -35,6 +35,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Sizes;
 import java.nio.file.Path;
@@ -295,6 +296,8 @@ class ProblemsTest {
 
   @ParameterizedTest
   @CsvSource({"web: it is transient, repairs=web", "web: it belongs to EchoField,"})
+  @Needs.Time
+  @Gate
   void aRepairThatConsentRefusesIsNoRecovery(String refusal, String word) {
     Term down = Term.down("web", Hold.USUAL);
     van.rules = List.of(new Rule("web", List.of(down), List.of(new ActionName("noop"))));
@@ -349,6 +352,8 @@ class ProblemsTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void aProblemThatARuleIsAboutToRepairNeedsNoPersonAtAnyTime() {
     webFailsBeforeItsRule(van, "noop", 5);
     assertThat(only().get("details").toString()).contains("repair-due");

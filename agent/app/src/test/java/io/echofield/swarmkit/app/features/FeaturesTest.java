@@ -16,6 +16,8 @@ import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.alerts.AlertsModule;
 import io.echofield.swarmkit.setting.Setting;
 import io.echofield.swarmkit.setting.SettingValues;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
@@ -59,6 +61,8 @@ class FeaturesTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void everyProblemHasAUniqueCodeAndItsMessageBesideIt() throws IOException {
     List<String> all = new ArrayList<>(codes(ProblemCode.class));
     List<Class<?>> enums = implementing(ProblemKind.class).toList();

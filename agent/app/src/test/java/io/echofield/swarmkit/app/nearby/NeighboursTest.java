@@ -9,6 +9,8 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -102,6 +104,8 @@ class NeighboursTest {
 
   @Test
   @Shows("N-7")
+  @Needs.Time
+  @Gate
   void aQuietVanCountsFromTheLossOfContactAndNotFromItsNextLook() {
     long steady = Contact.REGAINED_MILLIS;
     assertThat(begun(0)).isEmpty();

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Sizes;
@@ -40,6 +41,8 @@ class HealthHistoryTest {
 
   @Test
   @Shortened
+  @Needs.Time
+  @Gate
   void theHistoryStaysSmallAndCoversItsFirstHourToItsLastCycle() throws IOException {
     HealthHistory history = new HealthHistory(folder);
     long cycles = Sizes.shortened(4, 20) * DAY / CYCLE;

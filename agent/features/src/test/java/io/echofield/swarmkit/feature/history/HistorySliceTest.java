@@ -10,6 +10,8 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.fixtures.PastDays;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Fuzzer;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,6 +73,8 @@ class HistorySliceTest {
   @Shows("P-4")
   @ParameterizedTest(name = "{0} hours")
   @ValueSource(longs = {0, -30, 5, -490_000})
+  @Needs.Time
+  @Gate
   void aFaultHasItsTrueTimeHoweverWrongTheClockIs(long hoursAhead) throws IOException {
     long clock = NOW + hoursAhead * HOUR;
     feed(history, 2, clock);

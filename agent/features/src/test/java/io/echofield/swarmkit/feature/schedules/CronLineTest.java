@@ -7,6 +7,8 @@ import static io.echofield.swarmkit.feature.schedules.SimulatedMachine.cron;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Sizes;
 import java.time.Instant;
@@ -37,6 +39,8 @@ class CronLineTest {
   @ValueSource(
       strings = {"Europe/Berlin", "America/New_York", "America/Santiago", "Australia/Lord_Howe"})
   @Shortened
+  @Needs.Time
+  @Gate
   void generatedLinesFireWhenAClockThatLooksEachMinuteFindsThem(String name) {
     ZoneId zone = ZoneId.of(name);
     Random random = new Random(SEED + name.hashCode());

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
@@ -176,6 +177,8 @@ class DownloadTest {
 
   @ParameterizedTest(name = "{0} files of {1} bytes")
   @CsvSource({"1, 500000", "60, 20000", "60, 2000"})
+  @Needs.Time
+  @Gate
   void manyFilesCostTheirSize(int files, int size) throws IOException {
     for (int i = 0; i < files; i++) {
       put(i, i % 2 == 0 ? BASE : OFFICE, "tile" + i, TestNode.random(i, size));
@@ -205,6 +208,8 @@ class DownloadTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"away", "silent", "refused", "unknown to the same source"})
+  @Needs.Time
+  @Gate
   void transfersThatCannotMoveHoldUpNoOther(String why) throws IOException {
     for (int i = 1; i <= 20; i++) {
       Author source = why.startsWith("unknown") ? BASE : OFFICE;

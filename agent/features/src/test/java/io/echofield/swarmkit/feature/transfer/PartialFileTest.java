@@ -3,6 +3,8 @@ package io.echofield.swarmkit.feature.transfer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.wire.TransferMessage;
 import java.io.IOException;
@@ -29,6 +31,8 @@ class PartialFileTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("Y-4")
+  @Needs.Time
+  @Gate
   void eachCrashLosesLessThanAPieceAndTheFileAppearsWhole(int seed) throws IOException {
     SplittableRandom random = new SplittableRandom(seed);
     byte[] content = new byte[seed < 3 ? seed * PIECE : random.nextInt(5 * PIECE)];

@@ -16,6 +16,8 @@ import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.notice.DeliveryException.Outcome;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.notice.Destination.Kind;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -290,6 +292,8 @@ class HostSendersTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void aServerHasToShowACertificateForItsName() throws Exception {
     BrokerKeys right = BrokerKeys.make(folder, "right", "ip:127.0.0.1");
     BrokerKeys other = BrokerKeys.make(folder, "other", "dns:other.example.org");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.machine.mount.Mounts;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
@@ -84,6 +85,8 @@ class CleanDirectoryHandlerTest {
 
   /** Otherwise, its program would continue to write to the deleted file. */
   @Test
+  @Needs.Time
+  @Gate
   void aFileThatIsBeingWrittenStays() throws Exception {
     file("gate.log", 8, 1_000);
     file("small.log", 8, 10);

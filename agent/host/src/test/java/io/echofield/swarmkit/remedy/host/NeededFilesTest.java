@@ -2,6 +2,8 @@ package io.echofield.swarmkit.remedy.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Sizes;
@@ -100,6 +102,8 @@ class NeededFilesTest extends CleaningFixture {
   @ParameterizedTest(name = "{0}")
   @MethodSource("testedLayouts")
   @Shortened
+  @Needs.Time
+  @Gate
   void dataThatAProgramNeedsStays(String layout) throws Exception {
     String[] parts = layout.split(" *\\| ?", -1);
     Path program = make(spool.resolve("a/program"), parts[1]);

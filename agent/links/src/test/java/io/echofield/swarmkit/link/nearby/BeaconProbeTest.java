@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.security.BrokerCertificate;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
@@ -103,6 +105,8 @@ class BeaconProbeTest {
 
   @Test
   @Shows("N-2")
+  @Needs.Time
+  @Gate
   void aBrokerIsKnownByItsKey(@TempDir Path keys) throws Exception {
     BrokerCertificate certificate = BrokerCertificate.loadOrCreate(keys);
     certificate.renew(new TreeSet<>(List.of("base")));

@@ -18,6 +18,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
@@ -203,6 +204,8 @@ class RuleWatchTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void aRuleThatComesByItsNotifyAgainAndAgainRaisesOneAlert() {
     start("broken", "notify");
     Sender sender = new Sender(base, Cause.NOTIFY);
@@ -261,6 +264,8 @@ class RuleWatchTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void theTextsOfAMachineThatWasAwayForAMonthAreOneMessage() {
     start("notify");
     List<Sender> both = List.of(new Sender(base, Cause.NOTIFY), new Sender(hut, Cause.NOTIFY));

@@ -20,6 +20,8 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +54,8 @@ class TaskAlertsTest extends WatchedSwarm {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void aFailedGroupIsOneAlertAlsoIfItsMachinesFailAtDifferentTimes() {
     TaskKey group = group();
     List<TaskKey> tasks = new ArrayList<>(List.of(fails(group, mast)));
@@ -96,6 +100,8 @@ class TaskAlertsTest extends WatchedSwarm {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void eachFailedTaskOfAMachineInTroubleHasItsOwnAlert() {
     reads("pump_up");
     base.add(mast, "broken");
@@ -109,6 +115,8 @@ class TaskAlertsTest extends WatchedSwarm {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void aRepairThatWaitsForApprovalIsReportedOnce() {
     Findings low = Findings.of(List.of(new Reading("spool_free_pct", 5_000, HealthState.DEGRADED)));
     mast.rules =
@@ -128,6 +136,8 @@ class TaskAlertsTest extends WatchedSwarm {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void eachActionThatNeedsApprovalIsReportedSeparately() {
     mast.rules =
         List.of(

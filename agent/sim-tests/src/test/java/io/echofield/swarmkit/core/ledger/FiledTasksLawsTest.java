@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testkit.TaskHistories;
@@ -36,6 +37,8 @@ class FiledTasksLawsTest {
   private long seq;
 
   @Seeded({1, 2, 3, 4, 5, 6, 7, 8})
+  @Needs.Time
+  @Gate
   void noMixOfEntriesStepsCrashesAndDamageChangesTheResult(long seed) {
     histories = new TaskHistories(seed);
     SplittableRandom random = histories.random();
@@ -108,6 +111,8 @@ class FiledTasksLawsTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void aFullDiskPausesTheComputationBeforeTheHeapIsFull() {
     files.full = true;
     LedgerOnHeap under = restarted(withFinished(TaskIndex.RECENT_ENTRIES / 2 + 500), SMALL);

@@ -9,6 +9,8 @@ import io.echofield.swarmkit.core.ledger.Body.RosterItem;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.SwarmParts;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -41,6 +43,8 @@ class RosterLawsTest {
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
   @Shows("K-2")
+  @Needs.Time
+  @Gate
   void afterEachEntryInAnyOrderTheRosterIsThatOfAllEntries(long seed) {
     Random random = new Random(seed);
     List<Entry> entries = history(random);

@@ -10,6 +10,8 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
@@ -36,12 +38,16 @@ class ConvergenceTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Needs.Time
+  @Gate
   void fiveNodesConverge(long seed) {
     convergesAfterChaos(VirtualSwarm.ofOneCell(seed, 5), seed);
   }
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Needs.Time
+  @Gate
   void fiveNodesConvergeOnATransportThatRetainsNothing(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
     VirtualCell air = swarm.cell("air", new LinkLimits(65_536, false, 16_384));

@@ -18,6 +18,8 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import java.util.ArrayList;
@@ -66,6 +68,8 @@ class DoubleRunTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Needs.Time
+  @Gate
   void underTheWorstFaultsNoNodeRunsATermTwiceAndNothingIsLost(long seed) {
     VirtualSwarm swarm = VirtualSwarm.ofOneCell(seed, 5);
     VirtualCell cell = swarm.cell(0);

@@ -25,6 +25,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Sizes;
@@ -244,6 +245,8 @@ class HealingTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void limitsHoldAcrossRestarts() {
     Web web = new Web();
     VirtualNode node = started(web, "reboot");
@@ -393,6 +396,8 @@ class HealingTest {
 
   @Test
   @Shortened
+  @Needs.Time
+  @Gate
   void nothingDisruptiveHappensWhileMostPeersAreUnhealthyToo() {
     List<Web> webs = new ArrayList<>();
     List<VirtualNode> nodes = new ArrayList<>();
@@ -422,6 +427,8 @@ class HealingTest {
   @ParameterizedTest
   @MethodSource("shifts")
   @Campaign
+  @Needs.Time
+  @Gate
   void noNodeRepairsAFaultThatEndedOnAllNodesTogether(long seed) {
     VirtualSwarm fleet = VirtualSwarm.closed(seed);
     VirtualCell cell = fleet.cell("lan");
@@ -443,6 +450,8 @@ class HealingTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void anUnreachablePeerThatWasHealthyBeforeTheFaultIsNoEvidence() {
     VirtualCell far = swarm.cell("far");
     VirtualCell wide = swarm.cell("wide");
@@ -464,6 +473,8 @@ class HealingTest {
 
   @Test
   @Shortened
+  @Needs.Time
+  @Gate
   void noNodeRebootsIfAllPeersFallSilentWithTheFault() {
     List<Web> webs = new ArrayList<>();
     List<VirtualNode> nodes = new ArrayList<>();

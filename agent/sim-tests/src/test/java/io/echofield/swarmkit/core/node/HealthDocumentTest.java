@@ -12,6 +12,8 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,8 @@ class HealthDocumentTest {
 
   @ParameterizedTest(name = "{0} tasks")
   @ValueSource(ints = {1, 30, 600})
+  @Needs.Time
+  @Gate
   void theLedgerHashFollowsWithin40SecondsOfTheLastChange(int tasks) {
     VirtualNode other = swarm.node("other", cell);
     begin();

@@ -25,6 +25,7 @@ import io.echofield.swarmkit.lab.swarm.CrashPoint;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
@@ -180,6 +181,8 @@ class RosterChangeTest {
 
   @Test
   @Shows("C-13")
+  @Needs.Time
+  @Gate
   void aNewMemberWithEntriesChangesALargeLedgerInSeveralSteps() {
     TaskId last = fillLedger();
     x.heal(cell);

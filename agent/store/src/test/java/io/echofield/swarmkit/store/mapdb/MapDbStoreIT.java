@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.store.StoreException;
 import io.echofield.swarmkit.store.mapdb.journal.StoreSettings;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import io.echofield.swarmkit.testkit.NodeStoreContract;
@@ -32,6 +33,8 @@ final class MapDbStoreIT {
   @TempDir private Path root;
 
   @Test
+  @Needs.Time
+  @Gate
   void anOpenByAnotherProcessFailsAndNamesTheHolderOfTheFolder() throws Exception {
     Path folder = root.resolve("node");
     try (MapDbStore store = store(folder)) {
@@ -47,6 +50,8 @@ final class MapDbStoreIT {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void anAgentWaitsForACommandThatIsAboutToEnd() throws Exception {
     Path folder = root.resolve("data");
     Process second;

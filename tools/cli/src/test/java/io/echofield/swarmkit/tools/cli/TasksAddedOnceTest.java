@@ -14,6 +14,8 @@ import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -130,6 +132,8 @@ class TasksAddedOnceTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void aCommandTypedMuchLaterMeansAnotherTask() throws IOException {
     addToFrozenAgent("pump");
     thaw.countDown();

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
@@ -12,6 +13,8 @@ class CorrectnessTest {
   private static final long SEEDS = 200;
 
   @Test
+  @Needs.Time
+  @Gate
   void lastWriteWinsLosesDoneStatesAndTheTaskFoldNeverDoes() {
     assertThat(lost(seed -> DoneSchedule.loses(new NewestWriteWins(), seed))).isPositive();
     assertThat(lost(seed -> DoneSchedule.loses(new TaskLedgerReplica(), seed))).isZero();

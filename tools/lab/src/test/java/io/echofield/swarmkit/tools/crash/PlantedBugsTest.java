@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.crash;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.store.mapdb.disk.Disk;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Sizes;
@@ -36,6 +37,8 @@ class PlantedBugsTest {
 
   @Test
   @Shortened
+  @Needs.Time
+  @Gate
   void aCorrectStoreKeepsItsInvariants() throws Exception {
     int losses = Sizes.shortened(4, 20);
     TrialResults findings = power(UnaryOperator.identity(), losses);
@@ -44,6 +47,8 @@ class PlantedBugsTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void theSameSeedGivesTheSameResult() throws Exception {
     UnaryOperator<Disk> flaw =
         disk -> new FlawedDisk(disk, FlawedDisk.Flaw.ACKNOWLEDGES_BEFORE_FORCE);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.Terminal;
 import io.echofield.swarmkit.tools.cli.tree.CommandLineRun;
@@ -81,6 +83,8 @@ class LabCommandsTest {
     "sim run partition --report day.svg, an HTML page",
     "sim replay 7 --ops -1, --ops must be 1 or more"
   })
+  @Needs.Time
+  @Gate
   void aWrongArgumentIsOneLineWithTheReason(String words, String expected) {
     assertThat(run(words.split(" "))).isEqualTo(Exit.USAGE);
     assertThat(err()).startsWith("echofield: ").contains(expected);

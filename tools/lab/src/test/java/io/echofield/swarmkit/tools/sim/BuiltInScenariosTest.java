@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shortened;
@@ -34,6 +35,8 @@ class BuiltInScenariosTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("names")
   @Shortened
+  @Needs.Time
+  @Gate
   void eachScenarioRunsAsItDidBefore(String name) throws IOException {
     Scenario scenario = BuiltInScenarios.scenario(name).orElseThrow();
     BuiltInScenarios.LoggedRun run =
@@ -46,6 +49,8 @@ class BuiltInScenariosTest {
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"radio", "meshtastic-2"})
   @Shows("F-21")
+  @Needs.Time
+  @Gate
   void encryptedFramesFitARadio(String name) {
     Scenario plain = BuiltInScenarios.scenario(name).orElseThrow();
     Scenario encrypted =
@@ -57,6 +62,8 @@ class BuiltInScenariosTest {
   }
 
   @Seeded({1, 2})
+  @Needs.Time
+  @Gate
   void aSeedGivesTheSameRunTwiceAndAsBefore(long seed) throws IOException {
     SimRun runner = SimRun.earnest(Checkers::all);
     Scenario schedule = Schedule.of(seed, Schedule.Nodes.exactly(4), 60);
@@ -66,6 +73,8 @@ class BuiltInScenariosTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void otherSeedsGiveOtherRuns() {
     assertThat(Schedule.of(1, Schedule.Nodes.exactly(4), 60).all())
         .isNotEqualTo(Schedule.of(2, Schedule.Nodes.exactly(4), 60).all());

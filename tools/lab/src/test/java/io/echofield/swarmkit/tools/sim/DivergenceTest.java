@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +44,8 @@ class DivergenceTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void noEntriesAreMissingAfterConvergence() {
     VirtualCell cell = swarm.cell("both");
     VirtualNode one = swarm.node(cell);

@@ -7,6 +7,8 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.sim.air.AirUse;
 import java.util.List;
@@ -33,6 +35,8 @@ class MeshtasticCellTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({"region US signed", "region EU_866 signed", "signed airtime 50"})
+  @Needs.Time
+  @Gate
   void aBacklogKeepsToDutyCycleAndChannel(String cell) {
     passes(
         cell,
@@ -54,6 +58,8 @@ class MeshtasticCellTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void aLostStatusLetsNoPeerFallSilent() {
     passes(
         "",
@@ -92,6 +98,8 @@ class MeshtasticCellTest {
     "mute a lora, expect reachable within 1h, b does not list a",
     "a adds broken for b, expect finished within 1h, a task of a is not done"
   })
+  @Needs.Time
+  @Gate
   void anExpectationSaysWhatHappenedInstead(String act, String expectation, String instead) {
     assertThat(run(Tamper.NONE, "", act, expectation).violations())
         .first()

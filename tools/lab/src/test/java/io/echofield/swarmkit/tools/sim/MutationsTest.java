@@ -8,6 +8,8 @@ import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.node.event.Send;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.sim.check.Checkers;
 import java.util.List;
 import java.util.stream.Stream;
@@ -15,6 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each checker detects the fault that it is for, and reports nothing without a fault. */
+@Needs.Time
+@Gate
 class MutationsTest {
   private static final String THREE =
       """

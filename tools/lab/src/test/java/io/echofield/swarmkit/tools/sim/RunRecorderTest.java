@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,8 @@ class RunRecorderTest {
       new SimRun(() -> List.of(new Lingers()), Tamper.NONE, VirtualSettings::real);
 
   @Test
+  @Needs.Time
+  @Gate
   void thePictureEndsWhenTheResultIsTaken() {
     SimRun.Result result = runner.run(DAY);
     assertThat(RunRecorder.of(DAY, runner, "The only one"))
@@ -46,6 +49,8 @@ class RunRecorderTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void observingARunDoesNotChangeIt() {
     SimRun.Result pictured =
         runner.run(

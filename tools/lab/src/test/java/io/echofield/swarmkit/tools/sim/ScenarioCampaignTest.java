@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shortened;
@@ -35,6 +36,8 @@ class ScenarioCampaignTest {
 
   @Test
   @Shortened
+  @Needs.Time
+  @Gate
   void aFleetRepairsOneNodeAtATimeAndNotWhileMostAreUnhealthy() throws Exception {
     int schedules = Sizes.of("healing.schedules", Sizes.shortened(1, 2), 25);
     ScenarioCampaign.Summary summary =
@@ -52,6 +55,8 @@ class ScenarioCampaignTest {
 
   @Test
   @Shortened
+  @Needs.Time
+  @Gate
   void aRuleRepairsTheNextFaultHoweverItsTaskEnded() {
     int seeds = Sizes.of("healing.disturbed", Sizes.shortened(6, 40), 500);
     for (long seed = FIRST; seed < FIRST + seeds; seed++) {
@@ -60,6 +65,8 @@ class ScenarioCampaignTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void eachLastingSilenceIsReportedOnceAndNothingElseIs() throws Exception {
     int schedules = Sizes.of("alarm.schedules", 1, 12);
     ScenarioCampaign.Summary summary =
@@ -77,6 +84,8 @@ class ScenarioCampaignTest {
 
   @Test
   @Shortened
+  @Needs.Time
+  @Gate
   void noAnyNodeTaskRunsTwiceAndEachRuns() throws Exception {
     int schedules = Sizes.of("claim.schedules", Sizes.shortened(2, 6), 300);
     ScenarioCampaign.Summary summary =
@@ -100,6 +109,8 @@ class ScenarioCampaignTest {
 
   /** A member's answer is lost in a log that ended with a restore or a fork. */
   @Seeded({28, 46, 1321, 2190, 2947})
+  @Needs.Time
+  @Gate
   void aRestoredOrClonedMemberDoesNotHoldBackEncryption(long seed) {
     assertThat(EncryptionSchedule.run(seed).violations()).isEmpty();
   }
@@ -107,6 +118,8 @@ class ScenarioCampaignTest {
   @Test
   @Shows({"K-17", "K-18"})
   @Shortened
+  @Needs.Time
+  @Gate
   void encryptionLocksOutNoMemberAndLeaksNothing() throws Exception {
     int schedules = Sizes.of("encryption.schedules", Sizes.shortened(2, 6), 300);
     ScenarioCampaign.Summary summary =
@@ -124,6 +137,8 @@ class ScenarioCampaignTest {
   @Test
   @Shows({"O-4", "O-5", "O-6", "O-7", "O-8", "O-9"})
   @Shortened
+  @Needs.Time
+  @Gate
   void aSwarmThatForgetsRepeatsAndLosesNothing() throws Exception {
     int schedules = Sizes.of("retention.schedules", Sizes.shortened(2, 10), 300);
 
@@ -173,6 +188,8 @@ class ScenarioCampaignTest {
 
   /** A node starts beside a radio and gets a task before it knows who is behind that. */
   @Seeded({1280, 1615, 1622, 880052})
+  @Needs.Time
+  @Gate
   void aNodeThatHasJustStartedAllowsForUnknownCandidates(long seed) {
     assertThat(ClaimSchedule.runOnFastLines(seed).violations()).isEmpty();
   }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -56,6 +58,8 @@ class SimRunTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void theLastSeedIsShownIfNoneFails() throws InterruptedException {
     SeedRunner campaign =
         new SeedRunner(runner, seed -> Schedule.of(seed, Schedule.Nodes.exactly(3), OPERATIONS));

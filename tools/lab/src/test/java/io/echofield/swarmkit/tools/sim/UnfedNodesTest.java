@@ -2,12 +2,16 @@ package io.echofield.swarmkit.tools.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.sim.check.Checkers;
 import org.junit.jupiter.api.Test;
 
 /** Metered nodes to which nobody sends a feed. */
 class UnfedNodesTest {
   @Test
+  @Needs.Time
+  @Gate
   void theirHeadsPromptNoRequestsForEntriesThatARestoreLost() {
     Scenario restore = Schedule.of(910598, Schedule.Nodes.USUAL, Schedule.OPERATIONS);
     assertThat(SimRun.earnest(Checkers::all).run(restore).violations()).isEmpty();

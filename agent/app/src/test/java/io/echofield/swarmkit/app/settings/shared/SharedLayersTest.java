@@ -24,6 +24,8 @@ import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.RemedyMode;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Seeded;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -378,6 +380,8 @@ class SharedLayersTest {
   }
 
   @Seeded({1, 2, 3})
+  @Needs.Time
+  @Gate
   void noDamagedTextThrowsOrRunsAProgram(long seed) throws IOException {
     Random random = new Random(seed);
     SettingsResult.Loaded own = over(OWN);

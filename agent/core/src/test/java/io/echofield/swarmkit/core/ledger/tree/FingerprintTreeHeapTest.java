@@ -3,6 +3,8 @@ package io.echofield.swarmkit.core.ledger.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,6 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The heap per record, summed over all objects of the tree. */
+@Needs.Time
+@Gate
 final class FingerprintTreeHeapTest {
   private static final int RECORDS = 100_000;
   private static final long SEED = 41;

@@ -3,6 +3,8 @@ package io.echofield.swarmkit.core.ledger.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
@@ -21,6 +23,8 @@ final class FingerprintTreeLawsTest {
 
   @Seeded({1, 2, 3, 4, 5, 6, 7, 8})
   @Shows("D-5")
+  @Needs.Time
+  @Gate
   void everyRangeMatchesAWalkOverAllRecords(long seed) {
     Random random = new Random(seed);
     // A few thousand keys with long common beginnings, so that bounds of every length matter.

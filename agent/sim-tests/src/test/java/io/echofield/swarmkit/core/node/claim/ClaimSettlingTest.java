@@ -15,6 +15,8 @@ import io.echofield.swarmkit.lab.swarm.LinkQuality;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
@@ -63,6 +65,8 @@ class ClaimSettlingTest {
   @ValueSource(longs = {1_000, 7_000})
   @Shows("C-17")
   @Shortened
+  @Needs.Time
+  @Gate
   void overAFolderNoTaskRunsTwice(long legMillis) {
     VirtualCell folder = swarm.cell("folder", FOLDER);
     folder.quality = new LinkQuality(0, 0, legMillis / 2, legMillis);
@@ -240,6 +244,8 @@ class ClaimSettlingTest {
 
   @Test
   @Shows("C-6")
+  @Needs.Time
+  @Gate
   void aHolderBehindAGatewayKeepsItsTaskWhileItIsPresent() {
     VirtualCell near = swarm.cell("near");
     VirtualCell far = swarm.cell("far");

@@ -12,6 +12,8 @@ import io.echofield.swarmkit.lab.swarm.VirtualLine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +43,8 @@ class SlowLineTest {
 
   @Test
   @Shows("X-60")
+  @Needs.Time
+  @Gate
   void anIdleFleetLeavesTheLineFree() {
     for (int i = 0; i < 8; i++) {
       swarm.node(broker);
@@ -58,6 +62,8 @@ class SlowLineTest {
   @ParameterizedTest(name = "from the van: {0}")
   @ValueSource(booleans = {false, true})
   @Shows("X-60")
+  @Needs.Time
+  @Gate
   void aBacklogCrossesTheLineAboutOnce(boolean fromVan) {
     VirtualNode away = swarm.node(swarm.cell("elsewhere"));
     start();
@@ -81,6 +87,8 @@ class SlowLineTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void aSiteBehindTheLineStaysVisibleAfterAReconnect() {
     VirtualCell site = swarm.cell("site");
     VirtualNode gateway = swarm.node(broker, site);

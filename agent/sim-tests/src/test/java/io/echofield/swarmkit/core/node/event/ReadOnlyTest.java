@@ -23,6 +23,8 @@ import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.testing.Sizes;
 import java.util.List;
@@ -232,6 +234,8 @@ class ReadOnlyTest {
 
   @ParameterizedTest(name = "seed {0}")
   @MethodSource("seeds")
+  @Needs.Time
+  @Gate
   void nodesConvergeWhicheverDisksWereFull(long seed) {
     VirtualSwarm chaos = VirtualSwarm.ofOneCell(seed, 4);
     chaos.cell(0).quality = LinkQuality.BAD;

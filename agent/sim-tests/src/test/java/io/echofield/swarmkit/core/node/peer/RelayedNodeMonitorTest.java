@@ -19,6 +19,8 @@ import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +43,8 @@ class RelayedNodeMonitorTest {
   private final VirtualNode barn = swarm.node("barn", farm);
 
   @Test
+  @Needs.Time
+  @Gate
   void nodesBehindSeveralOthersAreKnownWithTheirHealth() {
     barn.version = "1.2.0";
     swarm.startAll();
@@ -164,6 +168,8 @@ class RelayedNodeMonitorTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void aDirectlyReachablePeerIsNotShownViaAnotherNode() {
     VirtualNode guest = swarm.node("guest", base, road, farm);
     swarm.startAll();
@@ -193,6 +199,8 @@ class RelayedNodeMonitorTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void radioNodesAreReportedToOthersButLearnOfNoFarNodes() {
     VirtualCell air = swarm.cell("air", LinkLimits.radio(200, 60));
     VirtualNode mast = swarm.node("mast", farm, air);

@@ -14,6 +14,8 @@ import io.echofield.swarmkit.core.sync.Message.Ranges.Space;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +35,8 @@ class AnswerSizeTest {
 
   @Test
   @Shows("X-12")
+  @Needs.Time
+  @Gate
   void onALanAnAnswerHas256KiBOfEntries() {
     begin(LinkSessions.KEEPS_NOTHING);
     bringOneLog(2_000, "x".repeat(250));

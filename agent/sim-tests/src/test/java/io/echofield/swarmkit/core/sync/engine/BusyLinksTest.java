@@ -15,6 +15,7 @@ import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.List;
@@ -28,6 +29,8 @@ class BusyLinksTest {
 
   @Test
   @Shows("R-2")
+  @Needs.Time
+  @Gate
   void signaturesDoNotTakeTheWholeShareOfARadio() {
     VirtualSwarm swarm = VirtualSwarm.closed(1);
     VirtualCell radio = swarm.cell("radio", LinkLimits.radio(200, 60));

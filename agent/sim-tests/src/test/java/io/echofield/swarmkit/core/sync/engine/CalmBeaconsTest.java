@@ -6,6 +6,8 @@ import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +34,8 @@ class CalmBeaconsTest {
   }
 
   @Test
+  @Needs.Time
+  @Gate
   void everySecondBeaconIsCompleteAndNobodyBecomesSuspect() {
     for (int minute = 0; minute < 60; minute++) {
       swarm.run(MINUTE_MILLIS);

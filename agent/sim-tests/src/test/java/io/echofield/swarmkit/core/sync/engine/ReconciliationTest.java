@@ -21,6 +21,8 @@ import io.echofield.swarmkit.lab.swarm.ToyKeys;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
@@ -55,6 +57,8 @@ class ReconciliationTest {
   }
 
   @Seeded({4, 5})
+  @Needs.Time
+  @Gate
   void manyLogsAreComparedByRangesOfHeads(long seed) {
     VirtualSwarm swarm = VirtualSwarm.closed(seed);
     VirtualCell cell = swarm.cell("lan", LinkSessions.KEEPS_NOTHING);

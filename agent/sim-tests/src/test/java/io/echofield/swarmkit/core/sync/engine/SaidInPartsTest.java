@@ -8,6 +8,8 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +17,8 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** By radio, a report of several frames comes from one of the nodes that could send it. */
+@Needs.Time
+@Gate
 class SaidInPartsTest {
   private static final long MINUTE = 60_000;
   private static final int HOLDERS = 14;

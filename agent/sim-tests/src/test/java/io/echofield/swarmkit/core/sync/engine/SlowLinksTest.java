@@ -8,6 +8,8 @@ import io.echofield.swarmkit.core.sync.LinkLimits;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * A link that is slower than its backlog gets all of it in time, and not its beginning for ever.
  */
+@Needs.Time
+@Gate
 class SlowLinksTest {
   private static final long MINUTE = 60_000;
   private static final long HOUR = 60 * MINUTE;

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
@@ -122,6 +123,8 @@ class SyncTrafficTest {
 
   @ParameterizedTest(name = "{0} tasks")
   @ValueSource(ints = {100, 1_500})
+  @Needs.Time
+  @Gate
   void aLateReaderGetsALongTail(int missed) {
     begin(2);
     reader.cut(cell);

@@ -15,6 +15,8 @@ import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.MemoryStore;
 import io.echofield.swarmkit.lab.swarm.SwarmParts;
 import io.echofield.swarmkit.lab.swarm.ToyKeys;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.wire.FrameWire;
@@ -145,6 +147,8 @@ class TailRingTest {
 
   @Test
   @Shows("X-16")
+  @Needs.Time
+  @Gate
   void aLongBacklogTakesTheSlotsOfTheSmallSegments() {
     assertThat(store.open().arrivals()).isZero();
     TailRing ring = largeRing();

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.testing.Checkout;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.Terminal;
@@ -39,8 +40,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages in docs/reference say what the program does. */
-@Needs.Nothing
 @Tag("words")
+@Needs.Time
+@Gate
 class ReferenceIT {
   private static final Path PAGES = Checkout.ROOT.resolve("docs/reference");
   private static final Path FEATURES = Checkout.ROOT.resolve("agent/features/src/main/java");

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.it.tasks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Sizes;
@@ -17,8 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the agent has acknowledged survives its death. */
-@Needs.Nothing
 @Shortened
+@Needs.Time
+@Gate
 class AckedTasksIT {
   private static final int LIVES = Sizes.shortened(2, 4);
   private static final int TASKS_MAX = 2_000;

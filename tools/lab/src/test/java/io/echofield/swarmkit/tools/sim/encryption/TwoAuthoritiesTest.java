@@ -32,6 +32,8 @@ import io.echofield.swarmkit.lab.swarm.VirtualSettings;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.testing.Campaign;
+import io.echofield.swarmkit.testing.Gate;
+import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Seeded;
 import io.echofield.swarmkit.testing.Shortened;
 import io.echofield.swarmkit.testing.Shows;
@@ -74,6 +76,8 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
   @MethodSource("seeds")
   @Shows({"K-20", "K-21"})
   @Shortened
+  @Needs.Time
+  @Gate
   void exactlyTheMembersGetTheKeyAndTheWorkOfALostBaseStays(long seed) throws KeyException {
     begin(seed);
     for (int left = random.nextInt(3); left > 0; left--) {
@@ -112,6 +116,8 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
 
   /** The second authority receives only versions that it did not write itself. */
   @Seeded({53_000_199, 53_000_209})
+  @Needs.Time
+  @Gate
   void anAuthorityThatLacksTheNewestKeyChangesIt(long seed) throws KeyException {
     exactlyTheMembersGetTheKeyAndTheWorkOfALostBaseStays(seed);
   }
