@@ -15,7 +15,7 @@ record TaskOrder(SwarmNode node, long nowMillis) {
 
   /** Returns whether the task's time ran out before it was done, so that no node starts it. */
   boolean expired(TaskView task) {
-    return task.spec().isExpired(nowMillis)
+    return node.isExpired(task, nowMillis)
         && !task.settled()
         && task.status() != TaskStatus.RUNNING;
   }

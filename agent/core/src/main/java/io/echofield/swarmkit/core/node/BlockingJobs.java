@@ -177,7 +177,7 @@ public final class BlockingJobs {
   private boolean isReady(TaskView task) {
     return !task.settled()
         && !RepairNote.isWaiting(task)
-        && !task.spec().isExpired(nowMillis)
+        && !node.isExpired(task, nowMillis)
         && task.after().stream().allMatch(node.ledger()::isDone);
   }
 

@@ -140,6 +140,7 @@ final class LedgerWriter {
     node.ledger.expect(carried.entries());
     carried.entries().forEach(entry -> merge(entry, Optional.empty(), Optional.empty(), true));
     carried.proofs().forEach(sig -> admit(sig, Optional.empty()));
+    runner.clocks().carried(carried, this::writeStep);
     if (carried.entries().stream().map(Entry::body).anyMatch(Body::isOfTask)
         || !carried.heads().isEmpty()) {
       runner.claims().backlog().carried(carried.heads());
@@ -317,6 +318,7 @@ final class LedgerWriter {
   private void signed(LogState log, long provenBefore, Optional<LinkName> from) {
     node.out.log(new Write.Log(log));
     node.engine.signed(log.log(), from, node.now.monoMillis());
+    runner.clocks().verified(log.log().author());
     if (log.log().author().equals(node.self) && log.provenSeq() > provenBefore) {
       node.incarnations.proven(log, node.now);
     }

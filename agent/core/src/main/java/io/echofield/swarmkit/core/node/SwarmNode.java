@@ -171,6 +171,7 @@ public final class SwarmNode {
       ClockStep set = new ClockStep(startedWall, before.wallMillis(), step);
       startedWall += step;
       core.writer.clockSet();
+      core.writer.runner().clocks().clockSet();
       core.peers.clockSet(set);
       node.rejections.clockSet(set);
       core.reporter.clocks().clockSet();
@@ -531,6 +532,11 @@ public final class SwarmNode {
   /** Returns whether a task for this node may run now. */
   public ExecutionGate.Verdict judge(TaskView task) {
     return core.writer.runner().nextSteps().judge(task, node.now);
+  }
+
+  /** Whether a task has expired by its creator's clock, as far as this node can tell. */
+  public boolean isExpired(TaskView task, long nowWallMillis) {
+    return core.writer.runner().clocks().isExpired(task, nowWallMillis);
   }
 
   /** Returns the tasks that do not run here for this reason. */

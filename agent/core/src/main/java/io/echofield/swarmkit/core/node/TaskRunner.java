@@ -70,6 +70,8 @@ final class TaskRunner {
   private final LeaseTable leases;
   private final RepairRecorder repairs;
   private final Steps steps;
+  private final CreatorClocks clocks;
+  private final ClockAnswers answers;
   // durable: the keys
   private final DueTasks due;
   // while the process runs
@@ -84,15 +86,15 @@ final class TaskRunner {
 
   TaskRunner(NodeContext node, RepairRecorder repairs, Steps steps, List<TaskKey> due) {
     this.node = node;
-    ExecutionGate gate =
-        (asked, self, roster, wallMillis) ->
-            node.parts.gate().judge(approvals.with(asked), self, roster, wallMillis);
+    this.due = new DueTasks(due);
+    this.clocks = new CreatorClocks(node, this.due);
+    this.answers = new ClockAnswers(node);
+    ExecutionGate gate = (asked, self, roster, wallMillis) -> clocks.judge(approvals.with(asked));
     this.leases = new LeaseTable(node.settings.leaseMillis());
     this.claims = new ClaimPlanner(node, gate, leases);
     this.orphans = new OrphanedTasks(node, claims.backlog(), steps);
     this.repairs = repairs;
     this.steps = steps;
-    this.due = new DueTasks(due);
     this.running = new RunningActions(node, this.due);
     this.waiting = new WaitingTasks(node, this.due);
     this.nextSteps = new NextSteps(node, gate, claims, repairs, this.due, running);
@@ -123,6 +125,9 @@ final class TaskRunner {
     if (from.isPresent()) {
       claims.distances().arrived(entry.author());
     }
+    if (foreign) {
+      answers.merged(key, entry);
+    }
     if (due.contains(key)) {
       toDo(key)
           .filter(task -> task.target().isEmpty() && !task.settled())
@@ -133,6 +138,10 @@ final class TaskRunner {
   /** Returns what decides about any-node tasks. */
   ClaimPlanner claims() {
     return claims;
+  }
+
+  CreatorClocks clocks() {
+    return clocks;
   }
 
   NextSteps nextSteps() {
@@ -318,6 +327,7 @@ final class TaskRunner {
   /** Whether {@link #pump} has something to do immediately. */
   private boolean wantsPump() {
     return seeking
+        || clocks.hasQuestions()
         || mayPlace()
         || due.anyToLook()
         || (due.anyOrder() && running.isFree(true))
@@ -338,6 +348,8 @@ final class TaskRunner {
       node.parts.gate().resumable().forEach(job -> adopt(job, now));
       running.stopCancelled();
     }
+    answers.write(steps);
+    clocks.ask(steps);
     due.ring(now.monoMillis());
     if (claims.backlog().update()) {
       BACKLOG.forEach(code -> due.lookAtKinds(code.name() + " "));
@@ -444,6 +456,7 @@ final class TaskRunner {
 
   private void settle(TaskKey key) {
     orphans.drop(key);
+    clocks.drop(key);
     nextSteps.transfers().remove(key);
     if (due.drop(key)) {
       node.out.due(key, false);
@@ -458,6 +471,7 @@ final class TaskRunner {
   private void follow(TaskKey key, TaskView task, boolean order, NextStep look) {
     if (look instanceof NextStep.Waits waits) {
       waiting.put(key, waits.reason());
+      due.wake(key, clocks.timeoutMono(key));
     } else if (look instanceof NextStep.Asks asks) {
       waiting.put(key, asks.reason());
       if (!RepairNote.asked(task).equals(Optional.of(asks.action().text()))) {

@@ -228,6 +228,7 @@ public record BundleImporter(AgentCalls node, Optional<LinkName> link, Progress 
           new Row()
               .with("maker", head.manifest().maker().toString())
               .withNonEmpty("maker_name", head.manifest().name())
+              .with("made_s", head.manifest().time().wallMillis() / 1_000)
               .with("record", Base64.getEncoder().encodeToString(payload.toArray()));
       flag.ifPresent(name -> arguments.put(name, true));
       head.keyId().ifPresent(id -> arguments.put("key_id", id.hex()));

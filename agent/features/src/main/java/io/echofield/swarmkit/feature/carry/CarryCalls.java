@@ -147,6 +147,7 @@ public final class CarryCalls implements AgentCalls {
               link,
               new Author(Bytes.ofHex(arguments.text("maker"))),
               arguments.optionalText("maker_name").filter(NodeId::isLegal).orElse(""),
+              arguments.number("made_s", 0, 0, Long.MAX_VALUE / 1_000) * 1_000,
               entries,
               rosterOnly ? List.of() : piece.proof().stream().toList(),
               rosterOnly ? List.of() : piece.heads().stream().toList());

@@ -55,6 +55,7 @@ final class CarryFeature implements Feature {
                     Argument.file("record"),
                     maker,
                     Argument.text("maker_name"),
+                    Argument.number("made_s"),
                     Argument.text("link"),
                     Argument.text("key_id"),
                     Argument.flag("roster_only"),

@@ -58,7 +58,8 @@ final class DeadTasks {
       add(task.id().key(), Groups.REMOVED);
     } else if (task.isTaken()) {
       return;
-    } else if (task.spec().isExpired(surelyMillis)) {
+    } else if (task.spec().isExpired(surelyMillis)
+        && node.isExpired(task, node.now().wallMillis())) {
       add(task.id().key(), Groups.EXPIRED);
     } else if (earlier(task).flatMap(node.ledger()::task).filter(this::blocks).isPresent()) {
       add(task.id().key(), Groups.BLOCKED);

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
+import io.echofield.swarmkit.core.time.WallTime;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,6 +63,11 @@ final class LabGate implements ExecutionGate {
     }
     if (!mine && (roster.open() || roster.member(task.creator()).isEmpty())) {
       return new Refuse("not a member");
+    }
+    if (task.spec().notAfterSeconds() != 0 && !WallTime.isPossible(wallMillis)) {
+      return new Wait(WaitCode.WAIT_CLOCK.reason());
+    } else if (task.spec().isExpired(wallMillis)) {
+      return new Refuse("expired");
     }
     boolean waits = action.equals("wait") || (asks && !asked.approved());
     return waits

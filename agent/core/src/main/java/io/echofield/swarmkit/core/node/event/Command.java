@@ -305,12 +305,14 @@ public sealed interface Command {
    * @param link the link that reads the carried medium; empty: none does
    * @param maker the node that wrote the file
    * @param makerName its name in the file; may be empty
+   * @param madeWallMillis when the file was written, by the maker's clock; 0 if that is unknown
    * @param heads the logs that the maker had; comes after the entries
    */
   record TakeCarried(
       Optional<LinkName> link,
       Author maker,
       String makerName,
+      long madeWallMillis,
       List<Entry> entries,
       List<HeadSig> proofs,
       List<Message.Heads> heads)

@@ -214,7 +214,7 @@ class BacklogTest {
 
   private void carry(VirtualNode to, List<Entry> entries, List<Message.Heads> heads) {
     to.command(
-        new Command.TakeCarried(Optional.empty(), base.author(), "", entries, List.of(), heads));
+        new Command.TakeCarried(Optional.empty(), base.author(), "", 0, entries, List.of(), heads));
   }
 
   private static List<Entry> entriesOf(VirtualNode node) {

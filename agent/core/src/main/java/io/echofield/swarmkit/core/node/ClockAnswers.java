@@ -1,0 +1,45 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.id.BoundedMap;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.time.WallTime;
+import java.util.Map;
+
+/** Answers the nodes that ask for the time because of a task of this node (H-5). One thread. */
+final class ClockAnswers {
+  /** Most questions that wait while this node's clock is not set; older ones are dropped. */
+  private static final int WAITING_MAX = 4_096;
+
+  private final NodeContext node;
+
+  /** The task of each question, by its nonce. */
+  private final Map<String, TaskKey> waiting = BoundedMap.fifo(WAITING_MAX);
+
+  ClockAnswers(NodeContext node) {
+    this.node = node;
+  }
+
+  /** Takes a new entry of another node. */
+  void merged(TaskKey key, Entry entry) {
+    ClockNotes.nonce(entry)
+        .filter(any -> !node.roster.open() && node.ledger.mayWrite(entry.author()))
+        .ifPresent(nonce -> waiting.put(nonce, key));
+  }
+
+  /** Writes the answers, normally in the commit that stores their questions. */
+  void write(TaskRunner.Steps steps) {
+    long wallMillis = node.now.wallMillis();
+    if (waiting.isEmpty() || !WallTime.isPossible(wallMillis)) {
+      return;
+    }
+    waiting.forEach(
+        (nonce, key) ->
+            node.ledger
+                .task(key)
+                .filter(task -> task.creator().equals(node.self) && !task.settled())
+                .ifPresent(task -> steps.write(task, ClockNotes.answer(nonce, wallMillis))));
+    waiting.clear();
+  }
+}

@@ -1,0 +1,83 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.time.WallTime;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * The notes in which a node asks a task's creator for the time, and the creator answers (H-5).
+ * Their form is wire format. Pure.
+ */
+public final class ClockNotes {
+  private static final String UNSET = "its clock is not set";
+  private static final Pattern QUESTION =
+      Pattern.compile("asks for the time \\(([0-9a-f]{16})\\)(?:: .*)?");
+  private static final Pattern ANSWER =
+      Pattern.compile("answers \\(([0-9a-f]{16})\\): Unix time ([0-9]{1,15}) ms");
+
+  /** A node's own record that the creator put the task into a bundle after its expiry. */
+  static final Body.Note EXPORTED_LATE = new Body.Note("expired before it was exported");
+
+  /** What the creator's wall clock showed when the question with this nonce arrived. */
+  record Answer(Entry entry, String nonce, long wallMillis) {}
+
+  private ClockNotes() {}
+
+  static Body.Note question(String nonce, long wallMillis) {
+    String clock =
+        WallTime.isPossible(wallMillis)
+            ? "its clock shows " + Instant.ofEpochSecond(wallMillis / 1_000)
+            : UNSET;
+    return new Body.Note("asks for the time (" + nonce + "): " + clock);
+  }
+
+  static Body.Note answer(String nonce, long wallMillis) {
+    return new Body.Note("answers (" + nonce + "): Unix time " + wallMillis + " ms");
+  }
+
+  /** Returns the nonce of a question; empty for any other entry. */
+  static Optional<String> nonce(Entry entry) {
+    return match(QUESTION, entry).map(found -> found.group(1));
+  }
+
+  /** Returns the answers in the creator's name, verified or not. */
+  static Stream<Answer> answers(TaskView task) {
+    return task.remarks().stream()
+        .filter(remark -> remark.author().equals(task.creator()))
+        .flatMap(
+            remark ->
+                match(ANSWER, remark)
+                    .map(
+                        found -> new Answer(remark, found.group(1), Long.parseLong(found.group(2))))
+                    .stream());
+  }
+
+  /** Whether a node has asked for the time because of this task. */
+  public static boolean hasAsked(TaskView task, Author node) {
+    return nonces(task, node).findAny().isPresent();
+  }
+
+  /** Whether a question of a node has no answer yet. */
+  public static boolean awaitsAnswer(TaskView task, Author node) {
+    return !answers(task).map(Answer::nonce).toList().containsAll(nonces(task, node).toList());
+  }
+
+  private static Stream<String> nonces(TaskView task, Author node) {
+    return task.remarks().stream()
+        .filter(remark -> remark.author().equals(node))
+        .flatMap(remark -> nonce(remark).stream());
+  }
+
+  private static Optional<Matcher> match(Pattern form, Entry entry) {
+    return entry.body() instanceof Body.Note note
+        ? Optional.of(form.matcher(note.text())).filter(Matcher::matches)
+        : Optional.empty();
+  }
+}

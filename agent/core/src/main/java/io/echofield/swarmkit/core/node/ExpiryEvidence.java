@@ -1,0 +1,128 @@
+package io.echofield.swarmkit.core.node;
+
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.id.BoundedMap;
+import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.Spec;
+import io.echofield.swarmkit.core.ledger.StoredEntry;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.time.HybridClock;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Finds what entries and health reports say about the expiry of another node's task. Only what its
+ * creator signed after creating it is proof (H-3). Anything else may be old, replayed or forged,
+ * and is only a reason to ask (H-4). One thread.
+ */
+final class ExpiryEvidence {
+  /** A peer can push a node's timestamps this far ahead of its wall clock (H-2). */
+  private static final long MARGIN_MILLIS = HybridClock.AHEAD_MAX_MILLIS;
+
+  private static final int CACHED_LOGS_MAX = 16;
+
+  private final NodeContext node;
+
+  /** Waiting tasks are judged every second, which must not read the disk. */
+  private final Map<LogId, StoredEntry> lastEntries = BoundedMap.lru(CACHED_LOGS_MAX);
+
+  ExpiryEvidence(NodeContext node) {
+    this.node = node;
+  }
+
+  /** Returns the earliest time that an author's wall clock can have shown for an entry. */
+  static long earliestMillis(Entry entry) {
+    return entry.hlc().wallMillis() - MARGIN_MILLIS;
+  }
+
+  /** Whether the creator has signed a time after the expiry. */
+  boolean provesExpired(TaskView task) {
+    Spec spec = task.spec();
+    return lastEntry(task)
+            .filter(last -> spec.isExpired(earliestMillis(last.entry())))
+            .filter(last -> last.proven() || node.ledger.isVerified(last.entry()))
+            .isPresent()
+        || ClockNotes.answers(task)
+            .anyMatch(
+                answer ->
+                    spec.isExpired(answer.wallMillis()) && node.ledger.isVerified(answer.entry()))
+        || task.remarks().stream()
+            .anyMatch(
+                note ->
+                    note.author().equals(node.self)
+                        && note.body().equals(ClockNotes.EXPORTED_LATE));
+  }
+
+  /** Whether a clock that is far from this node's gives the opposite verdict. */
+  boolean contradicts(TaskView task, long wallMillis) {
+    Spec spec = task.spec();
+    long createdMillis = earliestMillis(task.create());
+    if (spec.isExpired(wallMillis)) {
+      return witnesses(task, task.target().equals(Optional.of(node.self)))
+          .map(peer -> clockOf(peer, wallMillis))
+          .anyMatch(
+              time ->
+                  time >= createdMillis
+                      && !spec.isExpired(time)
+                      && time < wallMillis - MARGIN_MILLIS);
+    }
+    // A third node's clock holds a task back only if this one is known to be behind the creator's.
+    long latest = latestMillis(task, wallMillis < createdMillis, wallMillis);
+    return spec.isExpired(latest) && latest > wallMillis + MARGIN_MILLIS;
+  }
+
+  /** Whether this node's clock may be so far behind the creator's that it hides the expiry. */
+  boolean mayHaveExpired(TaskView task, long wallMillis) {
+    long createdMillis = task.create().hlc().wallMillis();
+    long lifeMillis = task.spec().expiresMillis() - createdMillis;
+    return createdMillis - wallMillis > Math.min(lifeMillis, MARGIN_MILLIS)
+        || task.spec().isExpired(latestMillis(task, false, wallMillis));
+  }
+
+  /** Whether the creator has reported a time well after the expiry since this moment. */
+  boolean reportsExpiredSince(TaskView task, long sinceWallMillis) {
+    return witnesses(task, false)
+        .anyMatch(
+            peer ->
+                peer.heardWallMillis() > sinceWallMillis
+                    && task.spec().isExpired(reportedMillis(peer) - MARGIN_MILLIS));
+  }
+
+  private long latestMillis(TaskView task, boolean ofAllPeers, long wallMillis) {
+    return witnesses(task, ofAllPeers)
+        .filter(peer -> reportedMillis(peer) >= earliestMillis(task.create()))
+        .map(peer -> clockOf(peer, wallMillis))
+        .reduce(lastEntry(task).map(last -> last.entry().hlc().wallMillis()).orElse(0L), Math::max);
+  }
+
+  /** Returns the creator, or all peers, as far as they have reported a time. */
+  private Stream<Peer> witnesses(TaskView task, boolean allPeers) {
+    return (allPeers ? node.board.peers().stream() : node.board.peer(task.creator()).stream())
+        .filter(peer -> peer.report().isPresent());
+  }
+
+  /** Estimates what a peer's clock shows now. */
+  private static long clockOf(Peer peer, long wallMillis) {
+    return reportedMillis(peer) + Math.max(0, wallMillis - peer.heardWallMillis());
+  }
+
+  private static long reportedMillis(Peer peer) {
+    return peer.report().orElseThrow().time().wallMillis();
+  }
+
+  /** Only the log of the create shows that an entry came after it, whatever the clock did. */
+  private Optional<StoredEntry> lastEntry(TaskView task) {
+    LogId log = task.create().log();
+    long seq = node.ledger.log(log).maxSeq();
+    StoredEntry cached = lastEntries.get(log);
+    if (cached != null && cached.entry().seq() == seq) {
+      return Optional.of(cached);
+    }
+    Optional<StoredEntry> last = node.ledger.reader().log(log, seq, seq, 1).stream().findFirst();
+    last.ifPresent(entry -> lastEntries.put(log, entry));
+    return last;
+  }
+}
