@@ -53,7 +53,7 @@ class SafetyGateTest {
   private static final Ed25519Signer SELF = Ed25519Signer.generate(new Random(1));
   private static final Ed25519Signer OTHER = Ed25519Signer.generate(new Random(2));
   private static final Situation AUTO =
-      TestGates.situation(RemedyMode.AUTO, FromMembers.REPAIRS, false, true);
+      TestGates.situation(RemedyMode.AUTO, FromMembers.REPAIRS, false);
 
   private final SafetyGate gate = TestGates.gate(catalog(), TestGates.NO_DRY_RUNS, () -> AUTO);
   private final People closed = new People(false);
@@ -71,7 +71,7 @@ class SafetyGateTest {
   })
   @Shows("K-3")
   void theModeDecidesHowFarAnActionGoes(String action, RemedyMode mode, String expected) {
-    Situation situation = TestGates.situation(mode, FromMembers.NONE, false, true);
+    Situation situation = TestGates.situation(mode, FromMembers.NONE, false);
     assertThat(judge(task(action, SELF), situation)).isEqualTo(expected);
   }
 
@@ -104,7 +104,7 @@ class SafetyGateTest {
     }
     closed.add("other", OTHER, capabilities.toArray(Capability[]::new));
     String verdict =
-        judge(task(action, OTHER), TestGates.situation(mode, setting, false, true))
+        judge(task(action, OTHER), TestGates.situation(mode, setting, false))
             .replaceFirst(
                 "refuse: the setting accept.from_members is "
                     + setting.word()
@@ -117,7 +117,7 @@ class SafetyGateTest {
   @Test
   @Shows("K-3")
   void approvalLetsATaskRun() {
-    Situation approve = TestGates.situation(RemedyMode.APPROVE, FromMembers.NONE, false, true);
+    Situation approve = TestGates.situation(RemedyMode.APPROVE, FromMembers.NONE, false);
     TaskView task = task("clean-own-temp", SELF);
     assertThat(judge(view(task, task.specEntry(), task.spec(), true), approve)).isEqualTo("run");
   }
@@ -150,7 +150,7 @@ class SafetyGateTest {
     assertThat(judge(view(own, edit, own.spec(), false), AUTO)).endsWith(".. is not a member");
     closed.add("other", OTHER, Capability.R1);
     assertThat(judge(view(own, edit, own.spec(), false), AUTO)).isEqualTo("run");
-    Situation localOnly = TestGates.situation(RemedyMode.AUTO, FromMembers.HARMLESS, false, true);
+    Situation localOnly = TestGates.situation(RemedyMode.AUTO, FromMembers.HARMLESS, false);
     assertThat(judge(view(own, edit, own.spec(), false), localOnly))
         .startsWith("refuse: the setting accept.from_members is harmless");
   }
@@ -192,12 +192,12 @@ class SafetyGateTest {
     TaskView task = task("notify", SELF, until);
     assertThat(judge(task, AUTO, closed, NOW)).isEqualTo("run");
     assertThat(judge(task, AUTO, closed, NOW + 1_000)).isEqualTo("refuse: expired");
-    Situation unsure = TestGates.situation(RemedyMode.AUTO, FromMembers.REPAIRS, false, false);
-    assertThat(judge(task, unsure, closed, NOW + 1_000)).isEqualTo("wait-clock");
-    assertThat(judge(task("notify", SELF), unsure)).isEqualTo("run");
-    assertThat(judge(task("restart", SELF), unsure)).isEqualTo("run");
+
+    assertThat(judge(task, AUTO, closed, 0)).isEqualTo("wait-clock");
+    assertThat(judge(task("notify", SELF), AUTO, closed, 0)).isEqualTo("run");
+    assertThat(judge(task("restart", SELF), AUTO, closed, 0)).isEqualTo("run");
     closed.add("other", OTHER, Capability.R2, Capability.OPERATOR);
-    assertThat(judge(task("restart", OTHER), unsure)).isEqualTo("wait-clock");
+    assertThat(judge(task("restart", OTHER), AUTO, closed, 0)).isEqualTo("wait-clock");
   }
 
   @Test
@@ -208,10 +208,9 @@ class SafetyGateTest {
             FromMembers.REPAIRS,
             Optional.of("paused for a new pump"),
             false,
-            true,
             restarts -> Optional.empty());
     assertThat(judge(task("notify", SELF), stopped)).isEqualTo("wait-node-paused");
-    Situation busy = TestGates.situation(RemedyMode.AUTO, FromMembers.REPAIRS, true, true);
+    Situation busy = TestGates.situation(RemedyMode.AUTO, FromMembers.REPAIRS, true);
     assertThat(judge(task("clean-own-temp", SELF), busy)).isEqualTo("wait-other-action");
   }
 
@@ -230,8 +229,7 @@ class SafetyGateTest {
           }
         };
     Situation now =
-        new Situation(
-            RemedyMode.AUTO, FromMembers.REPAIRS, Optional.empty(), false, true, atItsLimit);
+        new Situation(RemedyMode.AUTO, FromMembers.REPAIRS, Optional.empty(), false, atItsLimit);
     assertThat(judge(task("restart", SELF), now)).isEqualTo("refuse: too often");
     assertThat(gate.judge(step("web", new ActionName("restart")), SELF.author(), closed, now, NOW))
         .isInstanceOf(Wait.class);
@@ -264,7 +262,7 @@ class SafetyGateTest {
         .contains(WaitCode.DRY_RUN_UNCONFIRMED.reason().with("text", "not sure"));
     assertThat(strict.judge(step("old", new ActionName("restart")), SELF.author(), closed, NOW))
         .isEqualTo(new Run(new TreeMap<>(), true));
-    now.set(TestGates.situation(RemedyMode.OFF, FromMembers.NONE, false, true));
+    now.set(TestGates.situation(RemedyMode.OFF, FromMembers.NONE, false));
     assertThat(strict.judge(step("new", clean), SELF.author(), closed, NOW))
         .isInstanceOf(Wait.class);
   }

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
+import io.echofield.swarmkit.core.time.WallTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -89,7 +90,6 @@ public final class SafetyGate implements ExecutionGate {
    * @param fromMembers what members that are not operators may request here
    * @param paused why no action starts here at present; empty if actions may start
    * @param busy whether an action runs, so that a second one waits
-   * @param clockTrusted if false, tasks that depend on the time of day wait, and so do R2 and R3
    * @param machine reports what else the machine is doing
    */
   public record Situation(
@@ -97,14 +97,13 @@ public final class SafetyGate implements ExecutionGate {
       FromMembers fromMembers,
       Optional<String> paused,
       boolean busy,
-      boolean clockTrusted,
       Machine machine) {
     private Situation forAction(boolean order) {
       return order && mode == RemedyMode.DRY_RUN ? in(RemedyMode.AUTO) : this;
     }
 
     private Situation in(RemedyMode other) {
-      return new Situation(other, fromMembers, paused, busy, clockTrusted, machine);
+      return new Situation(other, fromMembers, paused, busy, machine);
     }
   }
 
@@ -284,7 +283,7 @@ public final class SafetyGate implements ExecutionGate {
     if (forbidden.isPresent()) {
       return new Refuse(forbidden.get());
     }
-    return time(task, !own && risk.needsOperator(), situation, wallMillis)
+    return time(task, !own && risk.needsOperator(), wallMillis)
         .or(
             () ->
                 brakes(
@@ -323,7 +322,7 @@ public final class SafetyGate implements ExecutionGate {
       return new Refuse("only operators of a closed swarm may ask for logs and files");
     }
     boolean brakes = kind == TransferKind.PUT || now.mode() == RemedyMode.OFF;
-    return time(task, false, now, wallMillis)
+    return time(task, false, wallMillis)
         .or(
             () ->
                 brakes
@@ -343,7 +342,7 @@ public final class SafetyGate implements ExecutionGate {
     boolean mayRun =
         (task.target().isPresent() || order.isPresent())
             && forbidden(task.creator(), RiskClass.R2, self, roster, now).isEmpty()
-            && time(task, false, now, wallMillis).filter(Refuse.class::isInstance).isEmpty();
+            && time(task, false, wallMillis).filter(Refuse.class::isInstance).isEmpty();
     return mayRun
         ? scripts
             .awaited(task, order)
@@ -397,10 +396,9 @@ public final class SafetyGate implements ExecutionGate {
                         least.word()));
   }
 
-  private static Optional<Verdict> time(
-      TaskView task, boolean dated, Situation situation, long wallMillis) {
+  private static Optional<Verdict> time(TaskView task, boolean dated, long wallMillis) {
     long notAfter = task.spec().notAfterSeconds();
-    if (!situation.clockTrusted() && (notAfter != 0 || dated)) {
+    if (!WallTime.isPossible(wallMillis) && (notAfter != 0 || dated)) {
       return Optional.of(new Wait(WaitCode.WAIT_CLOCK.reason()));
     }
     return task.spec().isExpired(wallMillis) ? Optional.of(new Refuse(EXPIRED)) : Optional.empty();

@@ -83,7 +83,7 @@ final class GuardedSwarm implements SwarmWatcher {
           TestGates.gate(
               new ActionCatalog(ActionCatalog.builtIn("/data/tmp")),
               TestGates.NO_DRY_RUNS,
-              () -> TestGates.situation(RemedyMode.AUTO, FromMembers.HARMLESS, false, true));
+              () -> TestGates.situation(RemedyMode.AUTO, FromMembers.HARMLESS, false));
       return new NodeParts(
           parts.hash(),
           parts.entryCodec(),

@@ -36,6 +36,8 @@ enum StoredFailure implements Reason.Code {
   FAILED_NO_UPGRADES(ActionCatalog.UNSUPPORTED),
   /** The same text, in a task that runs a command. */
   FAILED_NO_COMMANDS(ActionCatalog.UNSUPPORTED),
+  /** The text of an expired task, although its creator's clock says otherwise. */
+  FAILED_CLOCK_AHEAD(SafetyGate.EXPIRED),
   FAILED_BY_SETTING("the setting " + FromMembers.SETTING + ".*"),
   FAILED_NO_ORDERS(Pattern.quote(Orders.NOT_ACCEPTED)),
   FAILED_NO_SERVICE(Orders.NO_SERVICE),

@@ -35,6 +35,7 @@ public enum TaskCode implements Reason.Code {
   TARGET_NO_LINK,
   TARGET_UNSEEN,
   TARGET_ABSENT,
+  TARGET_CLOCK,
   TARGET_PAUSED,
   TARGET_SWARM_PAUSED,
   TARGET_OFF,

@@ -11,16 +11,21 @@ import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.CommandInput;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.BlockingJobs;
 import io.echofield.swarmkit.core.node.Cancelling;
+import io.echofield.swarmkit.core.node.ClockNotes;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.claim.LeaseView;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.RemedyMode;
@@ -175,12 +180,7 @@ final class TaskReasons {
 
   /** Returns the kind of a failure, with the command that adds the task again. */
   private Reason failure(TaskView task, String stored) {
-    String labels =
-        task.body().labels().stream().map(" --label "::concat).collect(Collectors.joining());
-    String where =
-        task.target()
-            .map(target -> " --on " + names.typed(target))
-            .orElse(labels.isEmpty() ? " --any" : labels);
+
     boolean isOver = task.spec().isExpired(nowMillis);
     Reason kind =
         MissingConsent.of(node, task, stored)
@@ -189,12 +189,42 @@ final class TaskReasons {
             .orElseGet(() -> StoredFailure.read(task.body().action(), stored, isOver));
     if (kind.is(StoredFailure.FAILED_NO_SERVICE) && kind.text("consent").isEmpty()) {
       kind = StoredFailure.FAILED_OTHERWISE.reason(); // no consent is to be advised
+    } else if (kind.is(StoredFailure.FAILED_TOO_LATE)
+        && !isOver
+        && task.creator().equals(node.self())) {
+      kind = StoredFailure.FAILED_CLOCK_AHEAD.reason();
     }
     Reason failure =
-        about(task, kind).with("add", "echofield task add " + task.body().action() + where);
+        about(task, kind)
+            .with(
+                "add",
+                addAgain(task, StoredFailure.needsNewTask(kind) ? kind.text("parameter") : ""));
     return failure.is(StoredFailure.FAILED_NO_OPERATOR)
         ? failure.with("operators", operators())
         : failure;
+  }
+
+  /** Returns the command that adds the same task, without the parameter that was refused. */
+  private String addAgain(TaskView task, String refused) {
+    if (TransferKind.of(task).isPresent()
+        || CommandInput.of(task).isPresent()
+        || task.body().action().equals(Upgrades.ACTION)) {
+      return "the same command again"; // the task does not name the local file
+    }
+    String labels =
+        task.body().labels().stream()
+            .map(label -> " --label " + ShellWord.of(label))
+            .collect(Collectors.joining());
+    String where =
+        task.target()
+            .map(target -> " --on " + names.typed(target))
+            .orElse(labels.isEmpty() ? " --any" : labels);
+    return task.spec().parameters().entrySet().stream()
+        .filter(parameter -> !parameter.getKey().equals(refused))
+        .map(
+            parameter ->
+                " --param " + ShellWord.of(parameter.getKey() + "=" + parameter.getValue()))
+        .collect(Collectors.joining("", "echofield task add " + task.body().action() + where, ""));
   }
 
   private String operators() {
@@ -257,6 +287,8 @@ final class TaskReasons {
       return TaskCode.TARGET_REMOVED.reason();
     } else if (!node.roster().open() && node.roster().member(target).isEmpty()) {
       return TaskCode.TARGET_NO_MEMBER.reason();
+    } else if (waitsForTime(task, target)) {
+      return TaskCode.TARGET_CLOCK.reason().with("creator", names.of(task.creator()));
     } else if (!isLinked) {
       return TaskCode.TARGET_NO_LINK.reason();
     }
@@ -264,6 +296,17 @@ final class TaskReasons {
     return absent(view, TaskCode.TARGET_UNSEEN, TaskCode.TARGET_ABSENT)
         .or(() -> view.flatMap(peer -> heldBack(task, peer)))
         .orElseGet(() -> withJobAhead(task, TaskCode.TARGET_NOT_STARTED.reason()));
+  }
+
+  /** Whether a target has asked for the time, and cannot be expected to have the answer. */
+  private boolean waitsForTime(TaskView task, Author target) {
+    return ClockNotes.awaitsAnswer(task, target)
+        || (ClockNotes.hasAsked(task, target)
+            && !node.reach().hears(target, node.now().monoMillis())
+            && node.board()
+                .viewIfThere(target, nowMillis)
+                .flatMap(peer -> heldBack(task, peer))
+                .isEmpty());
   }
 
   /** Returns why a reachable peer does not start a task, in the order in which it decides. */

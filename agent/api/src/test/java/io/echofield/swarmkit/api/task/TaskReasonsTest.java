@@ -17,6 +17,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
+import io.echofield.swarmkit.core.node.ClockNotes;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.time.HybridTime;
@@ -373,5 +374,29 @@ class TaskReasonsTest {
             "next",
             "%sreopen %s, to run that task after all; %scancel %s, to give up"
                 .formatted(there, brief(cause), there, brief(next)));
+  }
+
+  @Test
+  void theCreatorSeesThatATaskWaitsForTheTime() {
+    swarm.run(MINUTE);
+    second.clock.set(0);
+    TaskId task = addFor(second, 3_600);
+    swarm.runUntil(
+        () -> ClockNotes.hasAsked(first.task(task).orElseThrow(), second.author()), MINUTE);
+    second.crash();
+    swarm.run(5 * MINUTE);
+
+    assertThat(reason(first, task, TaskCode.TARGET_CLOCK)).containsKeys("node", "creator");
+  }
+
+  @Test
+  void theAdviceToAddATaskAgainHasItsParameters() {
+    Spec spec = new Spec(1, 4, nowSeconds() - 1, 1, new TreeMap<>(Map.of("text", "a b")));
+    TaskId task = id(new Command.AddTask(new ActionName("notify"), second.author(), spec, false));
+    swarm.run(MINUTE);
+
+    assertThat(why(first, task).get("next"))
+        .asString()
+        .containsPattern("echofield task add notify --on \\S+ --param 'text=a b'");
   }
 }

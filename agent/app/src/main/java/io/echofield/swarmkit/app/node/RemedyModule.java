@@ -19,7 +19,6 @@ import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Job;
-import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.driver.Jobs;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.transfer.CommandInputs;
@@ -264,13 +263,12 @@ final class RemedyModule extends AbstractModule {
 
   private SafetyGate.Situation situation(Set<ExecutionHook> hooks) {
     Optional<String> paused = hooks.stream().flatMap(hook -> hook.pause().stream()).findFirst();
-    boolean clockTrusted = WallTime.isPossible(System.currentTimeMillis());
+
     return new SafetyGate.Situation(
         settings.remediation().mode(),
         settings.remediation().fromMembers(),
         paused,
         false,
-        clockTrusted,
         memory.jobs().on(memory.busy()));
   }
 

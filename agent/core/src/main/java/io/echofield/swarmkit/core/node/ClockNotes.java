@@ -5,7 +5,6 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.time.WallTime;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +15,7 @@ import java.util.stream.Stream;
  * Their form is wire format. Pure.
  */
 public final class ClockNotes {
-  private static final String UNSET = "its clock is not set";
+
   private static final Pattern QUESTION =
       Pattern.compile("asks for the time \\(([0-9a-f]{16})\\)(?:: .*)?");
   private static final Pattern ANSWER =
@@ -32,9 +31,7 @@ public final class ClockNotes {
 
   static Body.Note question(String nonce, long wallMillis) {
     String clock =
-        WallTime.isPossible(wallMillis)
-            ? "its clock shows " + Instant.ofEpochSecond(wallMillis / 1_000)
-            : UNSET;
+        WallTime.isPossible(wallMillis) ? "its clock may be wrong" : "its clock is not set";
     return new Body.Note("asks for the time (" + nonce + "): " + clock);
   }
 

@@ -39,11 +39,8 @@ final class CreatorClocks {
   ExecutionGate.Verdict judge(ExecutionGate.Asked asked) {
     TaskView task = asked.task();
     TaskKey key = task.id().key();
-    long time = timeFor(task);
-    ExecutionGate.Verdict verdict = node.parts.gate().judge(asked, node.self, node.roster, time);
-    if (time == UNKNOWN && expires(task) && verdict instanceof ExecutionGate.Run) {
-      verdict = new ExecutionGate.Wait(WaitCode.WAIT_CLOCK.reason());
-    }
+    ExecutionGate.Verdict verdict =
+        node.parts.gate().judge(asked, node.self, node.roster, timeFor(task));
     if (verdict instanceof ExecutionGate.Wait wait
         && wait.reason().is(WaitCode.WAIT_CLOCK)
         && isOfPeer(task)

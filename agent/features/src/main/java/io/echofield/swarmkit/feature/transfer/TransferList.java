@@ -44,7 +44,7 @@ record TransferList(FeatureContext node, TransferParts parts) {
   /** The node's thread. */
   Row row(Transfer transfer, SwarmNode core) {
     TaskView task = transfer.task();
-    boolean expired = !task.settled() && transfer.isExpired(System.currentTimeMillis());
+    boolean expired = !task.settled() && core.isExpired(task, System.currentTimeMillis());
     boolean open = !task.settled() && !expired;
     Optional<ProgressBoard.Progress> progress =
         parts.board().of(transfer.key()).filter(known -> open && known.size() > 0);

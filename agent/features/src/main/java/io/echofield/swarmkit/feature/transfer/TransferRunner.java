@@ -217,7 +217,7 @@ final class TransferRunner implements AutoCloseable {
     if (reading.isEmpty()) {
       stored.unload();
     }
-    boolean runs = all.stream().anyMatch(one -> one.runs() && !one.isExpired(wallMillis));
+    boolean runs = all.stream().anyMatch(one -> one.runs() && !isExpired(one, wallMillis));
     boolean mustEnd = all.stream().anyMatch(this::endsHere);
     judgeMillis = runs || mustEnd ? LinkThread.monoMillis() + JUDGE_MILLIS : Long.MAX_VALUE;
     return !stopped.isEmpty();
@@ -272,9 +272,16 @@ final class TransferRunner implements AutoCloseable {
             (core, slice) -> slice.forEach(task -> verdicts.put(task, core.judge(task))));
   }
 
+  /** This machine's clock may be ahead of the creator's, which the core knows. */
+  private boolean isExpired(Transfer transfer, long wallMillis) {
+    return transfer.isExpired(wallMillis)
+        && (transfer.task().creator().equals(self)
+            || node.client().ask(core -> core.isExpired(transfer.task(), wallMillis)));
+  }
+
   private boolean isAllowed(Transfer transfer, long wallMillis) {
     if (transfer.isInput() || !transfer.target().equals(self)) {
-      return !transfer.isExpired(wallMillis);
+      return !isExpired(transfer, wallMillis);
     } else if (!transfer.runs()) {
       return transfer.kind() == TransferKind.PUT;
     }
@@ -426,7 +433,7 @@ final class TransferRunner implements AutoCloseable {
               .ask(core -> core.ledger().task(id.key()))
               .flatMap(one -> Transfer.orInputOf(one, self));
       if (task.filter(one -> one.task().counts() && !one.task().settled())
-          .filter(one -> !one.isExpired(wallMillis))
+          .filter(one -> !isExpired(one, wallMillis))
           .isEmpty()) {
         drop(id, task);
       }

@@ -18,6 +18,7 @@ import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
+import io.echofield.swarmkit.testing.Shows;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -119,6 +120,7 @@ class ExpiryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {UNSET, -3 * DAY, -5 * MINUTE, 0, 5 * MINUTE, YEAR})
+  @Shows({"H-4", "H-5"})
   void inContactOnlyTheValidOrderRuns(long skewMillis) {
     start(skewMillis);
     TaskId late = order(2 * SECOND);
@@ -150,6 +152,7 @@ class ExpiryTest {
   }
 
   @Test
+  @Shows("H-3")
   void whatACreatorSignedBeforeItsClockWasCorrectedProvesNothing() {
     base.clock.skewMillis = YEAR;
     start(0);
@@ -186,6 +189,7 @@ class ExpiryTest {
 
   @ParameterizedTest
   @ValueSource(longs = {UNSET, YEAR})
+  @Shows("H-6")
   void aVanCarriesQuestionAndAnswer(long skewMillis) {
     start(skewMillis);
     TaskId task = order(HOUR);
@@ -219,6 +223,7 @@ class ExpiryTest {
   }
 
   @Test
+  @Shows("H-5")
   void anAnswerThatArrivesAfterTheExpiryStartsNothing() {
     start(UNSET);
     TaskId task = order(90 * SECOND);
@@ -232,6 +237,7 @@ class ExpiryTest {
   }
 
   @Test
+  @Shows("H-5")
   void onlyAVerifiedAnswerToThisProcessApplies() {
     start(UNSET);
     TaskId task = order(HOUR);
@@ -250,6 +256,7 @@ class ExpiryTest {
   }
 
   @Test
+  @Shows("H-3")
   void aLaterEntryOfTheCreatorProvesTheExpiry() {
     start(-3 * DAY);
     TaskId task = order(MINUTE);
@@ -262,6 +269,7 @@ class ExpiryTest {
   }
 
   @Test
+  @Shows("H-3")
   void theTimeOfTheCreatorsBundleProvesTheExpiry() {
     start(-3 * DAY);
     TaskId task = order(2 * SECOND);
@@ -274,6 +282,7 @@ class ExpiryTest {
   }
 
   @Test
+  @Shows("H-6")
   void withoutEvidenceAPlausibleClockDecidesForGood() {
     start(YEAR);
     TaskId task = order(HOUR);

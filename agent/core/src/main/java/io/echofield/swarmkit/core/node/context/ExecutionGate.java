@@ -18,6 +18,12 @@ import java.util.TreeMap;
  * the node's thread.
  */
 public interface ExecutionGate {
+  /**
+   * Decides about a task.
+   *
+   * @param wallMillis the time by the clock of the task's creator; an impossible one if it is
+   *     unknown
+   */
   Verdict judge(Asked asked, Author self, Roster roster, long wallMillis);
 
   /**
