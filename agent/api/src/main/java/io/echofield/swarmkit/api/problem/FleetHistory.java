@@ -32,6 +32,9 @@ public final class FleetHistory {
   /** After this time all links and checks of a node have started. */
   private static final long START_MILLIS = 60_000;
 
+  /** A machine that is back within this time has only restarted, and its problems continue. */
+  private static final long RESTART_MILLIS = 600_000;
+
   /** Smaller differences between the two clocks are drift. */
   private static final long STEP_MILLIS_MIN = 5_000;
 
@@ -105,6 +108,11 @@ public final class FleetHistory {
         view.report()
             .ifPresent(report -> seen.add(readings(key, report, heard.contains(key), nowMillis)));
       }
+      if (isThere
+          ? view.report().filter(FleetHistory::isStarting).isPresent()
+          : nowMillis - view.sinceWallMillis() < RESTART_MILLIS) {
+        keepReadings(key, view.report().filter(any -> isThere));
+      }
       Spell now =
           new Spell(
               isThere ? view.state().word() : MISSING,
@@ -164,6 +172,25 @@ public final class FleetHistory {
       }
     }
     return bad;
+  }
+
+  private static boolean isStarting(HealthReport report) {
+    return report.uptimeSeconds() * 1_000 < START_MILLIS;
+  }
+
+  /** Continues the periods of the readings that a restarting machine has not measured again yet. */
+  private void keepReadings(String machine, Optional<HealthReport> report) {
+    String prefix = machine + " ";
+    before
+        .subMap(prefix, prefix + Character.MAX_VALUE)
+        .forEach(
+            (key, spell) -> {
+              if (report
+                  .flatMap(first -> first.reading(key.substring(prefix.length())))
+                  .isEmpty()) {
+                spells.put(key, spell);
+              }
+            });
   }
 
   /** Returns the last period if its state is the same. */

@@ -188,6 +188,29 @@ class ProblemsTest {
     assertThat(only()).containsEntry("code", "shut-down").containsEntry("by_itself", false);
   }
 
+  @Test
+  void aProblemKeepsItsAgeWhileItsMachineRestarts() {
+    reads(van, WEB_DOWN);
+    run(2);
+    Object since = only().get("since");
+
+    van.leave();
+    run(1);
+    reads(van); // the first report lacks slow checks
+    van.start();
+    swarm.run(5_000);
+    assertThat(rows()).isEmpty();
+    reads(van, WEB_DOWN);
+    run(2);
+    assertThat(only()).containsEntry("since", since);
+
+    reads(van);
+    run(2);
+    reads(van, WEB_DOWN);
+    run(2);
+    assertThat(only().get("since")).isNotEqualTo(since);
+  }
+
   private static void reads(VirtualNode node, Reading... readings) {
     node.machine = () -> Findings.of(List.of(readings));
   }
