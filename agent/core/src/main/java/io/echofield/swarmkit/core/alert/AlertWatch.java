@@ -223,7 +223,7 @@ public final class AlertWatch {
                 text);
           }
           case LASTS -> AlertTasks.lasts(alert.incidentTask().orElseThrow(), text);
-          case BACK ->
+          case BACK, REMOVED ->
               AlertTasks.back(
                   alert.incidentTask().orElseThrow(),
                   machines,

@@ -38,7 +38,9 @@ public record DueAlert(
     /** A reminder: nothing changed for a day. */
     LASTS,
     /** Machines are back. */
-    BACK
+    BACK,
+    /** Machines were removed from the swarm, which ends their incident. */
+    REMOVED
   }
 
   public DueAlert {

@@ -37,13 +37,16 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
     long now = fleet.now().wallMillis();
     List<Author> missing = new ArrayList<>();
     List<Author> back = new ArrayList<>();
+    List<Author> removed = new ArrayList<>();
     long until = 0;
     for (Author machine : each.left()) {
       Optional<Long> time =
           fleet
               .backMillis(machine, each.kind(), each.subject(), each.sinceMillis())
               .filter(any -> !fleet.isOutdated(machine, each));
-      if (time.isPresent()) {
+      if (fleet.node().roster().revoked().containsKey(machine)) {
+        removed.add(machine);
+      } else if (time.isPresent()) {
         back.add(machine);
         until = Math.max(until, time.get());
       } else if (fleet.lasts(machine, each.kind(), each.subject())
@@ -54,7 +57,10 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
       }
     }
     Optional<DueAlert.Stage> due = Optional.empty();
-    if (missing.isEmpty() && !back.isEmpty()) {
+    if (!removed.isEmpty()) {
+      due = Optional.of(DueAlert.Stage.REMOVED);
+      until = now;
+    } else if (missing.isEmpty() && !back.isEmpty()) {
       boolean often =
           back.stream()
               .anyMatch(
@@ -86,10 +92,11 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
     if (due.isEmpty()) {
       return;
     }
-    boolean isBack = due.get() == DueAlert.Stage.BACK;
-    if (isBack && each.kind() == Kind.STUCK) {
+    boolean ends = due.get() != DueAlert.Stage.LASTS;
+    List<Author> ended = removed.isEmpty() ? back : removed;
+    if (ends && each.kind() == Kind.STUCK) {
       // Somebody took care of it, and knows that.
-      records.put("done " + each.task(), AlertTasks.back(each.task(), back, List.of(), ""));
+      records.put("done " + each.task(), AlertTasks.back(each.task(), ended, List.of(), ""));
       return;
     }
     DueAlert alert =
@@ -99,22 +106,22 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
             each.number(),
             each.kind(),
             each.subject(),
-            fleet.machines(isBack ? back : missing, each.kind(), each.subject()),
-            isBack ? fleet.machines(missing, each.kind(), each.subject()) : List.of(),
+            fleet.machines(ends ? ended : missing, each.kind(), each.subject()),
+            ends ? fleet.machines(missing, each.kind(), each.subject()) : List.of(),
             "",
             each.sinceMillis(),
-            isBack ? until : 0,
+            ends ? until : 0,
             alertIndex.timesLately(each.left().get(0), each.kind(), each.subject(), now));
     Optional<Incident> own = own(each, fleet.node().self());
     AlertedMachine first = fleet.machine(alertIndex.first(each.left()));
-    if ((own.isPresent() && (!isBack || !own.get().isOver()))
+    if ((own.isPresent() && (!ends || !own.get().isOver()))
         || !patience.may(fleet.node(), alert.key(), first, Optional.of(each.reporter()))
         // An all-clear that had to wait may no longer be true.
-        || back.stream().anyMatch(machine -> fleet.node().board().isOverdue(machine, now))) {
+        || ended.stream().anyMatch(machine -> fleet.node().board().isOverdue(machine, now))) {
       return;
     } else if (own.isPresent()) {
       // This node has reported it already.
-      records.put("told " + each.task(), AlertTasks.back(each.task(), back, List.of(), ""));
+      records.put("told " + each.task(), AlertTasks.back(each.task(), ended, List.of(), ""));
     } else {
       alerts.add(alert);
     }

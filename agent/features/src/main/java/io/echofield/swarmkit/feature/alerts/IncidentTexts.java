@@ -43,6 +43,11 @@ record IncidentTexts(AlertTimes times) {
       case BEGUN -> alert.untilMillis() > 0 ? over(alert, now) : begun(alert, now);
       case LASTS -> lasts(alert, now);
       case BACK -> back(alert);
+      case REMOVED ->
+          names(alert.machines())
+              + (alert.machines().size() == 1 ? " was" : " were")
+              + " removed from the swarm"
+              + others(alert);
     };
   }
 
@@ -224,8 +229,7 @@ record IncidentTexts(AlertTimes times) {
     boolean one = alert.machines().size() == 1;
     String span = Spans.about(alert.untilMillis() - alert.sinceMillis());
     String are = one ? " is" : " are";
-    String still = alert.kind() == Kind.CRITICAL ? "; still in trouble: " : "; still missing: ";
-    String others = alert.others().isEmpty() ? "" : still + names(alert.others());
+    String others = others(alert);
     if (alert.machines().stream().allMatch(AlertedMachine::hasLeft)) {
       return names + (one ? " was" : " were") + " shut down properly after " + span + others;
     } else if (alert.kind() == Kind.LATE) {
@@ -241,6 +245,11 @@ record IncidentTexts(AlertTimes times) {
     return critical.isEmpty() || alert.subject().isEmpty()
         ? names + are + " well again after " + span + checks(alert) + others
         : names + ": " + partly(Incident.readings(alert.subject()), span, critical) + others;
+  }
+
+  private static String others(DueAlert alert) {
+    String still = alert.kind() == Kind.CRITICAL ? "; still in trouble: " : "; still missing: ";
+    return alert.others().isEmpty() ? "" : still + names(alert.others());
   }
 
   /** Says that some readings are well again and others not; two may be about the same thing. */
@@ -276,6 +285,7 @@ record IncidentTexts(AlertTimes times) {
 
   private static List<String> names(List<DueAlert> alerts, boolean over) {
     return alerts.stream()
+        .filter(each -> each.stage() != DueAlert.Stage.REMOVED)
         .filter(each -> over == (each.untilMillis() > 0))
         .flatMap(each -> each.machines().stream())
         .map(AlertedMachine::name)

@@ -288,4 +288,10 @@ class IncidentTextsTest {
         .contains(" others. Back: mast-101")
         .hasSizeLessThanOrEqualTo(190);
   }
+
+  @Test
+  void aRemovalIsNoReturn() {
+    assertThat(text(Stage.REMOVED, Kind.SILENT, "", masts(1), masts(3), NOW.toEpochMilli(), 1))
+        .startsWith("mast-1 was removed from the swarm; still missing: mast-3");
+  }
 }

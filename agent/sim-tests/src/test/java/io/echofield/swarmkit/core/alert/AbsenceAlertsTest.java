@@ -525,4 +525,22 @@ class AbsenceAlertsTest extends WatchedSwarm {
     now = base.clock.now().wallMillis();
     assertThat(order.waitMillis(base.core(), silent, Optional.of(hut.author()), now)).isZero();
   }
+
+  @Test
+  void removingAMachineClosesItsIncidentWithOneAlert() {
+    VirtualNode hut = distant.get(0);
+    hut.crash();
+    reads("disk_free_pct");
+    run(20);
+    told.clear();
+
+    int version = 2;
+    for (VirtualNode gone : List.of(hut, mast)) {
+      Body.RosterItem.Item revoke = new Body.RosterItem.Revoke(gone.author(), List.of());
+      base.importEntries(List.of(swarm.parts().rosterItem(version++, 1, revoke)));
+      run(5);
+    }
+
+    assertThat(told).containsExactly("REMOVED SILENT  [hut-1] []", "REMOVED CRITICAL  [mast] []");
+  }
 }

@@ -286,6 +286,7 @@ public final class AlertSchedule {
             violate(sender, "said again that " + about.node.id() + " is back");
           }
         }
+        case REMOVED -> violate(sender, "reported a removal that did not happen");
         case LASTS -> violate(sender, "repeated a message within a day");
       }
     }
