@@ -72,6 +72,21 @@ public final class CommandLineRun {
       return Exit.OK;
     }
     List<String> words = CheckCommand.replaceShortOptions(replaceAliases(Arrays.asList(arguments)));
+    CommandLine root = parser(words, globals);
+    root.setParameterExceptionHandler((thrown, typed) -> refuse(globals, thrown));
+    root.setExecutionExceptionHandler(
+        (thrown, line, parsed) -> AnswerPrinter.failed(globals, arguments, thrown));
+    root.setExecutionStrategy(
+        parsed -> {
+          RepeatedOptions.check(parsed);
+          return help(globals.terminal(), parsed)
+              .orElseGet(() -> new CommandLine.RunLast().execute(parsed));
+        });
+    return root.execute(words.toArray(String[]::new));
+  }
+
+  /** Returns a parser for the commands that these words may mean. */
+  static CommandLine parser(List<String> words, Globals globals) {
     // picocli would warn about a text with one quote in it, which it then reads correctly.
     CommandLine.tracer().setLevel(CommandLine.TraceLevel.OFF);
     CommandLine root = new CommandLine(globals);
@@ -84,16 +99,7 @@ public final class CommandLineRun {
     root.registerConverter(Duration.class, DurationArgument::parse);
     root.registerConverter(Path.class, PathArgument::convert);
     root.registerConverter(SizeArgument.class, SizeArgument::convert);
-    root.setParameterExceptionHandler((thrown, typed) -> refuse(globals, thrown));
-    root.setExecutionExceptionHandler(
-        (thrown, line, parsed) -> AnswerPrinter.failed(globals, arguments, thrown));
-    root.setExecutionStrategy(
-        parsed -> {
-          RepeatedOptions.check(parsed);
-          return help(globals.terminal(), parsed)
-              .orElseGet(() -> new CommandLine.RunLast().execute(parsed));
-        });
-    return root.execute(words.toArray(String[]::new));
+    return root;
   }
 
   /**
