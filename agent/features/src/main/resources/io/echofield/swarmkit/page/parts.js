@@ -37,11 +37,15 @@ export const signed = (state, text = state) => html`<span class="s ${sign(state)
 /**
  * Where a task stands: one that expired is open only by its status.
  *
- * @param {{status: string, expired?: boolean, blocked?: string, cancelling?: boolean}} task
+ * @param {{status: string, expired?: boolean, blocked?: string, cancelling?: boolean,
+ *   counts?: Record<string, number>}} task
  */
-export function standing({ status, expired, blocked, cancelling }) {
+export function standing({ status, expired, blocked, cancelling, counts }) {
   if (cancelling) {
     return signed('running', 'cancelling');
+  }
+  if (status === 'running' && counts?.waiting && !counts.running) {
+    return signed('open', 'waiting');
   }
   return expired ? signed('cancelled', 'expired') : signed(status, blocked ? 'blocked' : status);
 }

@@ -209,6 +209,7 @@ public final class TaskDocuments {
         task.status().word(),
         order.expired(task),
         cancelling(task),
+        Optional.empty(),
         timeline.map(RepairTimeline::fired).orElse(why),
         ReasonParts.of(reason),
         Optional.of(new TaskSentences(names).next(task.create())),

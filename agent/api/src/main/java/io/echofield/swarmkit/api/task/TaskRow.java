@@ -71,6 +71,12 @@ public record TaskRow(
     return counts.isPresent();
   }
 
+  /** Whether it is a group whose status is {@code running}, although all open tasks only wait. */
+  public boolean isWaitingGroup() {
+    return status.equals("running")
+        && counts.filter(by -> by.containsKey("waiting") && !by.containsKey("running")).isPresent();
+  }
+
   public boolean isCancelling() {
     return cancelling.orElse(false);
   }

@@ -9,6 +9,7 @@ import java.util.Optional;
 /**
  * The answer of {@code why.task}. That for a group has only the fields of {@link OfGroup}.
  *
+ * @param waiting see {@link TaskRow#isWaitingGroup}
  * @param added who added the task, as a sentence
  * @param here why this node does not start it
  * @param repair present if a rule created the task
@@ -20,6 +21,7 @@ public record TaskWhy(
     String status,
     boolean expired,
     Optional<Boolean> cancelling,
+    Optional<Boolean> waiting,
     String why,
     ReasonParts reason,
     Optional<String> added,
@@ -52,6 +54,7 @@ public record TaskWhy(
       String why,
       String code,
       Optional<Boolean> cancelling,
+      Optional<Boolean> waiting,
       String next,
       boolean nothingToDo,
       Optional<Boolean> archived) {}

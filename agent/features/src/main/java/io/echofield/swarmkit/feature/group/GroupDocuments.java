@@ -239,6 +239,7 @@ final class GroupDocuments {
         row.why(),
         row.code(),
         row.cancelling(),
+        Documents.unlessFalse(row.isWaitingGroup()),
         next,
         isDone,
         shown.archived());

@@ -225,7 +225,7 @@ public final class TaskFormatter {
   /** Returns the status, or why no node will start an open task. */
   static String status(TaskRow task) {
     return status(
-        task.blocked().isPresent() ? "blocked" : task.status(),
+        task.blocked().isPresent() ? "blocked" : task.isWaitingGroup() ? "waiting" : task.status(),
         task.isCancelling(),
         task.isExpired());
   }
@@ -323,7 +323,11 @@ public final class TaskFormatter {
 
   /** Returns the status and since when. */
   private static String statusSince(TaskWhy task, Colours colours, Instant now) {
-    String status = status(task.status(), task.cancelling().orElse(false), task.expired());
+    String status =
+        status(
+            task.waiting().orElse(false) ? "waiting" : task.status(),
+            task.cancelling().orElse(false),
+            task.expired());
     String age = TimeText.age(task.since().orElse(""), now);
     // The last change was before the expiry, and the next sentence gives that time.
     if (age.equals("-") || task.expired()) {

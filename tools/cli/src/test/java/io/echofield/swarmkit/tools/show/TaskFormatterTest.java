@@ -6,6 +6,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.task.ActionList;
 import io.echofield.swarmkit.api.task.TaskHistory;
 import io.echofield.swarmkit.api.task.TaskList;
+import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskWhy;
 import java.io.IOException;
@@ -212,5 +213,15 @@ class TaskFormatterTest {
 
   private static AnswerFields doc(String json) throws IOException {
     return new AnswerFields(JSON.std.mapFrom(json));
+  }
+
+  @Test
+  void aGroupShowsAsRunningOnlyWhileATaskRuns() throws IOException {
+    String group = "{\"status\":\"running\",\"counts\":{\"%s\":1,\"waiting\":2}}";
+
+    assertThat(TaskFormatter.status(doc(group.replace("%s", "done")).as(TaskRow.class)))
+        .isEqualTo("waiting");
+    assertThat(TaskFormatter.status(doc(group.replace("%s", "running")).as(TaskRow.class)))
+        .isEqualTo("running");
   }
 }
