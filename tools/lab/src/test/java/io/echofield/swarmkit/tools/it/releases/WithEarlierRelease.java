@@ -270,7 +270,7 @@ abstract class WithEarlierRelease extends InLab {
     return start(home, name, "");
   }
 
-  private Lab.Node start(Path home, String name, String flags) throws IOException {
+  final Lab.Node start(Path home, String name, String flags) throws IOException {
     Path log = Files.createTempFile(folder, name, ".log");
     String line =
         "agent run --sync-interval 1s -n " + name + " --data-dir " + lab.data(name) + flags;

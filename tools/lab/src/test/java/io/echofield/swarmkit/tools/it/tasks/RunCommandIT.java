@@ -218,6 +218,17 @@ class RunCommandIT {
   }
 
   @Test
+  void inputWaitsForAnAbsentMachineOverARestartOfItsSender() throws Exception {
+    fleet.stop("van-22");
+    String added = run(input("late\n"), "--on van-22 --stdin --no-wait -- cat").out().strip();
+    fleet.stop(BASE);
+    fleet.start(BASE);
+    fleet.awaitAll();
+    assertThat(fleet.type("task output " + added.substring("added ".length())).out())
+        .isEqualTo("late\n");
+  }
+
+  @Test
   void withoutTheOptionInputStaysUnreadAndGetsOneWarning() {
     InputStream names = input("van-22\n");
     Lab.Result result = run(names, "--on van-1 -- wc -c");
