@@ -51,6 +51,8 @@ public final class HealthBoard {
 
   // since the process started: how long a retained message of each peer counts as new
   private final SortedMap<Author, Long> retained = new TreeMap<>();
+  // since the process started: the time of the last report before a peer was restored
+  private final SortedMap<Author, Long> superseded = new TreeMap<>();
 
   /**
    * Creates an empty board.
@@ -89,6 +91,7 @@ public final class HealthBoard {
     earlier.known.values().forEach(this::put);
     live.putAll(earlier.live);
     retained.putAll(earlier.retained);
+    superseded.putAll(earlier.superseded);
   }
 
   /** Lists these nodes as silent until a node of that name is reachable. */
@@ -139,23 +142,54 @@ public final class HealthBoard {
   }
 
   /**
-   * Takes what a silent peer reports of itself now, although its stamp is not the newest: any
-   * member can send a stamp in another's name that is too high, and the peer would stay silent for
-   * good.
+   * Takes what a peer reports of itself now, although its stamp is not the newest. A peer that was
+   * restored from a disk image repeats old stamps. And any member can send too high a stamp in
+   * another's name, which would leave that peer silent for good.
    *
    * @param signed whether the peer signed it; called only if the answer matters
-   * @return what to store; empty if the peer is not silent or the report is old
+   * @return what to store; empty if the report is old, or the peer is neither back nor silent
    */
   public Optional<Peer> correct(Peer news, BooleanSupplier signed, long nowWallMillis) {
     KnownPeer before = known.get(news.author());
-    if (before == null
-        || judge.view(before, nowWallMillis).state() != PeerState.SILENT
-        || Math.abs(nowWallMillis - reportedMillis(news)) > maxAgeMillis
-        || !signed.getAsBoolean()) {
+    if (before == null || Math.abs(nowWallMillis - reportedMillis(news)) > maxAgeMillis) {
       return Optional.empty();
+    }
+    boolean back = outlives(news, before.peer());
+    boolean silent = judge.view(before, nowWallMillis).state() == PeerState.SILENT;
+    if (!(back || silent) || !signed.getAsBoolean()) {
+      return Optional.empty();
+    }
+    if (back) {
+      superseded.put(news.author(), reportedMillis(before.peer()));
     }
     put(before.with(news, maxAgeMillis).from(Optional.empty(), false));
     return peer(news.author());
+  }
+
+  /**
+   * Whether a report comes from a process that started after the known one, or still runs after
+   * that one's shutdown, as its duplicate does. All times are by the peer's clock.
+   */
+  private static boolean outlives(Peer news, Peer before) {
+    if (before.report().isEmpty()) {
+      return false;
+    } else if (before.hasLeft()) {
+      return reportedMillis(news) > reportedMillis(before);
+    }
+    // The uptime is rounded down.
+    return news.report()
+        .map(report -> report.time().wallMillis() - (report.uptimeSeconds() + 1) * 1_000)
+        .filter(started -> started > reportedMillis(before))
+        .isPresent();
+  }
+
+  /** Whether a report is from before its node was restored; brokers and gateways repeat those. */
+  private boolean isSuperseded(Peer news) {
+    Long last = superseded.get(news.author());
+    return last != null
+        && news.report().isPresent()
+        && reportedMillis(news) <= last
+        && last - reportedMillis(news) <= maxAgeMillis;
   }
 
   /**
@@ -229,7 +263,9 @@ public final class HealthBoard {
   private Optional<Peer> offer(Peer news, Optional<Author> via, boolean fed) {
     KnownPeer before = known.get(news.author());
     Peer gone = forgotten.get(news.author());
-    if (removed.contains(news.author()) || (gone != null && !newer(news, gone))) {
+    if (removed.contains(news.author())
+        || isSuperseded(news)
+        || (gone != null && !newer(news, gone))) {
       return Optional.empty();
     }
     if (before == null && known.size() >= PEERS_MAX) {
@@ -416,6 +452,7 @@ public final class HealthBoard {
     Optional<Peer> gone = Optional.ofNullable(known.remove(author)).map(KnownPeer::peer);
     live.remove(author);
     retained.remove(author);
+    superseded.remove(author);
     gone.ifPresent(this::dropName);
     return gone;
   }

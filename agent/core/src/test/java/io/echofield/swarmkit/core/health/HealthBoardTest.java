@@ -389,6 +389,37 @@ class HealthBoardTest {
     assertThat(board.views(T)).hasSize(HealthBoard.PEERS_MAX);
   }
 
+  @Test
+  @Shows("F-8")
+  void aRestoredPeerIsBackWithItsFirstSignedReport() {
+    Peer goodbye = peer(1, 7, 90, T, Optional.of(report(HealthState.OFFLINE)));
+    board.offer(goodbye);
+    long now = T + 60_000;
+
+    assertThat(board.correct(running(T, 5), () -> true, now)).as("a replay").isEmpty();
+    assertThat(board.correct(running(now, 5), () -> false, now)).as("unsigned").isEmpty();
+    assertThat(board.correct(running(now, 5), () -> true, now)).isPresent();
+
+    assertThat(board.offer(goodbye)).as("retained on another link").isEmpty();
+    assertThat(view(1, now).state()).isEqualTo(PeerState.OK);
+  }
+
+  @Test
+  void onlyANewProcessReplacesOneThatHasNotShutDown() {
+    offer(1, 7, 90, T, HealthState.OK);
+    long now = T + 60_000;
+
+    assertThat(board.correct(running(now, 60), () -> true, now)).isEmpty();
+    assertThat(board.correct(running(now, 5), () -> true, now)).isPresent();
+  }
+
+  private static Peer running(long now, long uptimeSeconds) {
+    HealthReport report =
+        new HealthReport(
+            HealthState.OK, 100, HybridTime.ofWall(now), List.of(), uptimeSeconds, 0, 0, 0, 0);
+    return peer(1, 5, 1, now, Optional.of(report));
+  }
+
   private Optional<Peer> offer(int node, long session, long counter, long at, HealthState state) {
     Optional<Peer> peer = board.offer(peer(node, session, counter, at, Optional.of(report(state))));
     board.heardLive(author(node), false, 0);

@@ -11,6 +11,8 @@ import java.util.Optional;
 /** Compares a store with the continuity record beside it. Pure. */
 public record ContinuityCheck(
     Author self, Restored restored, ContinuityFound found, long nowWallMillis) {
+  /** More sessions than a node begins between a backup and its restore, and still two bytes. */
+  private static final long SKIPPED_SESSIONS = 1_000;
 
   /** Returns why the store may not be what this node wrote last; empty if its log may continue. */
   public Optional<ContinuityBreak> judge() {
@@ -84,10 +86,18 @@ public record ContinuityCheck(
     return Optional.of(new ContinuityBreak(kind, nowWallMillis, detail));
   }
 
-  /** Returns the highest session in the store or the record. */
-  static long sessionFloor(Restored restored, ContinuityFound found) {
-    return Math.max(
-        restored.counter(Write.Counter.Name.SESSION),
-        found.kept().map(Continuity::session).orElse(0L));
+  /**
+   * Returns the highest session that peers may know. They ignore lower ones, and a restored node
+   * cannot count on a retained beacon to learn of those after its backup.
+   */
+  static long sessionFloor(Author self, Restored restored, ContinuityFound found) {
+    long stored =
+        Math.max(
+            restored.counter(Write.Counter.Name.SESSION),
+            found.kept().map(Continuity::session).orElse(0L));
+    boolean fromBackup =
+        found.place() != ContinuityFound.Place.SAME
+            && found.kept().filter(kept -> kept.author().equals(self)).isPresent();
+    return fromBackup ? stored + SKIPPED_SESSIONS : stored;
   }
 }

@@ -67,7 +67,7 @@ public final class NodeContext {
     own = new OwnLog(parts, ledger, proofs, clock, restored);
     incarnations = new IncarnationDetector(own, ledger, restored, found.enteredWallMillis());
     long session =
-        Math.min(ContinuityCheck.sessionFloor(restored, found) + 1, SyncEngine.SESSION_MAX);
+        Math.min(ContinuityCheck.sessionFloor(self, restored, found) + 1, SyncEngine.SESSION_MAX);
     out.counter(Write.Counter.Name.SESSION, session);
     engine =
         new SyncEngine(
