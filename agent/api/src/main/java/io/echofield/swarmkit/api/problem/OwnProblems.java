@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.node.ContinuityView;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.context.IncarnationDetector;
 import io.echofield.swarmkit.core.node.event.ContinuityBreak;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.text.Reason;
@@ -90,7 +91,13 @@ final class OwnProblems {
   }
 
   private void folder(ContinuityView view) {
+    // Once the health report has the duplicate, it is a problem like on any peer.
+    boolean reported =
+        node.report()
+            .filter(report -> report.readings().contains(IncarnationDetector.DUPLICATE))
+            .isPresent();
     view.shown()
+        .filter(shown -> !reported)
         .ifPresent(
             shown ->
                 found.add(

@@ -59,6 +59,7 @@ public final class ReadingText {
           new Form("store_failed", DISK, "is failing"),
           new Form("key_files_lost", "the data folder", "has lost keys or fleet.yaml"),
           new Form("ledger_files_lost", "the ledger", "has lost files"),
+          new Form("duplicate_node", "the node's key", "is used by two machines"),
           new Form("heap_pct", "the heap", "is # % full"),
           new Form("heap_full", "the heap", "has no room for new tasks"),
           new Form("ledger_disk_pct", "the ledger", "takes # % of its disk space"),

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.Scoring;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.node.context.IncarnationDetector;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.node.event.Job;
@@ -296,6 +297,9 @@ final class HealthReporter {
   private List<Reading> ownReadings() {
     List<Reading> readings = new ArrayList<>(links());
     readings.addAll(node.limits.readings());
+    if (node.incarnations.elsewhere(node.now)) {
+      readings.add(IncarnationDetector.DUPLICATE);
+    }
     node.mode
         .readOnly()
         .map(why -> new Reading(why.cause().reading(), 1_000, HealthState.CRITICAL))

@@ -116,7 +116,7 @@ final class MessageHandler {
       if (frame.sender().isEmpty()) {
         node.rejections.count("beacon without sender");
       } else if (mine) {
-        ownBeacon(beacon.stamp());
+        ownBeacon(beacon);
       } else {
         writer.keysMayHaveChanged(beacon.publicKey());
         Author sender = frame.sender().get();
@@ -211,12 +211,20 @@ final class MessageHandler {
       return node.engine.claimLink(received.link()).orElseThrow();
     }
 
-    private void ownBeacon(Message.Stamp stamp) {
+    private void ownBeacon(Message.Beacon beacon) {
+      Message.Stamp stamp = beacon.stamp();
+      boolean wasDuplicate = node.incarnations.elsewhere(node.now);
       boolean otherLife =
           node.incarnations.foreign(stamp, node.engine.stamp(), received.bytes())
               && signed(node.self);
-      if (otherLife) {
+      if (otherLife && beacon.goodbye()) {
+        node.incarnations.left(node.now);
+        node.engine.otherProcessLeft();
+      } else if (otherLife) {
         node.incarnations.beacon(stamp.session() >= node.engine.session(), node.now);
+      }
+      if (wasDuplicate != node.incarnations.elsewhere(node.now)) {
+        reporter.checkSoon(node.now);
       }
       ownHeard(stamp, Channel.BEACON, otherLife);
     }

@@ -1,5 +1,7 @@
 package io.echofield.swarmkit.core.node.context;
 
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
@@ -37,6 +39,10 @@ import java.util.TreeSet;
  * hash. One thread.
  */
 public final class IncarnationDetector {
+  /** Part of a node's health while its duplicate runs, so that peers show it and send an alert. */
+  public static final Reading DUPLICATE =
+      new Reading("duplicate_node", 1_000, HealthState.CRITICAL);
+
   /** How many higher sessions within {@link #QUIET_MILLIS} prove a duplicate node. */
   static final int STRIKES = 3;
 
@@ -67,7 +73,10 @@ public final class IncarnationDetector {
   private final Map<Bytes, Message.Stamp> sent = BoundedMap.fifo(SENT_MAX);
   private final List<Long> strikesMono = new ArrayList<>();
   private final List<ContinuityBreak> sightings = new ArrayList<>();
-  private long startedWallMillis;
+
+  /** When this process started, or its duplicate ended. */
+  private long aloneSinceWallMillis;
+
   private Optional<Long> lastSignMono = Optional.empty();
 
   /**
@@ -84,11 +93,11 @@ public final class IncarnationDetector {
 
   /** Call before the process writes. {@code clock}: the greatest time in its store. */
   public void started(HybridTime clock, Now now) {
-    startedWallMillis = Math.max(clock.wallMillis(), now.wallMillis());
+    aloneSinceWallMillis = Math.max(clock.wallMillis(), now.wallMillis());
   }
 
   public void clockSet(ClockStep step) {
-    startedWallMillis = step.moved(startedWallMillis);
+    aloneSinceWallMillis = step.moved(aloneSinceWallMillis);
   }
 
   /** Remembers a beacon that this process sent. */
@@ -121,6 +130,13 @@ public final class IncarnationDetector {
     }
   }
 
+  /** Takes the shutdown notice of another process. Its last entries may still arrive. */
+  public void left(Now now) {
+    aloneSinceWallMillis = Math.max(aloneSinceWallMillis, now.wallMillis());
+    strikesMono.clear();
+    lastSignMono = Optional.empty();
+  }
+
   /** Takes an entry that was signed with this node's key and not written by this process. */
   public void entry(Entry entry, Now now) {
     String what =
@@ -129,7 +145,7 @@ public final class IncarnationDetector {
             entry.seq(), Integer.toHexString(entry.log().epoch()));
     long stamped = entry.hlc().wallMillis();
     boolean younger =
-        stamped > startedWallMillis + START_MARGIN_MILLIS
+        stamped > aloneSinceWallMillis + START_MARGIN_MILLIS
             && stamped <= now.wallMillis() + HybridClock.AHEAD_MAX_MILLIS;
     if (younger) {
       sign(what + ", which was written since this agent started", now);

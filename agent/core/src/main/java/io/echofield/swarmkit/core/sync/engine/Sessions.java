@@ -64,6 +64,13 @@ public final class Sessions {
     return ahead;
   }
 
+  /**
+   * Allows a new session immediately, or peers would take a duplicate's shutdown for this node's.
+   */
+  void endPause() {
+    leapsMono.clear();
+  }
+
   /** Begins a session above that of another process, if one is needed and the pause is over. */
   void leap(long nowMono) {
     if (otherProcess.session() < session) {

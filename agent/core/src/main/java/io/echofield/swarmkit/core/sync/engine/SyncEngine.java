@@ -344,6 +344,11 @@ public final class SyncEngine {
     leap(nowMono);
   }
 
+  /** Call before {@link #ownHeard} if the frame is the shutdown notice of another process. */
+  public void otherProcessLeft() {
+    context.sessions().endPause();
+  }
+
   private void leap(long nowMono) {
     if (storing) {
       context.sessions().leap(nowMono);

@@ -3,6 +3,8 @@ package io.echofield.swarmkit.core.node.event;
 import static io.echofield.swarmkit.core.ledger.TaskStatus.DONE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.core.health.HealthState;
+import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -223,6 +225,57 @@ class ContinuityTest {
     settle(swarm);
     assertThat(kind(node)).contains(Kind.LOST_PARTS);
     noForks(swarm);
+  }
+
+  /** After a key change, the node cannot read its retained beacon either. */
+  @ParameterizedTest(name = "{0}")
+  @EnumSource(Place.class)
+  @Shows("F-8")
+  void peersSeeARestoredNodeWithinSecondsWithoutItsRetainedBeacon(Place place) {
+    VirtualSwarm swarm = VirtualSwarm.ofOneCell(12, 2);
+    VirtualNode node = swarm.node(0);
+    swarm.run(MINUTE);
+    List<List<Write>> backup = node.backup();
+    for (int restarts = 2; restarts >= 0; restarts--) {
+      for (int i = 0; i < restarts; i++) {
+        node.restart();
+      }
+      swarm.run(MINUTE);
+      node.goodbye();
+      swarm.run(5_000);
+      node.crash();
+      swarm.cell(0).wipe();
+      node.restore(backup);
+      node.move(place);
+      node.start();
+      swarm.run(5_000);
+      assertThat(seen(swarm, node).hasLeft()).isFalse();
+      assertThat(seen(swarm, node).session()).isEqualTo(node.core().session());
+    }
+  }
+
+  @Test
+  @Shows("I-5")
+  void peersSeeADuplicateUntilOneCopyShutsDown() {
+    VirtualSwarm swarm = VirtualSwarm.ofOneCell(10, 3);
+    VirtualNode original = swarm.node(0);
+    VirtualNode copy = copyThatGoesOn(swarm, original);
+    swarm.run(3 * MINUTE);
+    assertThat(seen(swarm, original).report().orElseThrow().readings())
+        .contains(IncarnationDetector.DUPLICATE);
+
+    boolean copyLeads = copy.core().session() > original.core().session();
+    VirtualNode leader = copyLeads ? copy : original;
+    leader.goodbye();
+    swarm.run(1_000);
+    leader.crash();
+    swarm.run(MINUTE);
+
+    assertThat(seen(swarm, original).report().orElseThrow().state()).isEqualTo(HealthState.OK);
+  }
+
+  private static Peer seen(VirtualSwarm swarm, VirtualNode node) {
+    return swarm.node(1).core().board().peer(node.author()).orElseThrow();
   }
 
   @Test
