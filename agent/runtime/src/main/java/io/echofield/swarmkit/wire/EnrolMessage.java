@@ -35,6 +35,7 @@ public sealed interface EnrolMessage {
    * The data of a machine that joins.
    *
    * @param swarm its current closed swarm; empty if there is none
+   * @param session of its agent, or 0 if none runs; earlier releases send none
    */
   record Wish(
       String name,
@@ -42,7 +43,8 @@ public sealed interface EnrolMessage {
       Optional<SwarmId> swarm,
       Bytes signature,
       boolean readsEncrypted,
-      boolean knowsFloors) {}
+      boolean knowsFloors,
+      Optional<Long> session) {}
 
   /** The answer to a machine that joins; {@code error} and {@code next} explain a refusal. */
   record Grant(

@@ -118,16 +118,16 @@ public final class EnrolWire {
 
   /** Returns the content of {@link EnrolMessage.JoinRequest#sealed} before it is encrypted. */
   public static Bytes encode(EnrolMessage.Wish wish) {
-    return Bytes.copyOf(
+    JoinWish.Builder built =
         JoinWish.newBuilder()
             .setName(wish.name())
             .setPublicKey(Limits.proto(wish.publicKey()))
             .setSwarmId(Limits.proto(wish.swarm().map(SwarmId::bytes).orElse(Bytes.EMPTY)))
             .setSignature(Limits.proto(wish.signature()))
             .setReadsEncrypted(wish.readsEncrypted())
-            .setKnowsFloors(wish.knowsFloors())
-            .build()
-            .toByteArray());
+            .setKnowsFloors(wish.knowsFloors());
+    wish.session().map(Long::intValue).ifPresent(built::setSession);
+    return Bytes.copyOf(built.build().toByteArray());
   }
 
   /** Decodes the bytes of {@link #encode(EnrolMessage.Wish)}. */
@@ -147,7 +147,10 @@ public final class EnrolWire {
                 new SwarmId(Limits.exactly(wish.getSwarmId(), SwarmId.BYTES, "swarm id"))),
         Limits.exactly(wish.getSignature(), SIGNATURE_BYTES, "signature"),
         wish.getReadsEncrypted(),
-        wish.getKnowsFloors());
+        wish.getKnowsFloors(),
+        wish.hasSession()
+            ? Optional.of(Integer.toUnsignedLong(wish.getSession()))
+            : Optional.empty());
   }
 
   /** Returns the content of {@link EnrolMessage.JoinAnswer#sealed} before it is encrypted. */

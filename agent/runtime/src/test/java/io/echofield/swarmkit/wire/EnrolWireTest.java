@@ -57,7 +57,13 @@ class EnrolWireTest {
   void sealedContentIsReadAsItWasWritten() {
     EnrolMessage.Wish wish =
         new EnrolMessage.Wish(
-            "van-2", bytes(32), Optional.of(new SwarmId(bytes(16))), bytes(64), true, true);
+            "van-2",
+            bytes(32),
+            Optional.of(new SwarmId(bytes(16))),
+            bytes(64),
+            true,
+            true,
+            Optional.of(0L));
     assertThat(EnrolWire.decodeWish(EnrolWire.encode(wish)))
         .isEqualTo(new Decoded.Accepted<>(wish));
     EnrolMessage.Grant grant =
@@ -89,7 +95,13 @@ class EnrolWireTest {
             EnrolWire.decodeWish(
                 EnrolWire.encode(
                     new EnrolMessage.Wish(
-                        "van-2", bytes(31), Optional.empty(), bytes(64), false, false))))
+                        "van-2",
+                        bytes(31),
+                        Optional.empty(),
+                        bytes(64),
+                        false,
+                        false,
+                        Optional.empty()))))
         .isInstanceOf(Decoded.Rejected.class);
     assertThat(EnrolWire.decodeGrant(Bytes.EMPTY)).isInstanceOf(Decoded.Rejected.class);
   }

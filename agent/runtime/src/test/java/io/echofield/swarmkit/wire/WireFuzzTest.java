@@ -100,7 +100,8 @@ class WireFuzzTest {
         Optional.of(new SwarmId(Bytes.ofHex("02".repeat(16)))),
         Bytes.ofHex("03".repeat(64)),
         true,
-        true);
+        true,
+        Optional.of(7L));
   }
 
   private static byte[] bundle(RandomLedger ledger) throws IOException {

@@ -83,8 +83,8 @@ public final class LinkModule extends AbstractModule {
   }
 
   /** Creates links for a machine that only has an invitation of the swarm. */
-  public static LinkModule guest(Settings settings, Identity identity, Bytes accountKey) {
-    return new LinkModule(settings, identity, HubLogin.guest(identity.signer(), accountKey));
+  public static LinkModule guest(Settings settings, Identity identity, HubLogin login) {
+    return new LinkModule(settings, identity, login);
   }
 
   /** Returns the publisher of notices, which uses every MQTT link made here. */

@@ -130,6 +130,19 @@ public final class Authority {
     return find(each -> each.author().equals(author));
   }
 
+  /** Returns who uses the key of a member that asks for a new name, as {@link KeyUse#of} does. */
+  KeyUse keyUse(Author author, Optional<Long> session, long watchedMillis) {
+    if (author.equals(identity.signer().author())) {
+      return KeyUse.ELSEWHERE;
+    }
+    long now = System.currentTimeMillis();
+    return driver
+        .query(node -> node.board().view(author, now))
+        .join()
+        .map(view -> KeyUse.of(view, session, watchedMillis))
+        .orElse(KeyUse.APPLICANT_ONLY);
+  }
+
   /** Whether this key belongs to an operator that was removed. */
   boolean wasOperator(Author author) {
     return driver

@@ -30,12 +30,14 @@ public final class JoinMessages {
       Invitation invitation,
       NodeId name,
       Optional<SwarmId> swarm,
+      long session,
       Signer self,
       SecureRandom random) {
     Bytes signature = self.sign(signed(invitation, self.publicKey()));
     Bytes wish =
         EnrolWire.encode(
-            new EnrolMessage.Wish(name.text(), self.publicKey(), swarm, signature, true, true));
+            new EnrolMessage.Wish(
+                name.text(), self.publicKey(), swarm, signature, true, true, Optional.of(session)));
     Bytes id = invitation.id();
     Bytes nonce = Invitation.nonce(random);
     return new EnrolMessage.JoinRequest(

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -16,6 +17,7 @@ import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -30,7 +32,10 @@ import org.slf4j.LoggerFactory;
  * an answer arrives, so a lost message does no harm.
  */
 public final class JoinResponder implements AutoCloseable {
-  /** The refusal after which a machine asks again with a new key. */
+  /**
+   * The refusal after which a machine asks again with a new key. Released versions compare this
+   * text, so it serves for every cause.
+   */
   public static final String NEEDS_NEW_KEY =
       "this machine was an operator and was removed, so it needs a new key";
 
@@ -54,6 +59,9 @@ public final class JoinResponder implements AutoCloseable {
           new ArrayBlockingQueue<>(WAITING_MAX),
           Daemons.named("join-responder"),
           new ThreadPoolExecutor.DiscardPolicy());
+
+  /** When each request for a new name first arrived, by its nonce. Used only on that thread. */
+  private final Map<Bytes, Long> firstAskedNanos = BoundedMap.fifo(WAITING_MAX);
 
   /**
    * Answers requests from now on.
@@ -97,7 +105,11 @@ public final class JoinResponder implements AutoCloseable {
     }
     EnrolMessage.Grant grant;
     try {
-      grant = decide(invitation.get(), wish.get());
+      KeyUse use = keyUse(invitation.get(), wish.get(), request.nonce());
+      if (use == KeyUse.UNCLEAR) {
+        return; // the machine asks again
+      }
+      grant = decide(invitation.get(), wish.get(), use);
     } catch (AgentException | KeyException | RuntimeException e) {
       LOG.warn("join node={} reason=\"{}\"", wish.get().name(), e.getMessage());
       grant =
@@ -108,7 +120,28 @@ public final class JoinResponder implements AutoCloseable {
     post.accept(link, JoinMessages.answer(invitation.get(), request, joiner, grant, random));
   }
 
-  private EnrolMessage.Grant decide(Invitation invitation, EnrolMessage.Wish wish)
+  /**
+   * Looks for another user of the key only if a member would be renamed, which locks that one out.
+   */
+  private KeyUse keyUse(Invitation invitation, EnrolMessage.Wish wish, Bytes nonce) {
+    Author author = new Ed25519Verifier().author(wish.publicKey());
+    boolean renames =
+        wish.swarm().isPresent()
+            && invitation.node().flatMap(name -> otherName(author, name.text())).isPresent();
+    if (!renames) {
+      return KeyUse.APPLICANT_ONLY;
+    }
+    long first = firstAskedNanos.computeIfAbsent(nonce, any -> System.nanoTime());
+    return authority.keyUse(
+        author, wish.session(), TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - first));
+  }
+
+  /** Returns the name of the member with this key, unless it is the given one. */
+  private Optional<NodeId> otherName(Author author, String name) {
+    return authority.member(author).map(Member::name).filter(its -> !its.text().equals(name));
+  }
+
+  private EnrolMessage.Grant decide(Invitation invitation, EnrolMessage.Wish wish, KeyUse use)
       throws AgentException, KeyException {
     Author author = new Ed25519Verifier().author(wish.publicKey());
     Optional<Invitation.End> end = invitation.end(System.currentTimeMillis());
@@ -144,8 +177,10 @@ public final class JoinResponder implements AutoCloseable {
           "\"%s\" forgets old tasks, and this version of EchoField cannot".formatted(here.title()),
           "upgrade this machine, then join with the same code");
     }
-    if (authority.wasOperator(author)) {
-      // As a plain member, its key would make all nodes drop what it shared and cancelled.
+    String wanted = invitation.node().map(NodeId::text).orElse(wish.name());
+    boolean hasCopiedKey = wish.swarm().isEmpty() && otherName(author, wanted).isPresent();
+    // As a plain member, an operator's key would make all nodes drop what it shared and cancelled.
+    if (hasCopiedKey || authority.wasOperator(author)) {
       return EnrolMessage.Grant.refused(
           NEEDS_NEW_KEY, "upgrade this machine, then join with the same code");
     }
@@ -161,7 +196,14 @@ public final class JoinResponder implements AutoCloseable {
           "on %s: echofield swarm invite ANOTHER-NAME; if that machine is gone: echofield swarm replace %s %s"
               .formatted(self, name, name));
     }
+    Optional<NodeId> displaced = otherName(author, name.text());
+    if (displaced.isPresent() && use == KeyUse.ELSEWHERE) {
+      return EnrolMessage.Grant.refused(
+          "this machine has the key of %s, which is running elsewhere".formatted(displaced.get()),
+          "to join with a key of its own, repeat the command with --leave");
+    }
     authority.admit(name, wish.publicKey());
+    displaced.ifPresent(old -> LOG.warn("join node={} replaces={}", name, old));
     try {
       invitations.joined(invitation, author);
     } catch (KeyException e) {

@@ -44,12 +44,7 @@ public final class LostKeys {
     return ContinuityText.in(root)
         .filter(last -> last.path().equals(root.toString()))
         .filter(last -> name.isEmpty() || last.node().equals(name))
-        .filter(last -> last.record().lastBreak().filter(LostKeys::isCopy).isEmpty())
+        .filter(last -> last.record().lastBreak().filter(ContinuityBreak::isCopy).isEmpty())
         .isPresent();
-  }
-
-  private static boolean isCopy(ContinuityBreak seen) {
-    return seen.kind() == ContinuityBreak.Kind.COPIED
-        || seen.kind() == ContinuityBreak.Kind.ELSEWHERE;
   }
 }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.ledger;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
 import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -55,6 +56,7 @@ public final class RosterState implements Roster {
   private final SortedMap<Author, Bytes> named = new TreeMap<>();
   private final SortedMap<Author, List<Body.RosterItem.Head>> revoked = new TreeMap<>();
   private final SortedMap<Author, Member> former = new TreeMap<>();
+  private final SortedMap<Author, NodeId> formerNames = new TreeMap<>();
   private final List<KeyGrant> grants = new ArrayList<>();
   private final List<Bytes> keyLinks = new ArrayList<>();
   private int pauseVersion;
@@ -122,6 +124,12 @@ public final class RosterState implements Roster {
   @Override
   public Optional<Member> member(Author author) {
     return Optional.ofNullable(members.get(author));
+  }
+
+  /** Returns the name that a member had before its last rename, unless a member has it now. */
+  public Optional<NodeId> formerName(Author author) {
+    return Optional.ofNullable(formerNames.get(author))
+        .filter(old -> members.values().stream().noneMatch(each -> each.name().equals(old)));
   }
 
   /** Returns when a member became one, by the authority's clock; 0 if it is none. */
@@ -307,6 +315,7 @@ public final class RosterState implements Roster {
     named.clear();
     revoked.clear();
     former.clear();
+    formerNames.clear();
     grants.clear();
     keyLinks.clear();
     pauseVersion = 0;
@@ -407,6 +416,10 @@ public final class RosterState implements Roster {
       former.remove(author);
       ownVersion = author.equals(self) ? version : ownVersion;
       since.putIfAbsent(author, change.wallMillis());
+      member(author)
+          .map(Member::name)
+          .filter(old -> !old.equals(member.name()))
+          .ifPresent(old -> formerNames.put(author, old));
       members.put(
           author, new Member(member.name(), author, member.publicKey(), member.capabilities()));
     } else if (item instanceof Body.RosterItem.Revoke revoke) {

@@ -193,6 +193,10 @@ public final class SwarmFormatter {
       lines.addIf(renamed, "It was called " + before + " before.");
       lines.add("Delete the file now: whoever has it is this node.");
       lines.all(missingRoster(answer));
+    } else if (renamed && answer.flag("member_already")) {
+      lines.paragraph(
+          answer.fill(
+              "It was called {node_before} before, and that name is no longer a member. If this machine is a copy of {node_before}, the original is locked out now: invite it again, and join there with --leave."));
     } else if (renamed) {
       lines.all(
           answer.lines(
@@ -251,9 +255,15 @@ public final class SwarmFormatter {
       open.row(one.shown("node", "any machine"), one.number("uses_left"), valid, one.text("id"));
     }
     int removed = answer.docs("removed").size();
+    List<String> renamed =
+        answer.docs("members").stream()
+            .filter(member -> member.has("former_name"))
+            .map(member -> member.fill("{node} has the key of the former member {former_name}."))
+            .toList();
     return new Lines()
         .painted(colours.bold(title(answer)))
         .all(table.lines())
+        .section(renamed)
         .section(open.linesOr())
         .addIf(removed > 0, "", "Removed: " + Plural.of(removed, "machine") + ".")
         .list();

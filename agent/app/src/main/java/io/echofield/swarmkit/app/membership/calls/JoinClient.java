@@ -77,7 +77,6 @@ final class JoinClient {
 
   private final Invitation invitation;
   private final Signer self;
-  private Signer applicant;
   private final List<Link> links;
   private final Set<LinkName> preferred;
   private final Predicate<Link> foreign;
@@ -119,17 +118,11 @@ final class JoinClient {
       Predicate<Map<LinkName, LinkStatus>> settled) {
     this.invitation = invitation;
     this.self = self;
-    this.applicant = self;
     this.links = new CopyOnWriteArrayList<>(links);
     this.preferred = Set.copyOf(preferred);
     this.foreign = foreign;
     this.more = more;
     this.settled = settled;
-  }
-
-  /** Asks for another key than the one with which its links log in. */
-  void applyAs(Signer key) {
-    applicant = key;
   }
 
   /** Returns the states of the links that are tried. Any thread. */
@@ -148,16 +141,18 @@ final class JoinClient {
    *
    * @param name that the machine asks for
    * @param swarm whose member it already is
+   * @param session of its agent; 0 if none runs
    * @param over returns whether the caller has given up; called every second
    * @throws AgentException if no answer comes in time; says which side has to act
    */
-  Answer ask(NodeId name, Optional<SwarmId> swarm, long timeoutMillis, BooleanSupplier over)
+  Answer ask(
+      NodeId name, Optional<SwarmId> swarm, long session, long timeoutMillis, BooleanSupplier over)
       throws AgentException {
     NodeId guest = guestName(invitation, self);
     LinkHello hello =
         new LinkHello(guest, 1, HealthJson.offline(guest, 1, System.currentTimeMillis()));
     EnrolMessage.JoinRequest request =
-        JoinMessages.request(invitation, name, swarm, applicant, new SecureRandom());
+        JoinMessages.request(invitation, name, swarm, session, self, new SecureRandom());
     Bytes message = EnrolWire.encode(request);
     Consumer<Link> starter = link -> link.start(hello, new Listener(link.name(), request));
     links.forEach(starter);
@@ -358,8 +353,7 @@ final class JoinClient {
       if (EnrolWire.isEnrolment(incoming.payload())
           && EnrolWire.decode(incoming.payload()) instanceof Decoded.Accepted<EnrolMessage> message
           && message.value() instanceof EnrolMessage.JoinAnswer answer) {
-        Optional<EnrolMessage.Grant> grant =
-            JoinMessages.grant(invitation, request, applicant, answer);
+        Optional<EnrolMessage.Grant> grant = JoinMessages.grant(invitation, request, self, answer);
         grant.ifPresent(given -> answers.add(new Answer(link, given, Map.of(), Set.of())));
       }
       return true;

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.links.NearbyBrokers;
 import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.app.membership.HubLogin;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.InviteCode;
 import io.echofield.swarmkit.app.node.AgentNode;
@@ -28,6 +29,7 @@ import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.nearby.Mdns;
+import io.echofield.swarmkit.security.Ed25519Signer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -101,12 +103,14 @@ final class JoinRoutes {
   /**
    * Prepares the links for one invitation.
    *
+   * @param key with which the machine applies
    * @param configured the node's settings without those stored in its data folder
    * @param typed links, as given to {@code --link}
    */
   static JoinRoutes of(
       InviteCode code,
       Invitation invitation,
+      Ed25519Signer key,
       AgentNode node,
       Settings configured,
       List<String> typed)
@@ -118,9 +122,10 @@ final class JoinRoutes {
     Settings settings =
         current.with(
             current.nodeId(), code.topicRoot(), code.cell(), current.broker(), current.links());
-    NodeId guest = JoinClient.guestName(invitation, node.identity().signer());
+    NodeId guest = JoinClient.guestName(invitation, key);
     String password = BrokerAccounts.password(invitation.accountKey(), guest);
-    LinkModule module = LinkModule.guest(settings, node.identity(), invitation.accountKey());
+    LinkModule module =
+        LinkModule.guest(settings, node.identity(), HubLogin.guest(key, invitation.accountKey()));
     JoinRoutes routes =
         new JoinRoutes(
             code.pin(),

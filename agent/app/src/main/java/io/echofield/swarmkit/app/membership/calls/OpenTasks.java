@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.membership.calls;
 
 import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Finds unsettled tasks, and adds them again in another swarm or for another node. */
 final class OpenTasks {
@@ -115,6 +117,12 @@ final class OpenTasks {
     return open;
   }
 
+  /** Adds tasks again in another swarm. Those for this node's old key go to its new one. */
+  static Map<TaskId, TaskId> addAfterMove(
+      NodeDriver driver, List<TaskView> tasks, Author oldKey, Author newKey) {
+    return add(driver, tasks, Optional.empty(), key -> key.equals(oldKey) ? newKey : key);
+  }
+
   /**
    * Adds the same tasks again.
    *
@@ -123,13 +131,21 @@ final class OpenTasks {
    * @return the new IDs by the old ones, up to the first task that the store refuses
    */
   static Map<TaskId, TaskId> add(NodeDriver driver, List<TaskView> tasks, Optional<NodeId> node) {
+    return add(driver, tasks, node, UnaryOperator.identity());
+  }
+
+  private static Map<TaskId, TaskId> add(
+      NodeDriver driver,
+      List<TaskView> tasks,
+      Optional<NodeId> node,
+      UnaryOperator<Author> target) {
     Map<TaskId, TaskId> added = new LinkedHashMap<>();
     for (TaskView task : tasks) {
       Optional<TaskId> after =
           task.after()
               .flatMap(old -> Optional.ofNullable(added.get(old)).or(() -> node.map(same -> old)));
       try {
-        Reply.Result result = driver.command(again(task, after, node)).join();
+        Reply.Result result = driver.command(again(task, after, node, target)).join();
         if (result instanceof Reply.Accepted accepted) {
           accepted.task().ifPresent(id -> added.put(task.id(), id));
         }
@@ -141,10 +157,10 @@ final class OpenTasks {
   }
 
   private static Command.AddTask again(
-      TaskView task, Optional<TaskId> after, Optional<NodeId> node) {
+      TaskView task, Optional<TaskId> after, Optional<NodeId> node, UnaryOperator<Author> target) {
     return Command.AddTask.again(
         task,
-        node.isPresent() ? Optional.empty() : task.target(),
+        node.isPresent() ? Optional.empty() : task.target().map(target),
         node.map(name -> List.of(labelOf(name))).orElse(task.body().labels()),
         after);
   }

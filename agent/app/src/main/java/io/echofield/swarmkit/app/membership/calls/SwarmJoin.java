@@ -25,11 +25,14 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.ContinuityBreak;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EnrolMessage;
 import io.echofield.swarmkit.wire.EntryWire;
+import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -117,16 +120,17 @@ public final class SwarmJoin {
     }
     Optional<SwarmId> member =
         belongs ? Optional.of(before.identity().swarm().swarmId()) : Optional.empty();
-    JoinRoutes routes = JoinRoutes.of(code, invitation, before, agent.configured(), typed);
-    Ed25519Signer key = before.identity().signer();
+    NodeFolders folders = new NodeFolders(agent.configured().dataDir());
+    Ed25519Signer key = belongs ? before.identity().signer() : applicantKey(before, folders);
+    JoinRoutes routes = JoinRoutes.of(code, invitation, key, before, agent.configured(), typed);
     JoinClient.Answer answer = ask(before, key, member, invitation, routes);
     if (answer.grant().error().equals(JoinResponder.NEEDS_NEW_KEY)) {
       if (belongs) {
         before.authority().toldRemoved();
       }
       member = Optional.empty();
-      key = Ed25519Signer.generate(new SecureRandom());
-      routes = JoinRoutes.of(code, invitation, before, agent.configured(), typed);
+      key = NodeKeyFile.createPending(folders.keys(), new SecureRandom());
+      routes = JoinRoutes.of(code, invitation, key, before, agent.configured(), typed);
       answer = ask(before, key, member, invitation, routes);
     }
     Optional<Ed25519Signer> newKey =
@@ -135,7 +139,6 @@ public final class SwarmJoin {
     if (!grant.error().isEmpty()) {
       throw new AgentException(Exit.DENIED, grant.error(), grant.next());
     }
-    NodeFolders folders = new NodeFolders(agent.configured().dataDir());
     StoredSettings past = StoredSettings.read(folders).withNames(agent.configured());
     boolean elsewhere = SwarmLeave.isOther(before, new SwarmId(grant.swarmId()));
     if (elsewhere) {
@@ -187,6 +190,28 @@ public final class SwarmJoin {
     return document;
   }
 
+  /**
+   * Returns the key for a machine that is no member. The key from its installation may be on every
+   * copy of a disk image. A former member keeps its own, since its swarm may still list it.
+   */
+  private static Ed25519Signer applicantKey(AgentNode node, NodeFolders folders)
+      throws KeyException {
+    Optional<Ed25519Signer> pending = NodeKeyFile.pending(folders.keys());
+    if (pending.isPresent()) {
+      return pending.get();
+    }
+    boolean wasMember = node.closed().isPresent() || Files.exists(folders.entered());
+    boolean copied =
+        node.driver()
+            .query(core -> core.continuity(System.currentTimeMillis()).shown())
+            .join()
+            .filter(ContinuityBreak::isCopy)
+            .isPresent();
+    return wasMember && !copied
+        ? node.identity().signer()
+        : NodeKeyFile.createPending(folders.keys(), new SecureRandom());
+  }
+
   /** Returns the states of the node's new links after a moment to connect. */
   private LinkRetention tried(List<String> links) {
     AgentNode node = agent.node();
@@ -227,16 +252,17 @@ public final class SwarmJoin {
     JoinClient client =
         new JoinClient(
             invitation,
-            node.identity().signer(),
+            key,
             routes.links(),
             routes.preferred(),
             routes::isForeign,
             () -> routes.announced(node),
             states -> routes.toKeep(states, Set.of(), member.isPresent()).isSettled());
-    client.applyAs(key);
+    long session = agent.isLive() ? node.driver().query(SwarmNode::session).join() : 0;
     asking = Optional.of(client);
     try {
-      return client.ask(node.settings().nodeId(), member, ANSWER_MILLIS_MAX, agent::isClosed);
+      return client.ask(
+          node.settings().nodeId(), member, session, ANSWER_MILLIS_MAX, agent::isClosed);
     } finally {
       asking = Optional.empty();
       routes.tidy();

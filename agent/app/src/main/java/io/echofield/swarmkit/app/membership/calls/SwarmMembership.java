@@ -74,6 +74,9 @@ public record SwarmMembership(NodeHost agent) {
           new Row().with("node", member.name().text()).with("key", member.author().toString());
       row.put("role", member.may(Capability.OPERATOR) ? "operator" : "member");
       row.put("authority", member.hasAuthority());
+      node.roster()
+          .formerName(member.author())
+          .ifPresent(old -> row.put("former_name", old.text()));
       row.put(
           "state",
           self ? ownState(node.report(), live) : view.map(v -> v.state().word()).orElse("silent"));

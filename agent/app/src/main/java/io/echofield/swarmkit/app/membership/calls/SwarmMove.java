@@ -14,6 +14,7 @@ import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.refusal.RefusalMapper;
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.feature.retention.ArchiveFolder;
 import io.echofield.swarmkit.feature.shared.SharedFile;
@@ -100,7 +101,13 @@ public final class SwarmMove {
               return make(folders, entry);
             });
     archive.filter(past -> hadTasks).ifPresent(past -> answer.put("archive", past.toString()));
-    return OpenTasks.add(agent.node().driver(), tasks, Optional.empty()).size();
+    Author oldKey = before.identity().signer().author();
+    Author newKey = agent.node().identity().signer().author();
+    if (!newKey.equals(oldKey)
+        && before.identity().swarm().swarmId().equals(agent.node().identity().swarm().swarmId())) {
+      return 0; // the tasks stay with the member of which this machine was a copy
+    }
+    return OpenTasks.addAfterMove(agent.node().driver(), tasks, oldKey, newKey).size();
   }
 
   /**
@@ -162,7 +169,7 @@ public final class SwarmMove {
         move(folders.entered(), past.entered());
         moveKeys(folders, past);
         if (Files.exists(nodeKey(new NodeFolders(decided)))) {
-          // A membership file brings the key of another node.
+          // The node enters with another key.
           move(nodeKey(folders), nodeKey(past));
         }
         if (Files.exists(past.store())) {
@@ -178,6 +185,7 @@ public final class SwarmMove {
       move(fresh.entered(), folders.entered());
       moveKeys(fresh, folders);
       move(nodeKey(fresh), nodeKey(folders));
+      Files.deleteIfExists(folders.keys().resolve(NodeKeyFile.PENDING_NAME));
       FolderSync.force(folders.keys());
       FolderSync.force(folders.root());
       FolderRemoval.remove(decided);

@@ -8,14 +8,18 @@ import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
- * The node's own key: {@code node.key} in the keys folder, created at the first start and never
- * replaced.
+ * The node's own key: {@code node.key} in the keys folder, created at the first start. Only a move
+ * to another swarm replaces it.
  *
  * <p>The file has 0600 in a folder of 0700. Looser rights, damage or an unknown format are errors,
  * and the file is never overwritten: a new key would be another author.
  */
 public final class NodeKeyFile {
   public static final String NAME = "node.key";
+
+  /** The key with which a machine applies, until it has joined. */
+  public static final String PENDING_NAME = "join.key";
+
   private static final String KIND = "echofield-node-key";
 
   private NodeKeyFile() {}
@@ -37,6 +41,19 @@ public final class NodeKeyFile {
     }
     Ed25519Signer made = Ed25519Signer.generate(random);
     SignerFile.write(file, KIND, made);
+    return made;
+  }
+
+  /** Returns the key of an unfinished join. */
+  public static Optional<Ed25519Signer> pending(Path keysFolder) throws KeyException {
+    return SignerFile.read(keysFolder.resolve(PENDING_NAME), KIND);
+  }
+
+  /** Creates a key for a join, durably: the swarm may admit it although no answer arrives. */
+  public static Ed25519Signer createPending(Path keysFolder, RandomGenerator random)
+      throws KeyException {
+    Ed25519Signer made = Ed25519Signer.generate(random);
+    SignerFile.write(keysFolder.resolve(PENDING_NAME), KIND, made);
     return made;
   }
 

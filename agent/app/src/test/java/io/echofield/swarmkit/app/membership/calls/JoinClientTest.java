@@ -77,7 +77,8 @@ final class JoinClientTest {
         new JoinClient(
             invitation, self, List.of(dropped), Set.of(), link -> false, List::of, states -> true);
 
-    JoinClient.Answer answer = client.ask(new NodeId("van"), Optional.empty(), 60_000, () -> false);
+    JoinClient.Answer answer =
+        client.ask(new NodeId("van"), Optional.empty(), 1, 60_000, () -> false);
 
     assertThat(answer.links().get(dropped.name()).state()).isEqualTo(State.DOWN);
     assertThat(answer.met()).containsExactly(dropped.name());

@@ -21,6 +21,11 @@ public record ContinuityBreak(Kind kind, long sinceWallMillis, String detail) {
     }
   }
 
+  /** Whether another data folder has the same key. */
+  public boolean isCopy() {
+    return kind == Kind.COPIED || kind == Kind.ELSEWHERE;
+  }
+
   /** What probably happened to the data folder. */
   public enum Kind {
     /** The folder, or a part of it, was restored from an older copy. */

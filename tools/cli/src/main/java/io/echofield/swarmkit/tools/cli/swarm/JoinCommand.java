@@ -87,7 +87,9 @@ public final class JoinCommand extends Subcommand {
       description = "a shared folder as the link to the swarm")
   private Path folder;
 
-  @Option(names = "--leave", description = "leave the node's present closed swarm")
+  @Option(
+      names = "--leave",
+      description = "leave its closed swarm first; a copy of a member gets its own key")
   private boolean leave;
 
   @Mixin private ConsentOptions consent = new ConsentOptions();

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.it.storage;
 
+import static io.echofield.swarmkit.testing.FolderCopy.copy;
 import static io.echofield.swarmkit.testing.Waits.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,10 +10,7 @@ import io.echofield.swarmkit.tools.it.harness.InLab;
 import io.echofield.swarmkit.tools.it.harness.Lab;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -110,21 +108,5 @@ class ContinuityIT extends InLab {
   private static void awaitTasks(Lab.Node node, String... ids) {
     await(node.name() + " has the tasks", PATIENCE)
         .until(() -> node.taskIds().containsAll(List.of(ids)));
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (var files = Files.walk(from)) {
-      files.forEach(
-          file -> {
-            try {
-              Files.copy(
-                  file,
-                  to.resolve(from.relativize(file).toString()),
-                  StandardCopyOption.COPY_ATTRIBUTES);
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
-          });
-    }
   }
 }
