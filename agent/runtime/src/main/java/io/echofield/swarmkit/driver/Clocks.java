@@ -32,7 +32,12 @@ public final class Clocks implements Supplier<Now> {
   private long asleepMillis;
 
   public Clocks() {
-    this(System::currentTimeMillis, () -> System.nanoTime() / 1_000_000L, Clocks::uptimeMillis);
+    this(System::currentTimeMillis);
+  }
+
+  /** Uses another wall clock. */
+  public Clocks(LongSupplier wallMillis) {
+    this(wallMillis, () -> System.nanoTime() / 1_000_000L, Clocks::uptimeMillis);
   }
 
   /**

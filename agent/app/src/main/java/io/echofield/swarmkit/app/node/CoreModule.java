@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.node;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
+import com.google.inject.multibindings.OptionalBinder;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
@@ -65,6 +66,12 @@ import java.util.TreeMap;
 
 /** The core with its codecs, and the loop that drives it. */
 public final class CoreModule extends AbstractModule {
+  @Override
+  protected void configure() {
+    // Agents that share a process can have different clocks in tests.
+    OptionalBinder.newOptionalBinder(binder(), Clocks.class).setDefault().toInstance(new Clocks());
+  }
+
   @Provides
   @Singleton
   EntryCodec entryCodec(Identity identity) {
@@ -260,6 +267,7 @@ public final class CoreModule extends AbstractModule {
       Set<Link> links,
       Jobs jobs,
       HealthText healthText,
+      Clocks clocks,
       EnrolmentDispatcher enrolment,
       Optional<RosterWatch> watch,
       Set<AfterCommitHook> hooks,
@@ -283,7 +291,7 @@ public final class CoreModule extends AbstractModule {
             List.copyOf(links),
             jobs,
             healthText,
-            new Clocks(),
+            clocks,
             enrolment,
             interceptAll,
             Optional.of(attendAll));
