@@ -10,6 +10,7 @@ import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.ScriptEnd;
 import io.echofield.swarmkit.remedy.host.CommandOrder;
 import io.echofield.swarmkit.remedy.host.OneLine;
+import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Lists;
 import java.util.List;
@@ -33,18 +34,16 @@ final class RunOutput {
   private final long startNanos = System.nanoTime();
   private final TaskWait calls;
   private final TaskRow task;
+  private final SilenceReport silence;
   private AnswerFields known;
   private Optional<String> transfer = Optional.empty();
 
   /** Why the transfer brings nothing. */
   private String obstacle = "";
 
-  /**
-   * Asks the machine for the output of a task that has ended, if that is needed.
-   *
-   * @param paid whether any amount may be fetched over a metered link
-   */
-  RunOutput(TaskWait calls, TaskRow task, boolean paid) {
+  /** Asks the machine for the output of a task that has ended, if that is needed. */
+  RunOutput(Globals globals, TaskWait calls, TaskRow task) {
+    this.silence = new SilenceReport(globals, () -> {});
     this.calls = calls;
     this.task = task;
     known = output(task.id());
@@ -53,7 +52,7 @@ final class RunOutput {
       known = output(task.id());
     }
     if (!known.flag("stored") && known.text("text").startsWith(OneLine.CUT)) {
-      ask(paid);
+      ask(globals.isYes());
     }
   }
 
@@ -93,7 +92,13 @@ final class RunOutput {
   }
 
   private boolean moves(AnswerFields fetched) {
-    return isOpen(fetched) && mayMove(fetched.doc("transfer").text("waits"));
+    String waits = fetched.doc("transfer").text("waits");
+    boolean moves = isOpen(fetched) && mayMove(waits);
+    // A machine that seemed away at first has just returned, and the user was told so.
+    if (!obstacle.equals("away") && (moves || fetched.flag("stored"))) {
+      silence.update(known.text("node"), !waits.equals("away"));
+    }
+    return moves;
   }
 
   /** Waits for the transfer as long as it moves, and cancels it otherwise. */

@@ -142,7 +142,7 @@ public final class RunReport {
   }
 
   private int endOfOne(TaskRow task) {
-    RunOutcome result = printRest("", new RunOutput(wait, task, globals.isYes()).result());
+    RunOutcome result = printRest("", new RunOutput(globals, wait, task).result());
     results.put(result.node(), result);
     if (globals.format() == Format.TABLE && !isGood(result)) {
       result
@@ -166,7 +166,7 @@ public final class RunReport {
           && one.id().isPresent()
           && !GroupProgress.isOpen(one)) {
         TaskRow task = wait.ask("task.show", Map.of("id", one.id().get())).as(TaskShow.class).row();
-        ended.put(one.node(), new RunOutput(wait, task, globals.isYes()));
+        ended.put(one.node(), new RunOutput(globals, wait, task));
       }
     }
     for (String node : List.copyOf(ended.keySet())) {
