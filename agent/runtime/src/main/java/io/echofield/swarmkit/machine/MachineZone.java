@@ -12,10 +12,12 @@ import java.util.TimeZone;
 /**
  * Gives Java the time zone that other programs of this machine have: that of {@code TZ}, or else of
  * {@code /etc/localtime}. Java 17 prefers {@code /etc/timezone}, which {@code timedatectl} may
- * leave as it was, and reads it only once. Any thread.
+ * leave as it was, and reads it only once. Its own rules may also be older than the machine's. Any
+ * thread.
  */
 public final class MachineZone {
   private static final String PROPERTY = "user.timezone";
+  private static final String UTC = "\nUTC0\n";
   private static final Path FILE = Path.of("/etc/localtime");
   private static final Path ZONES = Path.of("/usr/share/zoneinfo");
 
@@ -37,6 +39,11 @@ public final class MachineZone {
     return ZoneId.systemDefault();
   }
 
+  /** Returns the usual name in the ID of a zone, which may also identify its rules. */
+  public static String nameOf(String id) {
+    return id.replaceFirst("~\\p{XDigit}+$", "");
+  }
+
   private static void update() {
     String tz = System.getenv().getOrDefault("TZ", "");
     Path file = tz.isEmpty() ? FILE : ZONES.resolve(tz.substring(tz.startsWith(":") ? 1 : 0));
@@ -44,12 +51,15 @@ public final class MachineZone {
     String rules = follows ? read(file).orElse(tz.isEmpty() ? "" : "\n" + tz + "\n") : "";
     if (!rules.isEmpty() && !rules.equals(lastRules)) {
       lastRules = rules;
-      name(file, rules, ZONES)
-          .ifPresent(
-              name -> {
-                System.setProperty(PROPERTY, name);
-                TimeZone.setDefault(null); // Java reads the property when it next needs the zone
-              });
+      Optional<String> name = name(file, rules, ZONES);
+      name.ifPresent(known -> System.setProperty(PROPERTY, known));
+      // With null, Java reads the property when it next needs the zone.
+      TimeZone.setDefault(
+          rules.endsWith(UTC)
+              ? null
+              : ZoneFile.read(rules)
+                  .flatMap(own -> FileTimeZone.ifDifferent(name.orElse(""), own))
+                  .orElse(null));
     }
   }
 
@@ -60,7 +70,7 @@ public final class MachineZone {
    */
   static Optional<String> name(Path file, String rules, Path zones) {
     String today = rules.substring(Math.max(0, rules.lastIndexOf('\n', rules.length() - 2)));
-    boolean isUtc = today.equals("\nUTC0\n");
+    boolean isUtc = today.equals(UTC);
     try {
       String path = file.toRealPath().toString();
       String name = path.replaceFirst(".*/zoneinfo/(posix/|right/)?", "");

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.schedules;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.machine.MachineZone;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -73,7 +74,10 @@ final class DueTimes {
     this.delayMillis = when.delayMillis(machine);
     this.catchUpMillis =
         Timetable.delayMillis(machine, Math.min(when.spreadMillis(), CATCH_UP_SPREAD_MILLIS));
-    if (times().equals(stored.get("times")) && stored.get("handled") instanceof List<?> list) {
+    // The zone's rules may have been updated since.
+    String before = MachineZone.nameOf(String.valueOf(stored.get("times")));
+    if (MachineZone.nameOf(times()).equals(before)
+        && stored.get("handled") instanceof List<?> list) {
       settledMillis = ScheduleFile.number(stored.get("settled"), NONE);
       list.forEach(each -> handled.add(ScheduleFile.number(each, NONE)));
     }

@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.schedules.ScheduledAction;
 import io.echofield.swarmkit.feature.schedules.SchedulesModule;
 import io.echofield.swarmkit.feature.schedules.Timetable;
+import io.echofield.swarmkit.machine.MachineZone;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.Orders;
@@ -199,7 +200,7 @@ public final class ScheduleCheck {
     if (schedule.when().at().isEmpty()) {
       return text + ".";
     }
-    text += " (" + ZoneId.systemDefault() + ")";
+    text += " (" + MachineZone.nameOf(ZoneId.systemDefault().getId()) + ")";
     if (delayMillis > 0) {
       text +=
           ", "

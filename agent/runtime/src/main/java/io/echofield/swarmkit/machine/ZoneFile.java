@@ -1,0 +1,152 @@
+package io.echofield.swarmkit.machine;
+
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.TemporalAdjusters;
+import java.time.zone.ZoneOffsetTransition;
+import java.time.zone.ZoneRules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads a time zone file (RFC 8536), or a rule in the form of {@code TZ}. Pure. */
+final class ZoneFile {
+  /** Daylight saving is computed up to this year. */
+  static final int LAST_YEAR = 2100;
+
+  private static final int HEADER_BYTES = 44;
+  private static final int TYPE_BYTES = 6;
+  private static final String NAME = "(?:[A-Za-z]{3,}|<[^>]+>)";
+  private static final String TIME = "([-+]?[0-9]{1,3}(?::[0-9]{1,2}){0,2})";
+  private static final String CHANGE =
+      ",(M[0-9]{1,2}\\.[1-5]\\.[0-6]|J?[0-9]{1,3})(?:/" + TIME + ")?";
+
+  /** Groups: the two offsets, then day and time of the start and the end of daylight saving. */
+  private static final Pattern RULE =
+      Pattern.compile(NAME + TIME + "(?:" + NAME + TIME + "?" + CHANGE + CHANGE + ")?");
+
+  /** The offset from UTC that applies from each time on, both in seconds. */
+  private final NavigableMap<Long, Integer> offsets = new TreeMap<>();
+
+  private ZoneFile() {}
+
+  /**
+   * Returns the rules since 1970; empty if the file is damaged or counts leap seconds.
+   *
+   * @param content one character for each byte; a rule alone stands between two line feeds
+   */
+  static Optional<ZoneRules> read(String content) {
+    ZoneFile file = new ZoneFile();
+    ByteBuffer bytes = ByteBuffer.wrap(content.getBytes(StandardCharsets.ISO_8859_1));
+    try {
+      if (content.startsWith("TZif")) {
+        file.readBlock(bytes, Integer.BYTES);
+        file.readBlock(bytes, Long.BYTES);
+      }
+      Matcher rule = RULE.matcher(content.substring(bytes.position()).strip());
+      if (!rule.matches()) {
+        return Optional.empty();
+      }
+      file.extend(rule);
+      return Optional.of(file.rules());
+    } catch (BufferUnderflowException
+        | IndexOutOfBoundsException
+        | IllegalArgumentException
+        | DateTimeException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Reads a header and its data. The second block replaces the first, which ends in 2038. */
+  private void readBlock(ByteBuffer bytes, int timeBytes) {
+    bytes.position(bytes.position() + HEADER_BYTES - 6 * Integer.BYTES);
+    int indicators = bytes.getInt() + bytes.getInt();
+    int leapSeconds = bytes.getInt();
+    int changes = bytes.getInt();
+    int types = bytes.getInt();
+    int nameBytes = bytes.getInt();
+    if (leapSeconds != 0) {
+      throw new DateTimeException("Java has no leap seconds");
+    }
+    int indexesAt = bytes.position() + changes * timeBytes;
+    int typesAt = indexesAt + changes;
+    offsets.clear();
+    offsets.put(0L, bytes.getInt(typesAt));
+    for (int i = 0; i < changes; i++) {
+      long time = timeBytes == Long.BYTES ? bytes.getLong() : bytes.getInt();
+      int type = Byte.toUnsignedInt(bytes.get(indexesAt + i));
+      offsets.put(Math.max(0, time), bytes.getInt(typesAt + type * TYPE_BYTES));
+    }
+    bytes.position(typesAt + types * TYPE_BYTES + nameBytes + indicators);
+  }
+
+  /** Adds the changes after the last listed one. A rule counts its offsets westwards. */
+  private void extend(Matcher rule) {
+    int standard = -seconds(rule.group(1));
+    offsets.putIfAbsent(0L, standard);
+    if (rule.group(3) == null) {
+      return;
+    }
+    int summer = rule.group(2) == null ? standard + 3_600 : -seconds(rule.group(2));
+    long last = offsets.lastKey();
+    NavigableMap<Long, Integer> later = new TreeMap<>();
+    for (int year = LocalDate.ofEpochDay(last / 86_400).getYear(); year <= LAST_YEAR; year++) {
+      later.put(localSeconds(year, rule.group(3), rule.group(4)) - standard, summer);
+      later.put(localSeconds(year, rule.group(5), rule.group(6)) - summer, standard);
+    }
+    offsets.putAll(later.tailMap(last, false));
+  }
+
+  private static long localSeconds(int year, String day, String time) {
+    return date(year, day).toEpochDay() * 86_400 + seconds(time == null ? "2" : time);
+  }
+
+  private static LocalDate date(int year, String day) {
+    if (day.startsWith("J")) { // never counts 29 February
+      return LocalDate.ofYearDay(1970, Integer.parseInt(day.substring(1))).withYear(year);
+    } else if (!day.startsWith("M")) {
+      return LocalDate.of(year, 1, 1).plusDays(Integer.parseInt(day));
+    }
+    String[] parts = day.substring(1).split("\\.", -1);
+    int week = Integer.parseInt(parts[1]);
+    DayOfWeek weekday = DayOfWeek.SUNDAY.plus(Integer.parseInt(parts[2]));
+    return LocalDate.of(year, Integer.parseInt(parts[0]), 1)
+        .with(TemporalAdjusters.dayOfWeekInMonth(week == 5 ? -1 : week, weekday));
+  }
+
+  private static int seconds(String time) {
+    String[] parts = time.split(":", -1);
+    int seconds = 0;
+    for (int i = 0; i < 3; i++) {
+      seconds = 60 * seconds + (i < parts.length ? Math.abs(Integer.parseInt(parts[i])) : 0);
+    }
+    return time.startsWith("-") ? -seconds : seconds;
+  }
+
+  private ZoneRules rules() {
+    ZoneOffset first = ZoneOffset.ofTotalSeconds(offsets.get(0L));
+    ZoneOffset before = first;
+    List<ZoneOffsetTransition> changes = new ArrayList<>();
+    for (Map.Entry<Long, Integer> change : offsets.entrySet()) {
+      ZoneOffset after = ZoneOffset.ofTotalSeconds(change.getValue());
+      if (!after.equals(before)) {
+        changes.add(
+            ZoneOffsetTransition.of(
+                LocalDateTime.ofEpochSecond(change.getKey(), 0, before), before, after));
+      }
+      before = after;
+    }
+    return ZoneRules.of(first, first, changes, changes, List.of());
+  }
+}
