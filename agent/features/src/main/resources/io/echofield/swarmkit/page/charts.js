@@ -125,8 +125,11 @@ function gauge(reading) {
   );
 }
 
-const valueOf = ({ name, value }, isOld) =>
-  `${isOld ? 'was ' : ''}${valued(name, name.endsWith('_pct') ? Math.round(value) : value)}`;
+function valueOf({ name, value, state }, isOld) {
+  const warns = isUpOrDown(name) && value > 0 && state !== 'ok';
+  const text = warns ? 'warning' : valued(name, name.endsWith('_pct') ? Math.round(value) : value);
+  return isOld ? `was ${text}` : text;
+}
 
 function card(reading, { past, time, node, isOld, chosen }) {
   const points = past.get(reading.name);
@@ -151,10 +154,10 @@ function card(reading, { past, time, node, isOld, chosen }) {
 }
 
 function service(reading, { past, time, isOld, stops }) {
-  const spells = periods(past.get(reading.name) || []).map(({ from, to, low }) => ({
+  const spells = periods(past.get(reading.name) || []).map(({ from, to, low, state }) => ({
     from,
     to,
-    state: low > 0 ? 'ok' : 'critical',
+    state: low > 0 ? state : 'critical',
   }));
   const joined = spells.reduce((before, spell) => {
     const last = before[before.length - 1];
@@ -168,7 +171,7 @@ function service(reading, { past, time, isOld, stops }) {
   const all = [...joined, ...stopped].sort((a, b) => a.from - b.from);
   return html`<div data-key="${reading.name}">
     ${signed(isOld ? 'silent' : reading.state, label(reading.name))} <b>${valueOf(reading, isOld)}</b>
-    ${joined.length > 0 && strip(all, time.from, time.to, { ok: 'up', critical: 'down', offline: 'node stopped' })}
+    ${joined.length > 0 && strip(all, time.from, time.to, { ok: 'up', degraded: 'warning', critical: 'down', offline: 'node stopped' })}
     ${reading.reason && html`<small>${unbroken(sentence(reading.reason))}</small>`}
   </div>`;
 }

@@ -4,6 +4,7 @@ import { html } from './html.js';
 import { unbroken } from './names.js';
 import { margin, sign, typed } from './parts.js';
 import { label, valued } from './readings.js';
+import { isOfSchedule } from './schedules.js';
 import { sentence } from './text.js';
 import { moment, now, words } from './time.js';
 
@@ -63,6 +64,22 @@ export function dated({ from, to }, events) {
 }
 
 /**
+ * Adds the message of its check to a problem of another machine. Only the history has those.
+ *
+ * @param {any} problem
+ * @param {any} [days] an answer of health.history
+ * @param {string} today
+ */
+export function withMessage(problem, days, today) {
+  const period = days?.periods.find(({ reading, lasting }) => lasting && reading === problem.about);
+  if (!period?.why || isOfSchedule({ name: period.reading })) {
+    return problem;
+  }
+  const message = sentence(`Reported${period.from ? ` at ${moment(period.from, today)}` : ''}: ${period.why}`);
+  return { ...problem, why: [message, problem.why].filter(Boolean).join(' ') };
+}
+
+/**
  * One list, newest first.
  *
  * @param {any} days an answer of health.history about another machine
@@ -71,6 +88,7 @@ export function dated({ from, to }, events) {
  */
 export function pastDays(days, today, events) {
   const faults = days.periods
+    .filter(({ reading, lasting }) => !(lasting && isOfSchedule({ name: reading }))) // it is among the problems
     .map((period) => {
       if (period.reading || !period.from || !period.to) {
         return period;
@@ -96,7 +114,7 @@ export function pastDays(days, today, events) {
   const rest = items.splice(items.length > ROWS_MAX + 1 ? ROWS_MAX : items.length);
   return html`<div class="days" data-key="days">
     <h2>Last ${words(days.since_s)}</h2>
-    ${days.known && faults.length === 0 && html`<p>No problem is on record.</p>`}
+    ${days.known && days.periods.length === 0 && html`<p>No problem is on record.</p>`}
     ${items.length > 0 && html`<ol class="log tight">${items}</ol>`}
     ${
       rest.length > 0 &&

@@ -1,7 +1,7 @@
-// One machine: its readings, then its problems, its last repair, its links and its tasks.
+// One machine: its facts, its problems, its readings, its last repair, its links and its tasks.
 import { Refusal, ask } from './api.js';
 import { button } from './buttons.js';
-import { dated, daysOf, pastDays } from './days.js';
+import { dated, daysOf, pastDays, withMessage } from './days.js';
 import { askedMarkup, isErrand } from './asked.js';
 import { readingCards, shownPoints, shownReadings } from './charts.js';
 import { isGone, isPause, servicesDown } from './columns.js';
@@ -22,7 +22,7 @@ import {
   typed,
 } from './parts.js';
 import { lastRepair, repair } from './repair.js';
-import { isRunTime, scheduleTable } from './schedules.js';
+import { isOfSchedule, scheduleTable } from './schedules.js';
 import { stopButton } from './task-buttons.js';
 import { moment, timed, age } from './time.js';
 import { number, sentence } from './text.js';
@@ -56,7 +56,7 @@ export async function load({ item, query }, overview) {
     node.key ? ask('schedule.list', { node: node.key }).catch(() => ({})) : {},
   ]);
   const readings = shownReadings(
-    [...(health.readings || []), ...(health.details || [])].filter((reading) => !isRunTime(reading)),
+    [...(health.readings || []), ...(health.details || [])].filter((reading) => !isOfSchedule(reading)),
   );
   const stops = node.self ? await ownStops() : stopsIn(days || { periods: [] });
   const [past, repaired] = await Promise.all([
@@ -80,22 +80,31 @@ export function show(page) {
     <div class="head">
       <p class="small"><a href="#fleet">All machines</a></p>
       <h1 tabindex="-1">${whole(node.node)}</h1>
-      <p class="facts">${facts(node, overview, answered)}</p>
+      <p class="state">${state(node, overview)}</p>
+      ${facts(node, answered)}
       ${isOperator() && node.key && buttons(node, problems, readings)}
     </div>
+    ${
+      hasSide &&
+      html`<div class="side" data-key="side">
+        ${
+          problems.length > 0 &&
+          html`<div data-key="current">
+            <h2 aria-hidden="true">Problems</h2>
+            ${troubles(problems.map((problem) => withMessage(problem, days, overview.time)), page, true)}
+          </div>`
+        }
+        ${
+          stories.length > 0 &&
+          html`<div data-key="events"><h2>What happened</h2>${happened(stories.slice(0, EVENTS_MAX), overview)}</div>`
+        }
+      </div>`
+    }
     <div data-key="readings">
       <h2>Readings ${node.report_age_s !== undefined && html`<small>measured ${age(node.report_age_s, answered, 'words')} ago</small>`}</h2>
       ${readings.length > 0 ? readingCards(readings, { past, node, isOld: isGone(node), stops, chosen }) : html`<p>Unknown.</p>`}
       ${(health.faults || []).map((fault) => html`<p>${unbroken(sentence(fault))}</p>`)}
     </div>
-    ${
-      hasSide &&
-      html`<div class="side" data-key="side">
-        ${problems.length > 0 && html`<h2 aria-hidden="true">Problems</h2>`}
-        ${troubles(problems, page, true)}
-        ${stories.length > 0 && html`<h2>What happened</h2>${happened(stories.slice(0, EVENTS_MAX), overview)}`}
-      </div>`
-    }
     ${repaired && html`<div data-key="repair">${repair(repaired, overview)}</div>`}
     ${days && pastDays(days, overview.time, stories)}
     ${
@@ -162,26 +171,38 @@ function buttons(node, problems, readings) {
   </p>`;
 }
 
-function facts(node, overview, answered) {
+function state(node, overview) {
+  const isAway = overview.away?.nodes.includes(node.node);
+  return html`${isAway ? signed('open', 'away') : signed(node.state)}${node.since && ` since ${moment(node.since, overview.time)}`}${
+    node.away_until && `, away until ${moment(node.away_until, overview.time)}`
+  }`;
+}
+
+/** Leaves out what is unknown. Earlier releases report only the uptime of their agent. */
+function facts(node, answered) {
   const labels = labelsOf(node).map((text, i) => [
     i > 0 && ', ',
     html`<a href="${listAddress({ label: text })}">${unbroken(text)}</a>`,
   ]);
   const way = overLinks([node.link]) || (node.via ? `through ${node.via}` : '');
-  const over = way && ` ${way}`;
-  const page = !node.self && webAddress(node.page);
-  const isAway = overview.away?.nodes.includes(node.node);
-  return html`${isAway ? signed('open', 'away') : signed(node.state)}${node.since && ` since ${moment(node.since, overview.time)}`}.
-  ${node.away_until && `Away until ${moment(node.away_until, overview.time)}.`}
-  ${
-    node.self
-      ? 'This node serves the dashboard. '
-      : node.age_s === undefined
-        ? 'It was never reachable. '
-        : html`Last message ${age(node.age_s, answered, 'words')} ago${unbroken(over)}. `
-  }${node.uptime_s !== undefined && !isGone(node) && html`Up for ${age(node.uptime_s + (node.report_age_s || 0), answered, 'words')}. `}${labels.length > 0 && [labels, '. ']}${
-    node.version && `Build ${node.version}. `
-  }${node.score !== undefined && !isGone(node) && `Health score ${number(node.score)}. `}${page && html`<a href="${page}" rel="noreferrer">Open its own dashboard</a>`}`;
+  const page = webAddress(node.page);
+  const uptime = (seconds) =>
+    seconds !== undefined && !isGone(node) && age(seconds + (node.report_age_s || 0), answered, 'words');
+  const heard = node.age_s === undefined ? 'never reachable' : html`${age(node.age_s, answered, 'words')} ago ${unbroken(way)}`;
+  const all = [
+    ['Up for', uptime(node.machine_uptime_s)],
+    ['Agent running', uptime(node.uptime_s)],
+    ['Last message', !node.self && heard],
+    ['System', node.os],
+    ['Addresses', node.addresses?.join(', ')],
+    ['Labels', labels.length > 0 && labels],
+    ['Build', node.version],
+    ['Health score', node.score !== undefined && !isGone(node) && number(node.score)],
+    ['Dashboard', node.self ? 'this one' : page && html`<a href="${page}" rel="noreferrer">Open its own dashboard</a>`],
+  ];
+  return html`<dl class="facts">
+    ${all.map(([name, value]) => value && html`<div data-key="${name}"><dt>${name}</dt><dd>${value}</dd></div>`)}
+  </dl>`;
 }
 
 const links = (overview) =>

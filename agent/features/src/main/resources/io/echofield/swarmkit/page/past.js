@@ -56,7 +56,7 @@ export async function pastOf(readings, node, days, chosen, stops) {
     return withStops(kept.get(id).points, stops);
   };
   const asked = readings
-    .filter(({ name }) => !NOT_KEPT.has(name) && !/_(bad_runs|left_out)$/.test(name))
+    .filter(({ name }) => !NOT_KEPT.has(name))
     .slice(0, READINGS_MAX);
   const wanted = asked.map(async ({ name }) => {
     const points = await pointsOf(name, lastDay);

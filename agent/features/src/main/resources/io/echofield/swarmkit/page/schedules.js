@@ -10,11 +10,11 @@ import { moment } from './time.js';
 const SIGNS = { new: 'open', waiting: 'open' };
 
 /**
- * Whether a reading is the time of a run, which the table of schedules shows.
+ * Whether a reading is one that the table of schedules shows.
  *
  * @param {{name: string}} reading
  */
-export const isRunTime = ({ name }) => /_(last|next)_run$/.test(name);
+export const isOfSchedule = ({ name }) => /_(last_run|next_run|bad_runs|left_out)$/.test(name);
 
 export const load = () => ask('schedule.list');
 

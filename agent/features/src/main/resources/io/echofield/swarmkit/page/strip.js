@@ -116,7 +116,7 @@ export function strip(spells, from, to, words = {}) {
     bad.map((spell) => `${words[spell.state] || spell.state} ${during(spell, to)}`).join(', ') ||
     (spells.length > 0 ? `${words.ok || 'ok'} whenever known` : 'unknown');
   const tall = gradient(cells.map((rank) => (rank > 0 ? COLOURS[RANKS[rank]] : '#0000')));
-  const low = gradient(cells.map((rank) => (rank < 0 ? 'var(--line)' : COLOURS.ok)));
+  const low = gradient(cells.map((rank) => (rank < 0 ? 'var(--line)' : COLOURS[RANKS[rank]])));
   return html`<span class="strip" role="img" aria-label="${text}" title="${text}" style="background-image:${tall},${low}"></span>`;
 }
 

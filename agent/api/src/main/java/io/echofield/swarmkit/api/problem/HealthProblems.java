@@ -180,6 +180,9 @@ final class HealthProblems {
     for (Reading reading : bad) {
       problem.about(reading.name(), reading.state());
       if (!reading.equals(bad.get(0))) {
+        if (failedRun(machine.id(), reading).isPresent()) {
+          continue; // its task is a problem of its own, which can be retried
+        }
         problem.and(ReadingReasons.of(machine.name(), reading));
       }
       cause(reading).filter(any -> isSelf).ifPresent(problem::and);
@@ -214,7 +217,7 @@ final class HealthProblems {
     }
     bad.stream()
         .findFirst()
-        .flatMap(worst -> takeFailedRun(machine.id(), worst))
+        .flatMap(worst -> failedRun(machine.id(), worst))
         .ifPresent(task -> withFailedRun(problem, task));
     takeStalledRepair(machine.id(), bad.stream().findFirst())
         .filter(stalled -> refused.isEmpty() || stalled.kind() == StalledTask.For.APPROVAL)
@@ -326,25 +329,21 @@ final class HealthProblems {
     return first;
   }
 
-  /** Returns the failed task of a schedule's reading, which is then no problem of its own. */
-  private Optional<StalledTask> takeFailedRun(Author author, Reading reading) {
+  /** Returns the failed task of a schedule's reading. */
+  private Optional<StalledTask> failedRun(Author author, Reading reading) {
     Optional<String> schedule = ScheduleReading.FAILURES.schedule(reading);
-    Optional<StalledTask> first =
-        stalledTasks.stream()
-            .filter(stalled -> schedule.isPresent() && stalled.machine().equals(author))
-            .filter(stalled -> stalled.kind() == StalledTask.For.FAILED)
-            .filter(
-                stalled ->
-                    node.ledger()
-                        .task(stalled.task())
-                        .flatMap(ScheduleNote::schedule)
-                        .equals(schedule))
-            .findFirst();
-    first.ifPresent(stalledTasks::remove);
-    return first;
+    return stalledTasks.stream()
+        .filter(stalled -> schedule.isPresent() && stalled.machine().equals(author))
+        .filter(stalled -> stalled.kind() == StalledTask.For.FAILED)
+        .filter(
+            stalled ->
+                node.ledger().task(stalled.task()).flatMap(ScheduleNote::schedule).equals(schedule))
+        .findFirst();
   }
 
-  private static void withFailedRun(Problem problem, StalledTask task) {
+  /** Adds the task to the problem of its schedule, in place of a problem of its own. */
+  private void withFailedRun(Problem problem, StalledTask task) {
+    stalledTasks.remove(task);
     Reason reason = reason(Phrase.FIRST_FAILED_RUN, task).with("cause", task.reason());
     problem
         .and(reason)

@@ -191,7 +191,7 @@ class PageFleetIT {
           assertThat(browser.texts("h1")).containsExactly(PageFleet.FAULTY);
           assertThat(browser.count(".problem")).isEqualTo(own.size());
           assertThat(browser.texts(".problem code")).contains(own.get(0).text("ack"));
-          assertThat(browser.texts(".head + div .card .s")).startsWith("logger", "RAM in use");
+          assertThat(browser.texts(".readings .card .s")).startsWith("logger", "RAM in use");
           assertThat(browser.texts(".card .s")).containsOnlyOnce("disk in use").contains("load");
         });
     assertThat(browser.text("[data-key=repair]"))
