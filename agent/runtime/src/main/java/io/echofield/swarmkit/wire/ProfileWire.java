@@ -33,7 +33,7 @@ public final class ProfileWire {
 
   /**
    * Shortens a profile to the size for a beacon: removes help texts from the last action on, then
-   * actions.
+   * the facts about the machine, then actions.
    */
   public static NodeProfile fit(NodeProfile profile) {
     NodeProfile fitting = profile;
@@ -41,6 +41,9 @@ public final class ProfileWire {
       List<NodeProfile.Action> actions = new ArrayList<>(fitting.actions());
       actions.set(i, withoutHelp(actions.get(i)));
       fitting = with(fitting, actions, fitting.partial());
+    }
+    if (!fits(fitting)) {
+      fitting = fitting.with(NodeProfile.Machine.UNKNOWN);
     }
     while (!fitting.actions().isEmpty()
         && (!fits(fitting) || fitting.actions().size() > ACTIONS_MAX)) {
@@ -64,7 +67,8 @@ public final class ProfileWire {
         profile.page(),
         actions,
         partial,
-        profile.consent());
+        profile.consent(),
+        profile.machine());
   }
 
   private static NodeProfile.Action withoutHelp(NodeProfile.Action action) {
@@ -98,6 +102,14 @@ public final class ProfileWire {
                     Card.Consent.newBuilder()
                         .addAllAccepts(told.accepts())
                         .addAllNeeds(told.needs())));
+    NodeProfile.Machine machine = profile.machine();
+    if (!machine.equals(NodeProfile.Machine.UNKNOWN)) {
+      proto.setMachine(
+          Card.Machine.newBuilder()
+              .setSystem(machine.system())
+              .addAllAddresses(machine.addresses())
+              .setStartSeconds((int) machine.startSeconds()));
+    }
     for (NodeProfile.Action action : profile.actions()) {
       Card.Action.Builder one =
           Card.Action.newBuilder()
@@ -135,10 +147,17 @@ public final class ProfileWire {
               page(proto.getPage()),
               actions(proto.getActionsList()),
               proto.getPartial(),
-              proto.hasConsent() ? Optional.of(consent(proto.getConsent())) : Optional.empty()));
+              proto.hasConsent() ? Optional.of(consent(proto.getConsent())) : Optional.empty(),
+              machine(proto.getMachine())));
     } catch (InvalidBytes refusal) {
       return Optional.empty();
     }
+  }
+
+  private static NodeProfile.Machine machine(Card.Machine proto) throws InvalidBytes {
+    line(proto.getSystem() + String.join("", proto.getAddressesList()));
+    return new NodeProfile.Machine(
+        proto.getSystem(), proto.getAddressesList(), Limits.unsigned(proto.getStartSeconds()));
   }
 
   private static NodeProfile.Consent consent(Card.Consent proto) throws InvalidBytes {

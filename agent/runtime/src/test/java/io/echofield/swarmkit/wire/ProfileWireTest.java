@@ -56,7 +56,13 @@ class ProfileWireTest {
 
   private static NodeProfile telling(List<String> words) {
     return new NodeProfile(
-        LABELS, "auto", "", List.of(), false, Optional.of(new NodeProfile.Consent(words, words)));
+        LABELS,
+        "auto",
+        "",
+        List.of(),
+        false,
+        Optional.of(new NodeProfile.Consent(words, words)),
+        new NodeProfile.Machine("Debian 12", List.of("192.0.2.7"), 40));
   }
 
   private static Optional<String> usual(NodeProfile.Kind kind) {

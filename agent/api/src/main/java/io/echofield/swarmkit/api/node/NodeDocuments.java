@@ -234,6 +234,7 @@ final class NodeDocuments {
                 ? Optional.of(node.ledger().index().openTasks())
                 : Optional.empty(),
             Optional.of(node.uptimeSeconds()),
+            sinceBoot(node.self(), node.uptimeSeconds()),
             Optional.empty(),
             node.report().map(KeyReadings::of));
     return new NodeRow(
@@ -283,17 +284,31 @@ final class NodeDocuments {
         report.map(known -> HexFormat.of().toHexDigits(known.ledgerPrefix()).substring(0, 8)),
         report.map(HealthReport::tasksOpen),
         report.map(HealthReport::uptimeSeconds),
+        // A relayed report may be from a later boot than the profile.
+        view.author()
+            .filter(any -> view.via().isEmpty())
+            .flatMap(peer -> report.flatMap(last -> sinceBoot(peer, last.uptimeSeconds()))),
         report.flatMap(any -> Documents.age(view.reportedWallMillis(), nowMillis)),
         report.map(KeyReadings::of));
   }
 
+  private Optional<Long> sinceBoot(Author machine, long agentSeconds) {
+    return node.profile(machine)
+        .map(profile -> profile.machine().startSeconds())
+        .filter(start -> start > 0)
+        .map(start -> start + agentSeconds);
+  }
+
   private static NodeRow.Profile profile(Optional<NodeProfile> profile) {
+    NodeProfile.Machine machine = profile.orElse(NodeProfile.BLANK).machine();
     return new NodeRow.Profile(
         profile.<Map<String, String>>map(NodeProfile::labels).filter(labels -> !labels.isEmpty()),
         profile.map(NodeProfile::page).flatMap(Documents::unlessEmpty),
         profile.map(NodeProfile::remediation).flatMap(Documents::unlessEmpty),
         profile.flatMap(NodeProfile::consent).map(NodeProfile.Consent::accepts),
-        profile.map(NodeProfile::needs).filter(words -> !words.isEmpty()));
+        profile.map(NodeProfile::needs).filter(words -> !words.isEmpty()),
+        Documents.unlessEmpty(machine.system()),
+        Optional.of(machine.addresses()).filter(all -> !all.isEmpty()));
   }
 
   /** Returns the first {@link #FORKS_MAX} logs in which two entries have the same number. */

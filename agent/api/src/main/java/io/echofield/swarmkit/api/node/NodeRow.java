@@ -34,6 +34,8 @@ public record NodeRow(
    * The values of a node's health report; missing until it has sent one.
    *
    * @param ledger the beginning of its ledger hash
+   * @param uptimeS since the start of the agent
+   * @param machineUptimeS since the boot
    * @param reportAgeS the age of these values; most messages carry no report
    */
   public record Reported(
@@ -41,6 +43,7 @@ public record NodeRow(
       Optional<String> ledger,
       Optional<Long> tasksOpen,
       Optional<Long> uptimeS,
+      Optional<Long> machineUptimeS,
       Optional<Long> reportAgeS,
       Optional<KeyReadings> measured)
       implements Inlined {}
@@ -58,7 +61,9 @@ public record NodeRow(
       Optional<String> page,
       Optional<String> remediation,
       Optional<List<String>> accepts,
-      Optional<List<String>> needs)
+      Optional<List<String>> needs,
+      Optional<String> os,
+      Optional<List<String>> addresses)
       implements Inlined {}
 
   /**

@@ -109,8 +109,15 @@ public final class CoreModule extends AbstractModule {
 
   @Provides
   @Singleton
-  ProfileBuilder ownProfile(Settings settings, Identity identity, ActionCatalog catalog) {
-    return new ProfileBuilder(settings, catalog, identity.closed().isEmpty());
+  MachineFacts machineFacts() {
+    return new MachineFacts(Path.of("/"));
+  }
+
+  @Provides
+  @Singleton
+  ProfileBuilder ownProfile(
+      Settings settings, Identity identity, ActionCatalog catalog, MachineFacts facts) {
+    return new ProfileBuilder(settings, catalog, identity.closed().isEmpty(), facts);
   }
 
   @Provides

@@ -22,27 +22,31 @@ final class ProfileBuilder implements Supplier<NodeProfile> {
   private final Settings settings;
   private final ActionCatalog catalog;
   private final boolean open;
+  private final MachineFacts facts;
 
   // guarded by this
   private List<Action> orders;
+  private NodeProfile.Machine machine;
   private NodeProfile profile;
 
   /**
    * {@code open}: the swarm is. Anybody can read the profile, and nobody else may ask for an
    * action.
    */
-  ProfileBuilder(Settings settings, ActionCatalog catalog, boolean open) {
+  ProfileBuilder(Settings settings, ActionCatalog catalog, boolean open, MachineFacts facts) {
     this.settings = settings;
     this.catalog = catalog;
     this.open = open;
+    this.facts = facts;
   }
 
-  /** Returns as much as a beacon may have. Only the orders change while a node runs. */
+  /** Returns as much as a beacon may have. Only orders and addresses change while a node runs. */
   @Override
   public synchronized NodeProfile get() {
     List<Action> now = catalog.orders().actions();
-    if (!now.equals(orders)) {
+    if (!now.equals(orders) || !facts.get().equals(machine)) {
       orders = now;
+      machine = facts.get();
       profile = make();
     }
     return profile;
@@ -58,7 +62,8 @@ final class ProfileBuilder implements Supplier<NodeProfile> {
             settings.tools().page().map(ProfileBuilder::page).orElse(""),
             open ? List.of() : ActionProfiles.told(catalog, settings.remediation().fromMembers()),
             open,
-            open ? Optional.empty() : Optional.of(Consent.told(settings))));
+            open ? Optional.empty() : Optional.of(Consent.told(settings)),
+            machine));
   }
 
   /** Empty if it takes any free port, or if only this machine reaches it. */

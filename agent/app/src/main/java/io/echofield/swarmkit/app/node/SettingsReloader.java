@@ -63,7 +63,8 @@ final class SettingsReloader {
     ActionCatalog catalog = next.getInstance(ActionCatalog.class);
     Identity identity = first.getInstance(Identity.class);
     CoreModule core = new CoreModule();
-    ProfileBuilder profile = core.ownProfile(settings, identity, catalog);
+    ProfileBuilder profile =
+        core.ownProfile(settings, identity, catalog, first.getInstance(MachineFacts.class));
     NodeFactory factory =
         core.nodeFactory(
             core.nodeSettings(settings, profile.get()),

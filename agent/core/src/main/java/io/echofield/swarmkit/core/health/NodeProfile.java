@@ -24,7 +24,8 @@ public record NodeProfile(
     String page,
     List<Action> actions,
     boolean partial,
-    Optional<Consent> consent) {
+    Optional<Consent> consent,
+    Machine machine) {
   /** A profile without any details. */
   public static final NodeProfile BLANK = new NodeProfile(new TreeMap<>(), "", "", List.of(), true);
 
@@ -40,7 +41,36 @@ public record NodeProfile(
       String page,
       List<Action> actions,
       boolean partial) {
-    this(labels, remediation, page, actions, partial, Optional.empty());
+    this(labels, remediation, page, actions, partial, Optional.empty(), Machine.UNKNOWN);
+  }
+
+  /** Returns a copy with other facts about the machine. */
+  public NodeProfile with(Machine other) {
+    return new NodeProfile(labels, remediation, page, actions, partial, consent, other);
+  }
+
+  /**
+   * Facts about the machine, only for people.
+   *
+   * @param system the operating system; empty if unknown
+   * @param startSeconds from the boot to the start of the node, so that no wall clock is needed; 0
+   *     if unknown
+   */
+  public record Machine(String system, List<String> addresses, long startSeconds) {
+    public static final Machine UNKNOWN = new Machine("", List.of(), 0);
+
+    public Machine {
+      addresses = List.copyOf(addresses);
+    }
+
+    /** Returns the part that strangers may read. */
+    public Machine forAnyone() {
+      return new Machine("", List.of(), startSeconds);
+    }
+
+    Machine withoutStart() {
+      return new Machine(system, addresses, 0);
+    }
   }
 
   /** Returns {@link Consent#needs}; nothing if they are unknown. */

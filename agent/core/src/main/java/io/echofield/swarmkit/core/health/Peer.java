@@ -58,11 +58,15 @@ public record Peer(
 
   /**
    * Returns its profile after a newer message. The old profile is dropped if the program's version
-   * changed.
+   * changed. A new session may follow a reboot.
    */
   Optional<NodeProfile> profileAfter(Peer news) {
     boolean sameProgram = news.version().isEmpty() || news.version().equals(version);
-    return news.profile().or(() -> sameProgram ? profile : Optional.empty());
+    Optional<NodeProfile> kept =
+        news.session() == session
+            ? profile
+            : profile.map(old -> old.with(old.machine().withoutStart()));
+    return news.profile().or(() -> sameProgram ? kept : Optional.empty());
   }
 
   /** Returns a copy with another report. */

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.health.HealthReport;
+import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -47,8 +48,14 @@ record SyncSender(NodeCore core) implements SyncHost {
         core.leaving,
         whole ? node.settings.version() : "",
         far(link, form).stream().map(far -> far.at(claims().distances().of(far.author()))).toList(),
-        form == BeaconForm.WITH_PROFILE ? core.profile.get() : Optional.empty(),
+        form == BeaconForm.WITH_PROFILE ? profile() : Optional.empty(),
         Message.Beacon.Manner.NONE);
+  }
+
+  private Optional<NodeProfile> profile() {
+    return core.profile
+        .get()
+        .map(own -> core.node.roster.open() ? own.with(own.machine().forAnyone()) : own);
   }
 
   private List<Message.Beacon.Far> far(LinkName link, BeaconForm form) {

@@ -36,7 +36,15 @@ final class SseBroadcaster implements AutoCloseable {
 
   /** Fields that differ in each answer although nothing happened. */
   private static final Set<String> ALWAYS_NEW =
-      Set.of("time", "age_s", "uptime_s", "sent_frames", "sent_bytes", "traffic", "readings");
+      Set.of(
+          "time",
+          "age_s",
+          "uptime_s",
+          "machine_uptime_s",
+          "sent_frames",
+          "sent_bytes",
+          "traffic",
+          "readings");
 
   private final AgentCalls calls;
   private final long stayNanosMin;

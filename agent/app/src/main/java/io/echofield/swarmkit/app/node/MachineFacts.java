@@ -1,0 +1,63 @@
+package io.echofield.swarmkit.app.node;
+
+import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.core.health.NodeProfile;
+import io.echofield.swarmkit.core.id.Utf8;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.machine.KernelFiles;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Reads the operating system, addresses and boot for the profile of one run of a node. */
+final class MachineFacts {
+  private static final long FRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
+  private static final int ADDRESSES_MAX = 4;
+  private static final int SYSTEM_BYTES_MAX = 64;
+  private static final String NAME_KEY = "PRETTY_NAME=";
+
+  // fixed
+  private final Path root;
+  private final long startSeconds;
+
+  // guarded by this
+  private NodeProfile.Machine facts;
+  private long readNanos;
+
+  /** Call when the node starts. {@code root} contains {@code etc} and {@code proc}. */
+  MachineFacts(Path root) {
+    this.root = root;
+    String seconds = KernelFiles.whole(root.resolve("proc/uptime")).split("\\.", 2)[0];
+    this.startSeconds = seconds.matches("[0-9]{1,9}") ? Math.max(1, Long.parseLong(seconds)) : 0;
+  }
+
+  synchronized NodeProfile.Machine get() {
+    if (facts == null || System.nanoTime() - readNanos >= FRESH_NANOS) {
+      readNanos = System.nanoTime();
+      List<String> addresses = OwnAddresses.all().stream().limit(ADDRESSES_MAX).toList();
+      // The node's thread asks too, and must not wait for a disk.
+      facts =
+          new NodeProfile.Machine(
+              facts == null ? system() : facts.system(), addresses, startSeconds);
+    }
+    return facts;
+  }
+
+  /** Source: os-release(5). */
+  private String system() {
+    String name =
+        KernelFiles.text(root.resolve("etc/os-release"))
+            .or(() -> KernelFiles.text(root.resolve("usr/lib/os-release")))
+            .orElse("")
+            .lines()
+            .filter(line -> line.startsWith(NAME_KEY))
+            .map(
+                line ->
+                    line.substring(NAME_KEY.length()).strip().replaceAll("^[\"']|[\"']$|\\\\", ""))
+            .findFirst()
+            .orElse(System.getProperty("os.name"));
+    return Utf8.clip(Texts.withoutControls(name), SYSTEM_BYTES_MAX)
+        + ", "
+        + System.getProperty("os.arch");
+  }
+}
