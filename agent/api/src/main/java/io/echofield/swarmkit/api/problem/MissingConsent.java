@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.api.problem;
 
 import io.echofield.swarmkit.core.health.NodeProfile;
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.RepairNote;
@@ -10,6 +11,7 @@ import io.echofield.swarmkit.machine.service.ManagedUnits;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.Orders;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -29,14 +31,28 @@ public final class MissingConsent {
     } else if (reason.equals(Orders.NO_SERVICE)
         || (restarts && reason.startsWith("parameter service must be one of"))) {
       return repairs(service, "");
+    } else if (reason.equals(Orders.NOT_ACCEPTED)) {
+      boolean given =
+          task.target().filter(machine -> isGiven(node, machine, "orders", reason)).isPresent();
+      return Optional.of(
+          given ? "orders" : forOrder(task.body().action(), task.spec().parameters()));
     } else if (!reason.equals(ActionCatalog.UNSUPPORTED)) {
-      return Optional.of("orders").filter(any -> reason.equals(Orders.NOT_ACCEPTED));
+      return Optional.empty();
     }
     return switch (task.body().action().text()) {
       case "upgrade" -> Optional.of("upgrades=KEY");
       case "run-command" -> Optional.of("scripts");
       default -> task.target().flatMap(machine -> needed(node, machine, "scripts"));
     };
+  }
+
+  /** Returns all words that a built-in order may need, so that one visit is enough. */
+  public static String forOrder(ActionName order, Map<String, String> parameters) {
+    return Optional.ofNullable(parameters.get("service"))
+        .filter(any -> order.text().equals(Orders.RESTART))
+        .flatMap(service -> repairs(service, ""))
+        .map(word -> "orders " + word)
+        .orElse("orders");
   }
 
   /** Whether a machine has accepted such a word since it refused a task for this reason. */

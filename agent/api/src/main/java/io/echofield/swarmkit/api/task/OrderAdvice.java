@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.api.task;
 
+import io.echofield.swarmkit.api.problem.MissingConsent;
 import io.echofield.swarmkit.api.task.TaskCheck.Found;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.ledger.Upgrades;
@@ -105,7 +106,11 @@ final class OrderAdvice {
               name + " does not accept the order " + action,
               "on "
                   + name
-                  + ", type sudo echofield config accept orders, or write accept: {orders: true} into its configuration"));
+                  + ", type sudo echofield config accept "
+                  + MissingConsent.forOrder(task.action(), task.spec().parameters())
+                  + (service == null
+                      ? ", or write accept: {orders: true} into its configuration"
+                      : "")));
     }
     if (task.action().equals(Upgrades.ACTION) && known.isEmpty()) {
       return Optional.of(

@@ -28,6 +28,7 @@ import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import java.util.List;
 import java.util.Optional;
@@ -182,12 +183,18 @@ final class TaskReasons {
   private Reason failure(TaskView task, String stored) {
 
     boolean isOver = task.spec().isExpired(nowMillis);
+    StoredFailure lack =
+        stored.equals(Orders.NOT_ACCEPTED)
+            ? StoredFailure.FAILED_NO_ORDERS
+            : StoredFailure.FAILED_NO_SERVICE;
     Reason kind =
         MissingConsent.of(node, task, stored)
             .filter(word -> word.contains("repairs=") && !isOver)
-            .map(word -> StoredFailure.FAILED_NO_SERVICE.reason().with("consent", word))
+            .map(word -> lack.reason().with("consent", word))
             .orElseGet(() -> StoredFailure.read(task.body().action(), stored, isOver));
-    if (kind.is(StoredFailure.FAILED_NO_SERVICE) && kind.text("consent").isEmpty()) {
+    if (kind.is(StoredFailure.FAILED_NO_ORDERS) && kind.text("consent").isEmpty()) {
+      kind = kind.with("consent", "orders");
+    } else if (kind.is(StoredFailure.FAILED_NO_SERVICE) && kind.text("consent").isEmpty()) {
       kind = StoredFailure.FAILED_OTHERWISE.reason(); // no consent is to be advised
     } else if (kind.is(StoredFailure.FAILED_TOO_LATE)
         && !isOver

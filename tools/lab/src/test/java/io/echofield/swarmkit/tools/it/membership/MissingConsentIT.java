@@ -54,7 +54,7 @@ class MissingConsentIT {
                                   + one.text("command"))
                       .contains(
                           "service-down van: " + ACCEPT + "repairs=ef-gps",
-                          "task-failed van: " + ACCEPT + "orders"));
+                          "task-failed van: " + ACCEPT + "orders repairs=web"));
       await("the van has answered", OrderedFleet.PATIENCE)
           .untilAsserted(
               () ->
@@ -68,7 +68,10 @@ class MissingConsentIT {
           .isEqualTo("  " + ACCEPT + "repairs=ef-gps");
       assertThat(fleet.type("why node van").out().lines())
           .contains("It accepts from operators: logs=web", "  " + ACCEPT + "repairs=ef-gps");
-      assertThat(fleet.type("why task " + order).out()).contains("config accept orders");
+      assertThat(fleet.type("why task " + order).out())
+          .contains("config accept orders repairs=web");
+      assertThat(fleet.type("task add restart --on van --param service=web").err())
+          .contains(ACCEPT + "orders repairs=web");
 
       fleet.stop("van");
       Files.writeString(fleet.file("van", "data/accept.yaml"), "accept: {orders: true}");
