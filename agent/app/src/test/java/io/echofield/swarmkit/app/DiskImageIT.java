@@ -99,7 +99,8 @@ class DiskImageIT {
       ok(copy, "task.add", Map.of("action", "clean-own-temp", "labels", Map.of("site", "none")));
 
       assertThat(ok(copy, "join", Map.of("code", code, "leave", true)).document())
-          .containsEntry("tasks_kept", 0);
+          .containsEntry("tasks_kept", 0)
+          .containsEntry("was_copy", true);
 
       assertThat(members("node")).containsExactly("base", "van-1", "van-2");
       assertThat(members("key")).doesNotHaveDuplicates();

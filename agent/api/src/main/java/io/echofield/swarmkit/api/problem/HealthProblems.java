@@ -23,6 +23,7 @@ import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.ScheduleNote;
 import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.context.IncarnationDetector;
 import io.echofield.swarmkit.core.node.context.ResourceLimits;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
@@ -144,6 +145,8 @@ final class HealthProblems {
                         (Reading each) ->
                             snapshot.known(machine, each.name(), each.state()).isPresent())
                     .thenComparing(Reading::state, Comparator.reverseOrder())
+                    // The other readings may be those of either copy.
+                    .thenComparing(each -> !each.equals(IncarnationDetector.DUPLICATE))
                     // Lost files also look like a failing disk.
                     .thenComparing(each -> !ReadingReasons.isLoss(each))
                     // A node that cannot write does no work at all.
@@ -207,7 +210,7 @@ final class HealthProblems {
         .map(each -> each.isFresh(snapshot.nowMillis()))
         .orElse(isDue || reason.is(ProblemCode.REPAIRING))) {
       problem.by(Responsible.NOBODY).state("running");
-    } else if (reason.is(ProblemCode.SCHEDULE_LATE)) {
+    } else if (reason.is(ProblemCode.SCHEDULE_LATE) || reason.is(ProblemCode.DUPLICATE_NODE)) {
       problem.by(Responsible.YOU);
     } else if (reason.is(ProblemCode.DISK_LOW)) {
       cleaning(machine).ifPresent(clean -> problem.advise(Responsible.YOU, clean));

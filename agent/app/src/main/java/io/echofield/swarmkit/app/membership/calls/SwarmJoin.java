@@ -160,6 +160,7 @@ public final class SwarmJoin {
     document.put("links", links);
     document.put("link_states", choice.report(links));
     document.put("member_already", member.isPresent());
+    document.put("was_copy", newKey.isPresent() && left.isPresent() && !elsewhere);
     left.filter(any -> elsewhere).ifPresent(old -> document.put("left", old));
     if (member.isPresent()) {
       agent.change(
