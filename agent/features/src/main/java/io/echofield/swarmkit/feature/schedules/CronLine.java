@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.schedules;
 
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.text.PastedText;
 import io.echofield.swarmkit.setting.ValueReader;
 import io.echofield.swarmkit.setting.Wording;
 import java.time.LocalDate;
@@ -95,7 +96,7 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
 
   /** Reads five fields or a nickname, and refuses a line that matches no date. */
   static Decoded<CronLine> read(String written) {
-    String text = written.strip().replaceAll("\\s+", " ");
+    String text = PastedText.withPlainSpaces(written).strip().replaceAll("\\s+", " ");
     List<String> words = List.of(NICKNAMES.getOrDefault(text, text).split(" "));
     if (text.equals(REBOOT)) {
       return new Decoded.Accepted<>(new CronLine(text, List.of(), false, false));

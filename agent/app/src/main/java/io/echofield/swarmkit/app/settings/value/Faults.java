@@ -3,11 +3,14 @@ package io.echofield.swarmkit.app.settings.value;
 import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.text.PastedText;
 import io.echofield.swarmkit.core.text.Texts;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,11 +25,25 @@ public final class Faults {
   private final List<Fault> faults = new ArrayList<>();
   private final Set<Origin> tolerated = new HashSet<>();
 
+  /** By file and line: a character that may have come with pasted text. */
+  private final Map<Origin, String> oddCharacters = new HashMap<>();
+
+  /** Makes the faults of a line name its first pasted character, which may be invisible. */
+  public void noteLine(String file, int number, String text) {
+    PastedText.oddCharacter(text)
+        .ifPresent(name -> oddCharacters.put(Origin.file(file, number, 1), name));
+  }
+
   /** Names of keys come from the user and may have any character; the message stays one line. */
   public void add(Origin at, String message) {
     // A tolerated fault at this place is the cause, and now prevents the start.
     if (!tolerated.remove(at)) {
-      faults.add(new Fault(at, Texts.withoutControls(message)));
+      String odd =
+          Optional.ofNullable(oddCharacters.get(Origin.file(at.source(), at.line(), 1)))
+              .or(() -> PastedText.oddCharacter(message))
+              .map(name -> "; the line contains " + name)
+              .orElse("");
+      faults.add(new Fault(at, Texts.withoutControls(message) + odd));
     }
   }
 

@@ -84,6 +84,10 @@ public final class YamlReader {
     LoadSettings settings = LoadSettings.builder().setLabel(file).setParseComments(false).build();
     try {
       String plain = BLANKS.matcher(text).replaceAll(run -> " ".repeat(run.group().length()));
+      List<String> lines = plain.lines().toList();
+      for (int i = 0; i < lines.size(); i++) {
+        faults.noteLine(file, i + 1, COMMENT.split(lines.get(i), 2)[0]);
+      }
       Iterator<Event> events = new Parse(settings).parseString(plain).iterator();
       return new YamlReader(file, events, faults).document();
     } catch (MarkedYamlEngineException e) {

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli.tree;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.DidYouMean;
+import io.echofield.swarmkit.core.text.PastedText;
 import io.echofield.swarmkit.tools.cli.AgentOptions;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DurationArgument;
@@ -82,7 +83,23 @@ public final class CommandLineRun {
           return help(globals.terminal(), parsed)
               .orElseGet(() -> new CommandLine.RunLast().execute(parsed));
         });
-    return root.execute(words.toArray(String[]::new));
+    int exit = root.execute(words.toArray(String[]::new));
+    if (exit != Exit.OK) {
+      nameOddCharacter(globals.terminal(), arguments);
+    }
+    return exit;
+  }
+
+  /** Arguments are never corrected, because a file's name or a text may have any character. */
+  private static void nameOddCharacter(Terminal terminal, String[] arguments) {
+    for (int i = 0; i < arguments.length; i++) {
+      Optional<String> odd = PastedText.oddCharacter(arguments[i]);
+      if (odd.isPresent()) {
+        terminal.err().println("hint: argument " + (i + 1) + " contains " + odd.get());
+        terminal.err().println("hint: if you pasted the command, type that part again");
+        return;
+      }
+    }
   }
 
   /** Returns a parser for the commands that these words may mean. */
