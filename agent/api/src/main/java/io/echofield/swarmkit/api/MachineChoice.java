@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.DidYouMean;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -137,10 +138,10 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
             .filter(
                 machine ->
                     matches(pattern, known.get(machine)) || pattern.equals(machine.toString()))
-            .sorted(Comparator.comparing(one -> known.get(one)))
+            .sorted(Comparator.comparing(one -> known.get(one), NaturalOrder.NAMES))
             .toList();
     if (found.isEmpty()) {
-      List<String> all = known.values().stream().sorted().toList();
+      List<String> all = known.values().stream().sorted(NaturalOrder.NAMES).toList();
       throw new CallRefusal(
           Exit.USAGE,
           "no machine matches \"" + pattern + "\"",

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Capability;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import java.util.Collection;
 import java.util.Map;
 import java.util.TreeMap;
@@ -51,7 +52,7 @@ public final class NodeNames {
         : node.roster().members().stream()
             .filter(Member::hasAuthority)
             .map(member -> member.name().text())
-            .sorted()
+            .sorted(NaturalOrder.NAMES)
             .collect(Collectors.joining(" or "));
   }
 

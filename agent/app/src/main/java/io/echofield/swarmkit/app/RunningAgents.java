@@ -7,6 +7,7 @@ import io.echofield.swarmkit.app.agents.ServiceFolder;
 import io.echofield.swarmkit.app.agents.TimedFileReads;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.security.PrivateText;
@@ -47,7 +48,8 @@ public final class RunningAgents {
   static final int ENTRIES_MAX = 1_000;
 
   private static final Comparator<RunningAgent> ORDER =
-      Comparator.comparing(RunningAgent::node).thenComparing(RunningAgent::dataDir);
+      Comparator.comparing((RunningAgent agent) -> agent.node().text(), NaturalOrder.NAMES)
+          .thenComparing(RunningAgent::dataDir);
 
   private final List<Path> folders;
   private final ServiceFolder service;

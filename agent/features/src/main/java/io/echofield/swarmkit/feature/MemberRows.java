@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import java.util.Comparator;
 import java.util.List;
 
@@ -14,7 +15,7 @@ public final class MemberRows {
   public static List<Row> of(SwarmNode core, List<Author> members) {
     long now = System.currentTimeMillis();
     return members.stream()
-        .sorted(Comparator.comparing(core::nameOf))
+        .sorted(Comparator.comparing(core::nameOf, NaturalOrder.NAMES))
         .map(
             member ->
                 new Row()

@@ -17,6 +17,7 @@ import io.echofield.swarmkit.core.alert.AlertTasks;
 import io.echofield.swarmkit.core.alert.Announcement.State;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -105,7 +106,10 @@ record AbsenceCalls(NodeClient client, AgentInfo info, AlertIndex alertIndex) {
       return;
     }
     List<String> operators =
-        NodeNames.operators(node).filter(name -> !name.equals(named)).sorted().toList();
+        NodeNames.operators(node)
+            .filter(name -> !name.equals(named))
+            .sorted(NaturalOrder.NAMES)
+            .toList();
     List<String> able = Stream.concat(Stream.of(named), operators.stream()).toList();
     String fault = " is not an operator, so it cannot say " + what.replace("%s", named);
     throw new CallRefusal(

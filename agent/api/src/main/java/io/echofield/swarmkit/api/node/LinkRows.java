@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.sync.LinkView;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.link.DataUse;
 import io.echofield.swarmkit.link.LinkStatus;
 import io.echofield.swarmkit.link.RoundTrip;
@@ -109,7 +110,11 @@ final class LinkRows {
         view.pending(),
         view.resync(),
         info.dataUse().use(view.name()).map(LinkRows::traffic),
-        view.peers().stream().filter(this::isThere).map(node::nameOf).toList());
+        view.peers().stream()
+            .filter(this::isThere)
+            .map(node::nameOf)
+            .sorted(NaturalOrder.NAMES)
+            .toList());
   }
 
   /** A peer that has not reported its health yet counts: its messages arrive. */

@@ -26,6 +26,7 @@ import io.echofield.swarmkit.core.ledger.LogState;
 import io.echofield.swarmkit.core.node.ContinuityView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.ReadOnly;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.Texts;
 import java.util.HexFormat;
 import java.util.List;
@@ -205,6 +206,7 @@ final class NodeDocuments {
                     .flatMap(view -> view.peer().stream())
                     .anyMatch(peer -> peer.author().equals(speaker)))
         .map(node::nameOf)
+        .sorted(NaturalOrder.NAMES)
         .toList();
   }
 

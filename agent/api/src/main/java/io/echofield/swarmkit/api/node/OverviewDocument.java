@@ -14,6 +14,7 @@ import io.echofield.swarmkit.api.task.TaskCounts;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -60,7 +61,10 @@ final class OverviewDocument {
         Problems.rows(problems, nowMillis),
         away.isEmpty() ? Optional.empty() : Optional.of(presence.away(away)),
         // By name, so that each machine keeps its place.
-        documents.nodeRows().sorted(Comparator.comparing(NodeRow::node)).toList(),
+        documents
+            .nodeRows()
+            .sorted(Comparator.comparing(NodeRow::node, NaturalOrder.NAMES))
+            .toList(),
         documents.links().rows(),
         // Only if the index is up to date, so that counting costs nothing.
         node.ledger().index().listNext()

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.OwnLinks;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.link.LinkStatus;
 import java.util.ArrayList;
@@ -144,7 +145,7 @@ final class MissingProblems {
   private Problem problem(Reason reason, List<PeerView> views) {
     List<Problem.Machine> machines =
         views.stream()
-            .sorted(Comparator.comparing(PeerView::label))
+            .sorted(Comparator.comparing(PeerView::label, NaturalOrder.NAMES))
             .map(snapshot::machine)
             .toList();
     Reason named = reason.with("nodes", machines.stream().map(Problem.Machine::name).toList());

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.api.problem;
 import io.echofield.swarmkit.core.alert.Acknowledgement;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -105,7 +106,7 @@ public final class Problems {
   private static Problem ofGroup(List<Problem> parts) {
     parts.sort(
         Comparator.comparing((Problem part) -> part.reason.is(ProblemCode.TASK_FAILED))
-            .thenComparing(part -> part.names().get(0)));
+            .thenComparing(part -> part.names().get(0), NaturalOrder.NAMES));
     Reason first = parts.get(0).reason;
     if (!first.is(ProblemCode.TASK_FAILED)) {
       return Problem.joined(parts);

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.text.DidYouMean;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionProfiles;
 import io.echofield.swarmkit.remedy.KnownActions;
@@ -364,7 +365,7 @@ public record TaskCheck(SwarmNode node, KnownActions own) {
     return node.roster().members().stream()
         .filter(member -> member.may(Capability.OPERATOR))
         .map(member -> node.nameOf(member.author()))
-        .sorted()
+        .sorted(NaturalOrder.NAMES)
         .findFirst()
         .map(name -> "an operator, such as " + name + ", to add it")
         .orElse("an operator to add it");

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.time.TokenBucket;
 import io.echofield.swarmkit.driver.AfterCommitHook;
 import io.echofield.swarmkit.driver.NodeDriver;
@@ -154,7 +155,11 @@ public final class NearbyFeature implements Feature {
         driver
             .query(
                 node -> {
-                  heard = neighbours.announced().stream().map(node::nameOf).sorted().toList();
+                  heard =
+                      neighbours.announced().stream()
+                          .map(node::nameOf)
+                          .sorted(NaturalOrder.NAMES)
+                          .toList();
                   Neighbours.Step next = neighbours.look(node, broker != 0, now);
                   quiet = neighbours.isQuiet(now);
                   unreachable = neighbours.unreachable(node, now);

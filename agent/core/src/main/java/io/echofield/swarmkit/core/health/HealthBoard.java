@@ -2,6 +2,7 @@ package io.echofield.swarmkit.core.health;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.time.ClockStep;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -517,7 +518,7 @@ public final class HealthBoard {
             author -> known.containsKey(author) || forgotten.containsKey(author),
             name -> !named(name).isEmpty(),
             nowWallMillis));
-    views.sort(Comparator.comparing(PeerView::label));
+    views.sort(Comparator.comparing(PeerView::label, NaturalOrder.NAMES));
     return views;
   }
 

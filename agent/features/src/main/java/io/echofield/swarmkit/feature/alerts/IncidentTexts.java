@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.StalledTask;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.notice.Alert;
@@ -290,7 +291,7 @@ record IncidentTexts(AlertTimes times) {
         .flatMap(each -> each.machines().stream())
         .map(AlertedMachine::name)
         .distinct()
-        .sorted()
+        .sorted(NaturalOrder.NAMES)
         .collect(Collectors.toCollection(ArrayList::new));
   }
 
@@ -319,7 +320,8 @@ record IncidentTexts(AlertTimes times) {
   }
 
   private static String names(List<AlertedMachine> machines) {
-    List<String> names = machines.stream().map(AlertedMachine::name).sorted().toList();
+    List<String> names =
+        machines.stream().map(AlertedMachine::name).sorted(NaturalOrder.NAMES).toList();
     if (names.size() <= NAMED_MAX) {
       return Texts.joined(names);
     }

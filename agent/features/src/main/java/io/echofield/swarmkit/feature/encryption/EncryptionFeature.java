@@ -15,6 +15,7 @@ import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.MemberRows;
@@ -138,7 +139,8 @@ final class EncryptionFeature implements Feature {
     if (!poll.isAsked()) {
       return "brokers, shared folders and USB drives can read this swarm's tasks";
     }
-    List<String> names = poll.missing().stream().map(core::nameOf).sorted().toList();
+    List<String> names =
+        poll.missing().stream().map(core::nameOf).sorted(NaturalOrder.NAMES).toList();
     return names.isEmpty()
         ? "all members can read encrypted messages now"
         : "encryption waits for "

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.node.NodeRow;
 import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.core.alert.Acknowledgement;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.time.Spans;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -24,7 +25,7 @@ final class OverviewDiff {
    */
   private record Seen(String state, long sinceMillis, boolean seen) {}
 
-  private final SortedMap<String, Seen> machines = new TreeMap<>();
+  private final SortedMap<String, Seen> machines = new TreeMap<>(NaturalOrder.NAMES);
   private final SortedMap<String, Seen> links = new TreeMap<>();
 
   /** Machines that were listed after the start and have not been reachable yet. */

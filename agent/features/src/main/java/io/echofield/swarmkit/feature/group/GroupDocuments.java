@@ -21,6 +21,7 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.Cancelling;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
 import io.echofield.swarmkit.feature.group.GroupMember.State;
@@ -216,7 +217,7 @@ final class GroupDocuments {
           TaskDocuments documents = tasks.documentsOf(node);
           slice.forEach(one -> machines.add(machine(node, documents, one)));
         });
-    machines.sort(Comparator.comparing(Machine::node));
+    machines.sort(Comparator.comparing(Machine::node, NaturalOrder.NAMES));
     Optional<String> next = Documents.unlessEmpty(next(machines));
     return new TaskShow(
         new TaskShow.Details(row(), Optional.empty(), List.of(), Optional.empty(), next),

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.api.record.PartChain;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -60,7 +61,7 @@ final class PauseSender {
           Exit.DENIED,
           "only operators pause and resume other machines, and " + node.name() + " is none",
           NodeNames.operators(core)
-              .sorted()
+              .sorted(NaturalOrder.NAMES)
               .collect(Collectors.joining(" or ", "type the same on ", "")));
     }
   }

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.api.node.NodeStatus.Suggestion;
 import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -137,7 +138,8 @@ final class RetentionFeature implements Feature {
                   "echofield swarm keep 100000"))
           .filter(any -> core.ledger().live().count() >= SUGGESTED_FROM_LIVE_ENTRIES);
     }
-    List<String> names = KeepPoll.of(core).missing().stream().map(core::nameOf).sorted().toList();
+    List<String> names =
+        KeepPoll.of(core).missing().stream().map(core::nameOf).sorted(NaturalOrder.NAMES).toList();
     if (names.isEmpty() || KeepPoll.tasks(core) == KeepPoll.ALL) {
       return Optional.empty();
     }

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.BlockingJobs;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.ArrayList;
@@ -76,10 +77,12 @@ record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
         incomplete.add(name);
       }
     }
-    rows.sort(Comparator.comparing(row -> row.get("node") + " " + row.get("schedule")));
+    rows.sort(
+        Comparator.comparing(
+            row -> row.get("node") + " " + row.get("schedule"), NaturalOrder.NAMES));
     return Documents.of(CALL)
         .with("schedules", rows)
-        .with("incomplete", incomplete.stream().sorted().toList());
+        .with("incomplete", incomplete.stream().sorted(NaturalOrder.NAMES).toList());
   }
 
   /** Adds the task of a run that lasts long. */

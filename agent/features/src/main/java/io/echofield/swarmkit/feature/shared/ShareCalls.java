@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.node.event.Reply;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.setting.Wording;
 import java.nio.charset.StandardCharsets;
@@ -305,7 +306,7 @@ final class ShareCalls {
           client.ask(
               node ->
                   NodeNames.operators(node)
-                      .sorted()
+                      .sorted(NaturalOrder.NAMES)
                       .collect(Collectors.joining(" or ", "type the same on ", ""))));
     }
   }

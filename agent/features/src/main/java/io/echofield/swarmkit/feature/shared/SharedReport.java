@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -90,7 +91,8 @@ final class SharedReport {
   }
 
   private static Stream<Member> members(SwarmNode node) {
-    return node.roster().members().stream().sorted(Comparator.comparing(one -> one.name().text()));
+    return node.roster().members().stream()
+        .sorted(Comparator.comparing(one -> one.name().text(), NaturalOrder.NAMES));
   }
 
   static boolean has(SwarmNode node, Member member, String label) {

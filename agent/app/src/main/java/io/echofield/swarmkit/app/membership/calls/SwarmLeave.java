@@ -15,6 +15,7 @@ import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.SwarmId;
 import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.security.KeyException;
 import java.util.List;
 import java.util.Map;
@@ -107,6 +108,9 @@ public record SwarmLeave(NodeHost agent) {
   }
 
   private static String names(List<Member> members) {
-    return members.stream().map(member -> member.name().text()).sorted().collect(joining(", "));
+    return members.stream()
+        .map(member -> member.name().text())
+        .sorted(NaturalOrder.NAMES)
+        .collect(joining(", "));
   }
 }

@@ -26,6 +26,7 @@ import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
 import java.util.ArrayList;
@@ -65,7 +66,7 @@ public record SwarmMembership(NodeHost agent) {
     long now = System.currentTimeMillis();
     List<Object> rows = new ArrayList<>();
     List<Member> members = new ArrayList<>(node.roster().members());
-    members.sort(Comparator.comparing(member -> member.name().text()));
+    members.sort(Comparator.comparing(member -> member.name().text(), NaturalOrder.NAMES));
     for (Member member : members) {
 
       boolean self = member.author().equals(node.self());
