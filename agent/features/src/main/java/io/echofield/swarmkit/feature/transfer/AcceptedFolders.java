@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.transfer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.ledger.Upgrades;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.machine.ThisUser;
@@ -11,6 +12,7 @@ import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
@@ -60,6 +62,10 @@ public final class AcceptedFolders {
 
   private static final Set<PosixFilePermission> RUNS = PosixFilePermissions.fromString("--x--x--x");
 
+  // Other releases write these into the ledger too, so they never change.
+  private static final String IS_FOLDER = " is no ordinary file;";
+  private static final String IS_ACCEPTED_FOLDER = " is a folder;";
+
   private final List<String> folders;
   private final List<Path> closed;
 
@@ -107,8 +113,7 @@ public final class AcceptedFolders {
   FileChannel read(String path, String accepted) throws IOException {
     try (OpenFolder folder = walk(path, accepted, false)) {
       if (folder.attributes(nameOf(path)).filter(PosixFileAttributes::isDirectory).isPresent()) {
-        throw new IOException(
-            path + " is no ordinary file; see it with: echofield file list NODE PATH");
+        throw new IOException(path + IS_FOLDER + " see it with: echofield file list NODE PATH");
       }
       return folder.read(nameOf(path));
     } catch (AccessDeniedException e) {
@@ -166,7 +171,9 @@ public final class AcceptedFolders {
     return new Row()
         .with(
             "entries",
-            newest.stream().sorted(Comparator.comparing(row -> (String) row.get("name"))).toList())
+            newest.stream()
+                .sorted(Comparator.comparing(row -> (String) row.get("name"), NaturalOrder.NAMES))
+                .toList())
         .with("left_out", count - newest.size())
         .with("odd_names", unnamed);
   }
@@ -177,6 +184,25 @@ public final class AcceptedFolders {
         .with("type", file.isDirectory() ? "folder" : "file")
         .with("size", Optional.of(file.size()).filter(any -> file.isRegularFile()))
         .with("modified", Documents.time(file.lastModifiedTime().toMillis()));
+  }
+
+  /**
+   * Returns the folder of a path if that is meant as the file, as with scp: it is a file, or it is
+   * missing and has the file's name. Otherwise returns the path.
+   */
+  String fileMeantBy(String path) {
+    String to = folderOf(path);
+    if (!isPlain(path) || accepted(to).isEmpty() || folders.contains(to)) {
+      return path;
+    }
+    boolean isNew =
+        nameOf(to).equals(nameOf(path)) && Files.notExists(Path.of(to), LinkOption.NOFOLLOW_LINKS);
+    return isNew || Files.isRegularFile(Path.of(to), LinkOption.NOFOLLOW_LINKS) ? to : path;
+  }
+
+  /** Whether the stored reason of a failed fetch is that its path is a folder. */
+  public static boolean isRefusedAsFolder(String reason) {
+    return reason.contains(IS_FOLDER) || reason.contains(IS_ACCEPTED_FOLDER);
   }
 
   /** Opens the folder in which this file may be written, and creates it if it is missing. */
@@ -219,7 +245,7 @@ public final class AcceptedFolders {
       throw new IOException("a path begins with / and has no . or .. in it");
     }
     if (folders.contains(path)) {
-      throw new IOException(path + " is a folder; name a file in it");
+      throw new IOException(path + IS_ACCEPTED_FOLDER + " name a file in it");
     }
     // Nobody is advised to open the whole machine or its settings.
     String folder = folderOf(path);

@@ -9,17 +9,23 @@ import java.util.Optional;
 
 /** Knows where the bytes of each kind of transfer go on the node that reads them. One thread. */
 record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
+  /** Returns where a put would store its file now. */
+  String pathOf(Transfer put) {
+    String path = put.text(Transfer.PATH);
+    return put.text(Transfer.OR_FILE).equals("true") ? folders.fileMeantBy(path) : path;
+  }
+
   /** Throws with the reason if this node may not store the transfer. */
-  void check(Transfer transfer) throws IOException {
+  void check(Transfer transfer, String path) throws IOException {
     if (transfer.isPutToPath()) {
-      folders.forWriting(transfer.text(Transfer.PATH)).close();
+      folders.forWriting(path).close();
     }
   }
 
-  PartialFile open(Transfer transfer, Manifest manifest) throws IOException {
+  PartialFile open(Transfer transfer, String path, Manifest manifest) throws IOException {
     if (transfer.isPutToPath()) {
-      String path = transfer.text(Transfer.PATH);
-      spool.mark(transfer, partPath(transfer));
+
+      spool.mark(transfer, partPath(transfer, path));
       return new PartialFile(
           folders.forWriting(path),
           partName(transfer),
@@ -38,8 +44,8 @@ record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
     return ".echofield-" + transfer.key() + ".part";
   }
 
-  private static String partPath(Transfer put) {
-    return AcceptedFolders.folderOf(put.text(Transfer.PATH)) + "/" + partName(put);
+  private static String partPath(Transfer put, String path) {
+    return AcceptedFolders.folderOf(path) + "/" + partName(put);
   }
 
   /** Whether an earlier process has completed a fetch. */
@@ -58,10 +64,12 @@ record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
   void drop(TaskId id, Optional<Transfer> task) throws IOException {
     Optional<String> marked = spool.marked(id);
     // By its path, because the owner may have withdrawn the folder. Only this node uses the name.
-    task.filter(one -> one.kind() == TransferKind.PUT)
-        .filter(one -> AcceptedFolders.isPlain(one.text(Transfer.PATH)))
-        .map(Destinations::partPath)
-        .or(() -> marked)
+    marked
+        .or(
+            () ->
+                task.filter(one -> one.kind() == TransferKind.PUT)
+                    .filter(one -> AcceptedFolders.isPlain(one.text(Transfer.PATH)))
+                    .map(one -> partPath(one, one.text(Transfer.PATH))))
         .ifPresent(
             part -> {
               boolean unused = new File(part).delete();

@@ -57,6 +57,7 @@ final class Download {
   private final Predicate<Offer> isSigned;
 
   // of the file; the ID is empty until it is known
+  private String place = "";
   private Bytes id = Bytes.EMPTY;
   private long size;
   private Bytes hashes = Bytes.EMPTY;
@@ -97,7 +98,8 @@ final class Download {
   }
 
   private void begin() throws IOException {
-    destinations.check(transfer);
+    place = destinations.pathOf(transfer);
+    destinations.check(transfer, place);
     if (transfer.kind() == TransferKind.PUT) {
       id = transfer.file().orElseThrow(() -> new IOException("the task names no file"));
       size = transfer.number(Transfer.SIZE, 0, TransferMessage.FILE_BYTES_MAX);
@@ -117,7 +119,7 @@ final class Download {
 
   /** Returns where a put stores its file; empty for a fetch. */
   Optional<String> path() {
-    return Optional.of(transfer.text(Transfer.PATH)).filter(any -> transfer.isPutToPath());
+    return Optional.of(place).filter(any -> transfer.isPutToPath());
   }
 
   boolean isAfter(Download other) {
@@ -251,7 +253,7 @@ final class Download {
       wrong();
       return;
     }
-    file = Optional.of(destinations.open(transfer, manifest));
+    file = Optional.of(destinations.open(transfer, place, manifest));
     do {
       checked = file.get().check();
     } while (!checked && manifest.hashes().size() <= Manifest.hashesBytes(1));
@@ -312,13 +314,16 @@ final class Download {
     endIfReplaced();
     if (end.isEmpty()) {
       PartialFile whole = file.get();
+      if (transfer.isPutToPath() && transfer.modified().isPresent()) {
+        whole.setModified(transfer.modified().get());
+      }
       whole.publish();
       destinations.completed(transfer);
-      String path = transfer.text(Transfer.PATH);
+
       if (path().isPresent()) {
-        stored.add(path, stamp);
+        stored.add(place, stamp);
       }
-      String text = whole.isUnchanged() ? path + " was there already" : "stored " + path;
+      String text = whole.isUnchanged() ? place + " was there already" : "stored " + place;
       end = Optional.of(new End(true, text + " (" + Texts.size(size) + ")" + whole.remark()));
       close();
     }

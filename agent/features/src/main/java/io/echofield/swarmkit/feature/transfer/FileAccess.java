@@ -11,6 +11,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributeView;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermission;
@@ -175,6 +177,11 @@ public final class FileAccess {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
     }
+  }
+
+  /** Sets the modification time, unless the file is another user's. */
+  public static void setModified(BasicFileAttributeView file, FileTime time) throws IOException {
+    attempt(() -> file.setTimes(time, null, null));
   }
 
   private static void setMode(PosixFileAttributeView file, int mode) throws IOException {

@@ -172,6 +172,7 @@ record FileCalls(FeatureContext node, TransferParts parts) {
                     .with("stored", stored.isPresent())
                     .with("more_there", hasMore && (stored.isEmpty() || answers(runner, core)))
                     .with("has_file", hasFile)
+                    .with("modified", transfer.flatMap(Transfer::modified).map(Object::toString))
                     .with(
                         "mode",
                         transfer.flatMap(Transfer::mode).map(bits -> Texts.format("%03o", bits)))

@@ -10,7 +10,9 @@ import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Offer;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,21 +57,17 @@ final class Offers implements AutoCloseable {
   /** The put that was requested last. Reading its manifest means hashing up to 32 KiB. */
   private volatile Optional<Source> lastPut = Optional.empty();
 
-  /** The bytes of a transfer. {@code mode}: that of a file that is fetched. */
+  /** The bytes of a transfer. {@code attributes}: those of a file that is fetched. */
   record Source(
-      Transfer transfer,
-      Manifest manifest,
-      Bytes id,
-      Manifest.Content content,
-      Optional<Integer> mode) {
+      Transfer transfer, Manifest manifest, Bytes id, Manifest.Content content, String attributes) {
     Source(Transfer transfer, Manifest manifest, Manifest.Content content) {
-      this(transfer, manifest, manifest.id(), content, Optional.empty());
+      this(transfer, manifest, manifest.id(), content, "");
     }
 
-    /** Returns the end of the result of a fetch, which {@link Transfer#mode} reads. */
+    /** Returns the end of the result of a fetch, which {@link Transfer} reads. */
     String summary() {
-      String more = mode.map(bits -> Texts.format(", mode %03o", bits)).orElse("");
-      return " (" + Texts.size(manifest.size()) + more + ")";
+
+      return " (" + Texts.size(manifest.size()) + attributes + ")";
     }
   }
 
@@ -170,17 +168,25 @@ final class Offers implements AutoCloseable {
     if (file.size() > TransferMessage.FILE_BYTES_MAX) {
       throw new IOException("it has " + Texts.size(file.size()) + ", and a transfer at most 4 GiB");
     }
-    Optional<Integer> mode = Optional.of(FileAccess.modeForCopy(Path.of(path)));
+    String attributes =
+        Texts.format(
+            ", modified %s, mode %03o",
+            Instant.ofEpochMilli(Files.getLastModifiedTime(Path.of(path)).toMillis()),
+            FileAccess.modeForCopy(Path.of(path)));
     for (int i = 0; i < SNAPSHOT_TRIES && file.size() <= SNAPSHOT_BYTES_MAX; i++) {
       Optional<Manifest> copied = snapshot(transfer, file);
       if (copied.isPresent()) {
         close(held.remove(transfer));
         return new Source(
-            transfer, copied.get(), copied.get().id(), readable(spool.snapshot(transfer)), mode);
+            transfer,
+            copied.get(),
+            copied.get().id(),
+            readable(spool.snapshot(transfer)),
+            attributes);
       }
     }
     Manifest manifest = Manifest.of(file.size(), Manifest.readable(file));
-    return new Source(transfer, manifest, manifest.id(), Manifest.readable(file), mode);
+    return new Source(transfer, manifest, manifest.id(), Manifest.readable(file), attributes);
   }
 
   /**
@@ -232,7 +238,7 @@ final class Offers implements AutoCloseable {
     Optional<Manifest> known = lastPut.filter(last -> last.id().equals(file)).map(Source::manifest);
     Manifest manifest =
         known.or(() -> spool.manifest(file)).orElseThrow(() -> new IOException("it is gone"));
-    Source source = new Source(put, manifest, file, readable(spool.copy(file)), Optional.empty());
+    Source source = new Source(put, manifest, file, readable(spool.copy(file)), "");
     lastPut = Optional.of(source);
     return Optional.of(source);
   }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
+import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 
 /**
@@ -114,6 +115,10 @@ final class PartialFile implements Closeable {
 
   private void requireRoom() throws IOException {
     OpenFolder.requireRoom(folder.path(), manifest.size(), manifest.size() - verified);
+  }
+
+  void setModified(FileTime time) throws IOException {
+    FileAccess.setModified(folder.view(inPlace ? name : partName), time);
   }
 
   /** Gives the complete file its name. */

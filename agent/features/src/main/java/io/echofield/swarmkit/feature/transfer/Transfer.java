@@ -13,6 +13,9 @@ import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
 import java.nio.ByteBuffer;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Map;
 import java.util.Optional;
 
@@ -34,6 +37,12 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
 
   /** The mode of a file that is put, as three octal digits. */
   public static final String MODE = "mode";
+
+  /** The modification time of a file that is put, in milliseconds since 1970. */
+  public static final String MODIFIED = "modified";
+
+  /** {@code true} if the folder in the path of a put may be meant as the file itself. */
+  public static final String OR_FILE = "or_file";
 
   /** In place of the path of a file to get: the folder to list, or / for the accepted ones. */
   public static final String FOLDER = "folder";
@@ -100,6 +109,22 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
     return Optional.of(digits)
         .filter(any -> any.matches("[0-7]{3}"))
         .map(any -> Integer.parseInt(any, 8));
+  }
+
+  /** Returns when the source was modified, once that is known. A fetch has it in its result. */
+  Optional<FileTime> modified() {
+    try {
+      return Optional.of(
+          kind == TransferKind.PUT
+              ? FileTime.fromMillis(Long.parseLong(text(MODIFIED)))
+              : FileTime.from(
+                  Instant.parse(
+                      task.result()
+                          .orElse("")
+                          .replaceFirst("^.*, modified (\\S+), mode ...\\)$", "$1"))));
+    } catch (NumberFormatException | DateTimeParseException e) {
+      return Optional.empty(); // releases up to 0.2.0 send none
+    }
   }
 
   int attempt() {

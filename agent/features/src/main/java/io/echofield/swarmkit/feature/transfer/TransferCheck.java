@@ -90,6 +90,7 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
     return new Row()
         .with("node", core.nameOf(machine))
         .with("earlier_release", isEarlier)
+        .withNonEmpty("version", peer.version())
         .with("accepts_only", otherFolders(machine, path, core))
         .with("way", nextHop(machine, core, parts.router()));
   }

@@ -82,13 +82,7 @@ final class Fetch implements AutoCloseable {
     if (MachineChoice.isSeveral(node)) {
       throw new Failure(Exit.USAGE, "this fetches from one machine at a time", "name one");
     }
-    Map<String, String> parameters = new TreeMap<>(given);
-    if (globals.isYes()) {
-      parameters.put(Transfer.PAID, "true");
-    }
-    AnswerFields checked =
-        call(
-            "file.check", Map.of("action", kind.action().text(), "on", node, "params", parameters));
+    AnswerFields checked = check(kind, node, given);
     AnswerFields machine = checked.docs("machines").get(0);
     if (given.containsKey(Transfer.FOLDER) && machine.flag("earlier_release")) {
       throw cannotList(node);
@@ -99,18 +93,55 @@ final class Fetch implements AutoCloseable {
       String most = Texts.size(Transfer.UNASKED_BYTES_MAX);
       hint("The link to " + node + " is metered; without --yes this costs at most " + most + ".");
     }
-    String id =
-        checked.has("same") && options.isPlain()
-            ? checked.text("same")
-            : call("task.add", options.task(kind, node, parameters))
-                .as(TaskAdded.class)
-                .id()
-                .orElse("");
-    return await(id, true, arrival);
+    return await(add(kind, node, given, checked), true, arrival);
+  }
+
+  /** Returns the answer of {@code file.check}. */
+  AnswerFields check(TransferKind kind, String nodes, Map<String, String> given) {
+    return call(
+        "file.check",
+        Map.of("action", kind.action().text(), "on", nodes, "params", parameters(given)));
+  }
+
+  /** Returns the ID of a new task, or of the equal open one that {@link #check} has found. */
+  String add(TransferKind kind, String node, Map<String, String> given, AnswerFields checked) {
+    return checked.has("same") && options.isPlain()
+        ? checked.text("same")
+        : call("task.add", options.task(kind, node, parameters(given)))
+            .as(TaskAdded.class)
+            .id()
+            .orElse("");
+  }
+
+  private Map<String, String> parameters(Map<String, String> given) {
+    Map<String, String> parameters = new TreeMap<>(given);
+    if (globals.isYes()) {
+      parameters.put(Transfer.PAID, "true");
+    }
+    return parameters;
+  }
+
+  /** Deletes the node's copy of a saved file. While the task is open, it would be fetched again. */
+  void forget(AnswerFields output) {
+    if (output.text("status").equals("done")) {
+      AnswerFields unused = call("file.forget", Map.of("id", output.text("id")));
+    }
   }
 
   /** {@code own}: whether this command has asked for it, and so may cancel it. */
   int await(String id, boolean own, Arrival arrival) {
+    AnswerFields output = follow(id);
+    return hasArrived(output, own)
+        ? arrival.take(output)
+        : AnswerPrinter.print(
+            globals,
+            new ApiAnswer(Exit.DEGRADED, output.fields()),
+            "",
+            (doc, colours, now) -> List.of());
+  }
+
+  /** Waits while a transfer is under way, and returns the last answer of {@code task.output}. */
+  AnswerFields follow(String id) {
     TaskWait task = new TaskWait(globals, agent, id);
     AnswerFields output = AnswerFields.of(task.ask("task.output"));
     try (ProgressLine line = ProgressDisplay.line(globals)) {
@@ -130,10 +161,18 @@ final class Fetch implements AutoCloseable {
         silence.update(output.doc("transfer").text("node"), true);
       }
     }
+    return output;
+  }
+
+  /** Returns false with a hint if the transfer still waits, and throws if it has failed. */
+  boolean hasArrived(AnswerFields output, boolean own) {
     AnswerFields transfer = output.doc("transfer");
     return switch (isHere(output) ? "done" : transfer.text("status")) {
-      case "done" -> arrival.take(output);
-      case "open", "running" -> held(output, own);
+      case "done" -> true;
+      case "open", "running" -> {
+        explainWait(transfer, own);
+        yield false;
+      }
       default -> throw failure(transfer);
     };
   }
@@ -164,8 +203,7 @@ final class Fetch implements AutoCloseable {
         };
   }
 
-  private int held(AnswerFields output, boolean own) {
-    AnswerFields transfer = output.doc("transfer");
+  private void explainWait(AnswerFields transfer, boolean own) {
     String node = transfer.text("node");
     if (transfer.text("waits").equals("metered") && own) {
       AnswerFields unused =
@@ -185,11 +223,6 @@ final class Fetch implements AutoCloseable {
           default -> "The transfer " + transfer.text("text") + ".";
         });
     hint("Later: " + later(transfer));
-    return AnswerPrinter.print(
-        globals,
-        new ApiAnswer(Exit.DEGRADED, output.fields()),
-        "",
-        (doc, colours, now) -> List.of());
   }
 
   private String later(AnswerFields transfer) {

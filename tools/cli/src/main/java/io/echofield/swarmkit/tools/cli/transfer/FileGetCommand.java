@@ -1,13 +1,14 @@
 package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.core.ledger.TransferKind;
-import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
+import java.nio.file.Files;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -15,11 +16,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Fetches a file from another machine. */
+/** Fetches files from other machines. */
 @Command(
     customSynopsis = "echofield file get NODE PATH [--to FILE] [--wait]",
     description = {
-      "Fetches a file of up to 4 GiB from another machine.",
+      "Fetches files of up to 4 GiB, or folders, from other machines.",
+      "With several machines, each gets a folder of its name. Files keep their modification time.",
       "The transfer continues after a cut or a restart, and a machine that is away sends",
       "the file when it returns. Its owner must accept the folder:",
       "  sudo echofield config accept files=/data",
@@ -30,13 +32,20 @@ import picocli.CommandLine.Parameters;
     footer = {
       "  echofield file get van-2 /data/rover.csv",
       "  echofield file get van-2 /data/rover.csv --to van-2.csv",
+      "  echofield file get 'van-*' '/data/*.csv' --to readings",
       "  echofield file get van-2 /data/rover.csv --to - | tail"
     })
 public final class FileGetCommand extends Subcommand {
-  @Parameters(index = "0", paramLabel = "NODE", description = "the machine")
+  @Parameters(
+      index = "0",
+      paramLabel = "NODE",
+      description = "one machine, or several: van-1,van-2 or 'van-*'")
   private String node;
 
-  @Parameters(index = "1", paramLabel = "PATH", description = "the file's whole path there")
+  @Parameters(
+      index = "1",
+      paramLabel = "PATH",
+      description = "the whole path of a file or folder there, or a pattern in quotes")
   private String path;
 
   @Option(
@@ -51,31 +60,41 @@ public final class FileGetCommand extends Subcommand {
   @Override
   public Integer call() {
     String plain = Fetch.plainPath(path);
-    if (path.endsWith("/") || path.endsWith("/.")) {
-      throw new Failure(
-          Exit.USAGE,
-          path + " names a folder",
-          "see its files: echofield file list " + ShellWord.of(node) + " " + ShellWord.of(path));
-    } else if (!AcceptedFolders.isPlain(plain)) {
+    if (!AcceptedFolders.isPlain(plain)) {
       throw new Failure(
           Exit.USAGE,
           "that is no whole path of a file, without . and ..",
           "write one like /data/rover.csv");
     }
-    LocalFile file = LocalFile.of(globals, to, AcceptedFolders.nameOf(plain));
     try (Fetch fetch = new Fetch(globals, options)) {
+      TreeFetch tree = new TreeFetch(globals, fetch, to);
+      boolean isFolder = path.matches(".*/\\.?");
+      boolean hasCopy =
+          !LocalFile.isOutput(to)
+              && Files.isDirectory(LocalFile.path(to).resolve(AcceptedFolders.nameOf(plain)));
+      if (isFolder
+          || hasCopy
+          || MachineChoice.isSeveral(node)
+          || (TreeFetch.isPattern(plain) && !LocalFile.isOutput(to))) {
+        return tree.run(node, plain, isFolder);
+      }
+      LocalFile file = LocalFile.of(globals, to, AcceptedFolders.nameOf(plain));
       fetch.destination = Optional.of(file.file().toString()).filter(any -> !to.isEmpty());
-      return fetch.run(
-          TransferKind.GET, node, Map.of(Transfer.PATH, plain), done -> save(fetch, done, file));
+      try {
+        return fetch.run(
+            TransferKind.GET, node, Map.of(Transfer.PATH, plain), done -> save(fetch, done, file));
+      } catch (Failure e) {
+        if (!AcceptedFolders.isRefusedAsFolder(e.what())) {
+          throw e;
+        }
+        return tree.run(node, plain, true);
+      }
     }
   }
 
   private static int save(Fetch fetch, AnswerFields output, LocalFile file) {
     int exit = file.save(fetch, output);
-    // While the task is open, the node would fetch it again.
-    if (output.text("status").equals("done")) {
-      AnswerFields unused = fetch.call("file.forget", Map.of("id", output.text("id")));
-    }
+    fetch.forget(output);
     return exit;
   }
 }

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.Transfer;
@@ -88,13 +89,18 @@ public final class FileListCommand extends Subcommand {
   /** Prints the listing in an answer of {@code task.output}. */
   static int printFolder(Globals globals, AnswerFields output) {
     Row document = Documents.of("file.folder").with("node", output.text("node"));
+    listing(output).fields().forEach(document::putIfAbsent);
+    return AnswerPrinter.print(
+        globals, document.ok(), "entries", (doc, colours, now) -> folder(doc, colours));
+  }
+
+  /** Reads the listing in an answer of {@code task.output}. */
+  static AnswerFields listing(AnswerFields output) {
     try {
-      JSON.std.mapFrom(output.text("text")).forEach(document::putIfAbsent);
+      return new AnswerFields(JSON.std.mapFrom(output.text("text")));
     } catch (IOException e) {
       throw new Failure(Exit.FAILED, "the listing is damaged", "ask again", e);
     }
-    return AnswerPrinter.print(
-        globals, document.ok(), "entries", (doc, colours, now) -> folder(doc, colours));
   }
 
   private static List<String> folder(AnswerFields listing, Colours colours) {
@@ -125,7 +131,7 @@ public final class FileListCommand extends Subcommand {
         files
             .computeIfAbsent(
                 List.of(one.text("action"), one.text("subject"), one.text("file")),
-                any -> new TreeMap<>())
+                any -> new TreeMap<>(NaturalOrder.NAMES))
             .putIfAbsent(one.text("node"), one);
       }
     }

@@ -92,7 +92,7 @@ public final class FilePutCommand extends Subcommand {
       paramLabel = "FOLDER",
       required = true,
       description =
-          "the folder's whole path on those machines; or a file's, if it ends like FILE, as in .conf")
+          "the folder's whole path on those machines; or a file's, if it exists or has the name or suffix of FILE")
   private String folder;
 
   @Option(names = "--as", paramLabel = "NAME", description = "the name of the one file there")
@@ -119,6 +119,7 @@ public final class FilePutCommand extends Subcommand {
       List<String> names = checked.docs("machines").stream().map(one -> one.text("node")).toList();
       warnOfEarlierReleases(checked);
       warnOfMissingConsent(checked);
+      explainTarget(checked);
       if (globals.isDryRun()) {
         return DryRun.say(
             globals, "send " + Texts.size(bytes) + " to each of " + DryRun.counted(names), names);
@@ -176,16 +177,45 @@ public final class FilePutCommand extends Subcommand {
     }
   }
 
-  /**
-   * Returns the path on the other machines. They may be away, so only the words can show whether
-   * --to names a folder or the file itself.
-   */
+  /** Returns the path on the other machines. Each may still find that --to {@link #mayNameFile}. */
   private String pathOf(Path file) {
     String own = String.valueOf(file.getFileName());
     int dot = own.lastIndexOf('.');
     boolean isFile =
         name == null && files.size() == 1 && dot > 0 && folder.endsWith(own.substring(dot));
     return Fetch.plainPath(isFile ? folder : folder + "/" + (name == null ? own : name));
+  }
+
+  /** Whether only the receiver can tell if --to is a folder or the file. */
+  private boolean mayNameFile() {
+    return name == null
+        && files.size() == 1
+        && !folder.matches(".*/\\.?")
+        && !pathOf(files.get(0)).equals(Fetch.plainPath(folder));
+  }
+
+  /** Says what happens to a --to that looks like a file. */
+  private void explainTarget(AnswerFields checked) {
+    String last = AcceptedFolders.nameOf(folder);
+    boolean hasOwnName = last.equals(String.valueOf(files.get(0).getFileName()));
+    if (!mayNameFile() || !(hasOwnName || last.contains("."))) {
+      return;
+    }
+    List<String> earlier =
+        checked.docs("machines").stream()
+            .filter(one -> one.text("version").matches("0\\.[12]\\..*"))
+            .map(one -> one.text("node"))
+            .toList();
+    if (!earlier.isEmpty()) {
+      hint(
+          "On %s, --to is a folder: versions up to 0.2.0 need --as NAME to name the file."
+              .formatted(MessageCatalog.names(earlier)));
+    } else if (!options.waits()) {
+      hint(
+          "It is stored as "
+              + folder
+              + (hasOwnName ? " unless that is a folder." : " if that is a file."));
+    }
   }
 
   private void warnOfEarlierReleases(AnswerFields checked) {
@@ -260,6 +290,10 @@ public final class FilePutCommand extends Subcommand {
 
   private ApiAnswer add(AgentCalls agent, AnswerFields checked, Path file, boolean paid) {
     Map<String, String> parameters = upload(globals, agent, file, pathOf(file), paid);
+    parameters.put(Transfer.MODIFIED, Long.toString(file.toFile().lastModified()));
+    if (mayNameFile()) {
+      parameters.put(Transfer.OR_FILE, "true");
+    }
     String on =
         machines.names()
             + (checked.has("leaves_out_self") ? ",!" + checked.text("leaves_out_self") : "");

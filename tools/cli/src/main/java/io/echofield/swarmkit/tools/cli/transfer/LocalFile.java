@@ -20,8 +20,11 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.FileOwnerAttributeView;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.UserPrincipal;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -57,7 +60,7 @@ record LocalFile(Globals globals, Path file) {
    * @param name of the file, if {@code to} is a folder
    */
   static LocalFile of(Globals globals, String to, String name) {
-    if (to.equals("-") || to.equals("/dev/stdout")) {
+    if (isOutput(to)) {
       if (globals.format() != Format.TABLE) {
         throw new Failure(
             Exit.USAGE,
@@ -67,7 +70,11 @@ record LocalFile(Globals globals, Path file) {
       return new LocalFile(globals, OUTPUT);
     }
     Path place = path(to);
-    Path named = to.endsWith("/") || Files.isDirectory(place) ? place.resolve(name) : place;
+    return at(globals, to.endsWith("/") || Files.isDirectory(place) ? place.resolve(name) : place);
+  }
+
+  /** Checks the place of the file itself. */
+  static LocalFile at(Globals globals, Path named) {
     Path file = named.equals(OUTPUT) ? Path.of("./-") : named;
     Path folder = file.toAbsolutePath().getParent();
     if (!Files.isDirectory(folder)) {
@@ -85,6 +92,10 @@ record LocalFile(Globals globals, Path file) {
     return new LocalFile(globals, file);
   }
 
+  static boolean isOutput(String to) {
+    return to.equals("-") || to.equals("/dev/stdout");
+  }
+
   /** Whether it is a pipe or something like /dev/null, which is written and never replaced. */
   private static boolean isDevice(Path file) {
     try {
@@ -97,29 +108,56 @@ record LocalFile(Globals globals, Path file) {
 
   /** Saves the file of an answer of {@code task.output}, and returns the exit code. */
   int save(Fetch fetch, AnswerFields output) {
+    Row saved = store(fetch, output, output.text("modified"));
+    if (file.equals(OUTPUT)) {
+      return Exit.OK;
+    }
+    Row document = Documents.of("file.get");
+    document.putAll(saved);
+    return AnswerPrinter.print(
+        globals, document.ok(), "", (doc, colours, now) -> List.of(line(doc)));
+  }
+
+  /** Describes a result of {@link #store}. */
+  static String line(AnswerFields saved) {
+    String notice = saved.has("notice") ? "; " + saved.text("notice") : "";
+    return Table.printable(
+        "Saved "
+            + saved.text("file")
+            + " ("
+            + Texts.size(saved.number("size"))
+            + ")"
+            + notice
+            + ".");
+  }
+
+  /** Saves it without printing. {@code modified}: the time of its source; empty if unknown. */
+  Row store(Fetch fetch, AnswerFields output, String modified) {
     String id = output.text("id");
     long[] size = {0};
     String remark;
     try {
       remark = write(output, out -> size[0] = fetch.copy(id, out));
+      if (!file.equals(OUTPUT) && !isDevice(file)) {
+        if (!modified.isEmpty()) {
+          FileAccess.setModified(
+              Files.getFileAttributeView(file, BasicFileAttributeView.class),
+              FileTime.from(Instant.parse(modified)));
+        } else if (output.has("mode")) {
+          remark += "; version 0.2.0 does not keep its modification time";
+        }
+      }
     } catch (IOException e) {
       throw Failure.cannotWrite(
           file,
           e,
           "the node still has it: echofield task output " + id.substring(0, 8) + " --to FILE");
     }
-    if (file.equals(OUTPUT)) {
-      return Exit.OK;
-    }
-    Row document =
-        Documents.of("file.get")
-            .with("id", id)
-            .with("file", file.toString())
-            .with("size", size[0])
-            .withNonEmpty("notice", remark.replaceFirst("^; ", ""));
-    String line = "Saved " + file + " (" + Texts.size(size[0]) + ")" + remark + ".";
-    return AnswerPrinter.print(
-        globals, document.ok(), "", (doc, colours, now) -> List.of(Table.printable(line)));
+    return new Row()
+        .with("id", id)
+        .with("file", file.toString())
+        .with("size", size[0])
+        .withNonEmpty("notice", remark.replaceFirst("^; ", ""));
   }
 
   private String write(AnswerFields output, FileAccess.Writer content) throws IOException {
@@ -141,12 +179,28 @@ record LocalFile(Globals globals, Path file) {
     }
     int mode = output.has("mode") ? Integer.parseInt(output.text("mode"), 8) : FileAccess.PRIVATE;
     String remark = FileAccess.save(file, mode, content);
-    // The service needs sudo, but a private file in the user's own folder is meant for the user.
-    UserPrincipal owner = Files.getOwner(file.toAbsolutePath().getParent());
+    giveToSudoUser(file);
+    return output.has("mode") ? remark : "; it is private, because its mode there is unknown";
+  }
+
+  /** Creates a folder and those above it. */
+  static void createFolders(Path folder) {
+    if (!Files.isDirectory(folder)) {
+      createFolders(folder.toAbsolutePath().getParent());
+      try {
+        giveToSudoUser(Files.createDirectory(folder));
+      } catch (IOException e) {
+        throw Failure.cannotWrite(folder, e, "name another folder with --to");
+      }
+    }
+  }
+
+  /** The service needs sudo, but what is new in the user's own folder is meant for the user. */
+  private static void giveToSudoUser(Path path) throws IOException {
+    UserPrincipal owner = Files.getOwner(path.toAbsolutePath().getParent());
     if (ThisUser.isRoot() && owner.getName().equals(System.getenv("SUDO_USER"))) {
-      Files.getFileAttributeView(file, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
+      Files.getFileAttributeView(path, FileOwnerAttributeView.class, LinkOption.NOFOLLOW_LINKS)
           .setOwner(owner);
     }
-    return output.has("mode") ? remark : "; it is private, because its mode there is unknown";
   }
 }

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
@@ -125,7 +126,7 @@ class EverydayFilesIT {
     assertThat(ok("file list van " + deep + " -o jsonl").out().lines()).hasSize(2);
     assertThat(fleet.type("file list van " + there + "/out").err()).contains("is a link");
     assertThat(fleet.type("file list van " + here).err()).contains("config accept files=" + here);
-    assertThat(fleet.type("file get van " + deep + "/").err()).contains("file list van");
+    assertThat(fleet.type("file get van " + deep + "/ --to -").err()).contains("only one file");
     assertThat(fleet.type("logs van no-such-unit.service").err()).doesNotContain("config accept");
 
     for (String on : List.of("van", "v*")) {
@@ -139,6 +140,64 @@ class EverydayFilesIT {
         .as("the operator has read these refusals")
         .noneMatch(problem -> problem.text("code").equals("task-failed") && !problem.has("known"));
     ok("status -o json");
+  }
+
+  @Test
+  void aPutNamesItsFileAsWithScp() throws Exception {
+    FileTime old = FileTime.fromMillis(1_700_000_000_123L);
+    Path hosts = Files.setLastModifiedTime(Files.writeString(here.resolve("hosts"), "new"), old);
+    Files.writeString(there.resolve("app.conf"), "old");
+    Files.createDirectories(there.resolve("a/hosts"));
+    Map<String, String> places =
+        Map.of(
+            "hosts",
+            "hosts",
+            "app.conf",
+            "app.conf",
+            "a/hosts",
+            "a/hosts/hosts",
+            "b/hosts/",
+            "b/hosts/hosts",
+            "c",
+            "c/hosts");
+    for (Map.Entry<String, String> place : places.entrySet()) {
+      ok("file put " + hosts + " --on van --wait --to " + there + "/" + place.getKey());
+      assertThat(there.resolve(place.getValue())).hasContent("new");
+      assertThat(Files.getLastModifiedTime(there.resolve(place.getValue()))).isEqualTo(old);
+    }
+    assertThat(fleet.type("file put " + hosts + " –on van").err())
+        .contains("argument 4 contains U+2013 (en dash)");
+  }
+
+  @Test
+  void aGetTakesFoldersPatternsAndSeveralMachines() throws Exception {
+    FileTime old = FileTime.fromMillis(1_700_000_000_123L);
+    Files.createDirectories(there.resolve("day/empty"));
+    Files.setLastModifiedTime(Files.writeString(there.resolve("day/a.csv"), "a"), old);
+    Files.writeString(there.resolve("day/b.log"), "b");
+
+    String folderGet = "file get van " + there + " --to " + here;
+    assertThat(ok(folderGet).out()).contains("2 saved");
+    assertThat(here.resolve("there/day/empty")).isEmptyDirectory();
+    assertThat(ok(folderGet).out()).contains("0 saved, 2 unchanged");
+    Path edited = Files.writeString(here.resolve("there/day/b.log"), "mine");
+    assertThat(fleet.type(folderGet).exit()).isEqualTo(Exit.FAILED);
+    assertThat(edited).hasContent("mine");
+    ok("file get van " + there + "/*/*.csv --to " + here);
+    assertThat(filesIn(here.resolve("day"))).containsExactly(here.resolve("day/a.csv"));
+    assertThat(fleet.type("file get van " + there + "/*.csv --to " + here).err())
+        .contains("nothing matches");
+    assertThat(fleet.ask("status", Map.of()).docs("problems"))
+        .noneMatch(problem -> problem.text("code").equals("task-failed"));
+
+    fleet.join("van-10", "");
+    fleet.join("van-2", "");
+    assertThat(fleet.ask("node.match", Map.of("on", "van*")).texts("nodes"))
+        .containsExactly("van", "van-2", "van-10");
+    assertThat(fleet.type("file get van* " + there + "/day/a.csv --to " + here).exit())
+        .as("two machines are away")
+        .isEqualTo(Exit.DEGRADED);
+    assertThat(Files.getLastModifiedTime(here.resolve("van/a.csv"))).isEqualTo(old);
   }
 
   @Test

@@ -1,0 +1,280 @@
+package io.echofield.swarmkit.tools.cli.transfer;
+
+import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
+import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.MachineChoice;
+import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
+import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.tools.cli.AnswerPrinter;
+import io.echofield.swarmkit.tools.cli.DryRun;
+import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.Format;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.Paragraph;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.PatternSyntaxException;
+
+/**
+ * Fetches a folder, a pattern, or from several machines. It uses only listings and single files, so
+ * release 0.2.0 can answer. One failure does not stop the other files.
+ */
+final class TreeFetch {
+  /** Most tasks that are added ahead of the one that is awaited. */
+  private static final int STARTED_MAX = 16;
+
+  private static final List<String> EVERYTHING = List.of();
+
+  /**
+   * A file to fetch, or a folder to list.
+   *
+   * @param local the place of its copy
+   * @param patterns for a folder, one for each level below it; empty for a file
+   * @param modified the file's time in a listing; may be empty
+   */
+  private record Item(
+      String node, String path, Path local, Optional<List<String>> patterns, String modified) {
+    static Item folder(String node, String path, Path local, List<String> patterns) {
+      return new Item(node, path, local, Optional.of(patterns), "");
+    }
+  }
+
+  private record Started(Item item, String task) {}
+
+  private final Globals globals;
+  private final Fetch fetch;
+  private final String to;
+  private final Deque<Item> wanted = new ArrayDeque<>();
+  private final Deque<Started> started = new ArrayDeque<>();
+
+  /** The bytes wanted so far from each machine behind a metered link. */
+  private final Map<String, Long> meteredBytes = new HashMap<>();
+
+  /** The machines on which the pattern has not matched yet. */
+  private final List<String> unmatched = new ArrayList<>();
+
+  private final List<Row> saved = new ArrayList<>();
+  private final List<Row> errors = new ArrayList<>();
+  private final List<Row> waiting = new ArrayList<>();
+  private int unchanged;
+
+  TreeFetch(Globals globals, Fetch fetch, String to) {
+    this.globals = globals;
+    this.fetch = fetch;
+    this.to = to;
+  }
+
+  static boolean isPattern(String path) {
+    return path.contains("*") || path.contains("?");
+  }
+
+  /** Returns the exit code. {@code isFolder}: whether the path is known to be a folder. */
+  int run(String nodes, String path, boolean isFolder) {
+    if (LocalFile.isOutput(to)) {
+      throw new Failure(
+          Exit.USAGE, "standard output takes only one file", "name a folder with --to");
+    }
+    // This machine is left out unless it accepts the path, which may be an accepted folder itself.
+    AnswerFields checked = fetch.check(TransferKind.GET, nodes, Map.of(Transfer.PATH, path + "/-"));
+    List<String> names = checked.docs("machines").stream().map(one -> one.text("node")).toList();
+    if (globals.isDryRun()) {
+      return DryRun.say(globals, "fetch " + path + " from " + DryRun.counted(names), names);
+    }
+    FilePutCommand.named(checked, "metered").forEach(node -> meteredBytes.put(node, 0L));
+    names.forEach(node -> wanted.add(first(node, path, isFolder, MachineChoice.isSeveral(nodes))));
+    if (isPattern(path)) {
+      unmatched.addAll(names);
+    }
+    while (!wanted.isEmpty() || !started.isEmpty()) {
+      boolean starts = !wanted.isEmpty() && started.size() < STARTED_MAX;
+      Item item = starts ? wanted.remove() : started.element().item();
+      try {
+        if (starts) {
+          start(item);
+        } else {
+          finish(item, started.remove().task());
+        }
+      } catch (Failure e) {
+        if (e.exit() == Exit.UNAVAILABLE) {
+          throw e;
+        }
+        report(item.node(), item.path(), e);
+      }
+    }
+    for (String node : List.copyOf(unmatched)) {
+      report(node, path, new Failure(Exit.FAILED, node + ": nothing matches " + path, ""));
+    }
+    return print();
+  }
+
+  private Item first(String node, String path, boolean isFolder, boolean ofSeveral) {
+    Path base = LocalFile.path(to).resolve(ofSeveral ? node : "");
+    if (isPattern(path)) {
+      int slash = path.split("[*?]", 2)[0].lastIndexOf('/');
+      if (slash == 0) {
+        throw new Failure(
+            Exit.USAGE, "a pattern must begin with a folder", "write one like '/data/*.csv'");
+      }
+      return Item.folder(
+          node, path.substring(0, slash), base, List.of(path.substring(slash + 1).split("/", -1)));
+    }
+    // As with cp -r, a folder that does not exist yet becomes the copy.
+    Path local =
+        ofSeveral || Files.isDirectory(base) ? base.resolve(AcceptedFolders.nameOf(path)) : base;
+    return new Item(node, path, local, Optional.of(EVERYTHING).filter(any -> isFolder), "");
+  }
+
+  private void start(Item item) {
+    if (item.patterns().isEmpty() && Files.isRegularFile(item.local())) {
+      LocalFile unused = place(item); // refuses before anything is sent
+    }
+    Map<String, String> given =
+        Map.of(item.patterns().isPresent() ? Transfer.FOLDER : Transfer.PATH, item.path());
+    AnswerFields checked = fetch.check(TransferKind.GET, item.node(), given);
+    started.add(new Started(item, fetch.add(TransferKind.GET, item.node(), given, checked)));
+  }
+
+  private LocalFile place(Item item) {
+    Path folder = item.local().resolveSibling("");
+    LocalFile.createFolders(folder);
+    return LocalFile.at(globals, item.local());
+  }
+
+  private void finish(Item item, String task) {
+    fetch.destination = Optional.of(item.local().toString());
+    AnswerFields output = fetch.follow(task);
+    if (item.patterns().isEmpty()
+        && AcceptedFolders.isRefusedAsFolder(output.doc("transfer").text("reason"))) {
+      wanted.add(Item.folder(item.node(), item.path(), item.local(), EVERYTHING));
+    } else if (!fetch.hasArrived(output, true)) {
+      LocalFile.createFolders(item.local().resolveSibling("")); // for the command in the hint
+      unmatched.remove(item.node());
+      waiting.add(new Row().with("node", item.node()).with("path", item.path()).with("id", task));
+    } else if (item.patterns().isPresent()) {
+      expand(item, FileListCommand.listing(output));
+    } else {
+      Row file =
+          place(item)
+              .store(
+                  fetch,
+                  output,
+                  output.has("modified") ? output.text("modified") : item.modified());
+      fetch.forget(output);
+      saved.add(file.with("node", item.node()).with("path", item.path()));
+      if (globals.format() == Format.TABLE) {
+        globals.terminal().out().println(LocalFile.line(new AnswerFields(file)));
+      }
+    }
+  }
+
+  private void expand(Item folder, AnswerFields listing) {
+    List<String> patterns = folder.patterns().orElseThrow();
+    List<String> below = patterns.stream().skip(1).toList();
+    if (patterns.isEmpty()) {
+      LocalFile.createFolders(folder.local());
+    }
+    List<Item> found = new ArrayList<>();
+    long bytes = 0;
+    for (AnswerFields entry : listing.docs("entries")) {
+      String name = entry.text("name");
+      // The other machine must not choose where this one writes.
+      if (name.contains("/") || name.startsWith(".") || !AcceptedFolders.isPlain("/" + name)) {
+        throw new Failure(Exit.FAILED, folder.node() + ": the listing is damaged", "ask again");
+      } else if (!patterns.isEmpty() && !matches(patterns.get(0), name)) {
+        continue;
+      }
+      String path = folder.path() + "/" + name;
+      Path local = folder.local().resolve(name);
+      if (below.isEmpty()) {
+        unmatched.remove(folder.node());
+      }
+      if (!entry.has("size")) {
+        found.add(Item.folder(folder.node(), path, local, below));
+      } else if (below.isEmpty() && isSame(local, entry)) {
+        unchanged++;
+      } else if (below.isEmpty()) {
+        found.add(new Item(folder.node(), path, local, Optional.empty(), entry.text("modified")));
+        bytes += entry.number("size");
+      }
+    }
+    checkCost(folder.node(), bytes);
+    wanted.addAll(found);
+    long missing = listing.number("left_out") + listing.number("odd_names");
+    if (missing > 0) {
+      throw new Failure(
+          Exit.FAILED,
+          Texts.format(
+              "%s: the listing of %s leaves out %d of its entries",
+              folder.node(), folder.path(), missing),
+          "pack the folder with tar there");
+    }
+  }
+
+  private static boolean matches(String pattern, String name) {
+    try {
+      return name.equals(pattern)
+          || FileSystems.getDefault().getPathMatcher("glob:" + pattern).matches(Path.of(name));
+    } catch (PatternSyntaxException e) {
+      return false; // as in a shell, it only stands for itself
+    }
+  }
+
+  private static boolean isSame(Path local, AnswerFields entry) {
+    return Files.isRegularFile(local)
+        && local.toFile().length() == entry.number("size")
+        && local.toFile().lastModified() == Instant.parse(entry.text("modified")).toEpochMilli();
+  }
+
+  private void checkCost(String node, long bytes) {
+    if (!globals.isYes()
+        && meteredBytes.containsKey(node)
+        && meteredBytes.merge(node, bytes, Long::sum) > Transfer.UNASKED_BYTES_MAX) {
+      throw new Failure(
+          Exit.DENIED,
+          "this costs " + Texts.size(meteredBytes.get(node)) + " on the metered link to " + node,
+          "to fetch it anyway, add --yes");
+    }
+  }
+
+  private void report(String node, String path, Failure failure) {
+    String text = failure.what() + (failure.next().isEmpty() ? "" : "; " + failure.next());
+    unmatched.remove(node);
+    errors.add(new Row().with("node", node).with("path", path).with("error", text));
+    AnswerPrinter.complain(globals, text, failure);
+  }
+
+  private int print() {
+    if (!waiting.isEmpty()) {
+      HintPrinter.print(
+          globals, Paragraph.lines("To fetch the rest, repeat this command later, or add --wait."));
+    }
+    int exit = !errors.isEmpty() ? Exit.FAILED : waiting.isEmpty() ? Exit.OK : Exit.DEGRADED;
+    Row document =
+        Documents.of("file.get")
+            .with("files", saved)
+            .with("unchanged", unchanged)
+            .with("waiting", waiting)
+            .with("errors", errors);
+    String summary =
+        Texts.format(
+            "%d saved, %d unchanged, %d waiting, %d failed.",
+            saved.size(), unchanged, waiting.size(), errors.size());
+    return AnswerPrinter.print(
+        globals, new ApiAnswer(exit, document), "files", (doc, colours, now) -> List.of(summary));
+  }
+}
