@@ -123,6 +123,26 @@ class NodeProfileTest {
     assertThat(base.core().profile(van.author())).isEqualTo(profile("genuine"));
   }
 
+  @Test
+  void anOpenSwarmLearnsOnlyTheBootAndOnlyForOneSession() {
+    VirtualCell cell = swarm.cell("lan");
+    VirtualNode base = node("base", cell);
+    VirtualNode van = node("van", cell);
+    van.profile =
+        van.profile.map(
+            own -> own.with(new NodeProfile.Machine("Debian", List.of("192.0.2.7"), 40)));
+    swarm.startAll();
+    swarm.run(20 * SECOND);
+    assertThat(base.core().profile(van.author()).map(NodeProfile::machine))
+        .contains(new NodeProfile.Machine("", List.of(), 40));
+
+    van.crash();
+    van.profile = Optional.empty(); // as over a radio
+    van.start();
+    swarm.run(20 * SECOND);
+    assertThat(base.core().profile(van.author())).isEqualTo(profile("van"));
+  }
+
   private void tell(
       VirtualNode to, VirtualNode by, long counter, String site, Optional<Signer> signer) {
     Message.Beacon beacon =
