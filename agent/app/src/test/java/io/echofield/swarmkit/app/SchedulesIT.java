@@ -209,6 +209,26 @@ class SchedulesIT {
     assertThat(lines()).hasSize(1);
   }
 
+  @Test
+  void aBackgroundProgramFailsItsScheduleUnlessTheScriptHasNoTimeout() throws Exception {
+    script("update-maps", "sleep 600 &");
+    script("logger", "# timeout: none", "nohup sleep 600 >/dev/null 2>&1 &", "echo $! >>" + log());
+    try (Agent van =
+        start(
+            "van",
+            "schedules: [{do: logger, every: 1s, parallel: true}, {do: update-maps, every: 1s}]")) {
+      until(() -> ((Number) row(van, "update-maps").get("failures")).intValue() >= 2);
+      assertThat(row(van, "update-maps").get("result").toString())
+          .contains("left running: sleep;", "# timeout: none");
+      assertThat(lines()).hasSize(1);
+      ProcessHandle logger = ProcessHandle.of(Long.parseLong(lines().get(0))).orElseThrow();
+      assertThat(stateOf(van, "logger")).isEqualTo("running");
+
+      ok(van, "task.cancel", Map.of("id", row(van, "logger").get("task")));
+      until(() -> logger.info().command().isEmpty());
+    }
+  }
+
   private static void until(Callable<Boolean> condition) {
     await(PATIENCE).until(condition);
   }

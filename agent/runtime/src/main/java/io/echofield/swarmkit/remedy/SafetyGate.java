@@ -209,6 +209,11 @@ public final class SafetyGate implements ExecutionGate {
     return order(task).isPresent();
   }
 
+  @Override
+  public boolean isEndless(TaskView task) {
+    return order(task).filter(ScriptTimeout::isNone).isPresent();
+  }
+
   /** The task of a rule is no order, even after its rule was removed. */
   private Optional<Action> order(TaskView task) {
     return orders.get().action(task.body().action()).filter(any -> RepairNote.of(task).isEmpty());

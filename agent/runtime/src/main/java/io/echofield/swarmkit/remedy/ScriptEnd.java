@@ -1,6 +1,9 @@
 package io.echofield.swarmkit.remedy;
 
+import io.echofield.swarmkit.core.text.Texts;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Writes and reads the reason why a script failed. The ledger stores it, so it never changes. */
 public final class ScriptEnd {
@@ -12,7 +15,25 @@ public final class ScriptEnd {
 
   private static final String EXIT = ENDED + "exit code ";
 
+  private static final String STRAYS = "stopped what it left running: ";
+  private static final Pattern STRAYS_AT_END = Pattern.compile("(?m)^\\((" + STRAYS + ".*)\\)\\z");
+  private static final int STRAYS_NAMED_MAX = 4;
+
   private ScriptEnd() {}
+
+  /** Names the background processes that were stopped, and says how to keep them. */
+  public static String strays(List<String> names) {
+    List<String> distinct = names.stream().map(Texts::withoutControls).distinct().toList();
+    return STRAYS
+        + String.join(", ", distinct.stream().limit(STRAYS_NAMED_MAX).toList())
+        + (distinct.size() > STRAYS_NAMED_MAX ? " and others" : "")
+        + "; to keep a program running, schedule a script with `# timeout: none`";
+  }
+
+  /** Returns the text of {@link #strays} if it is the last line of a result, in brackets. */
+  public static Optional<String> straysIn(String result) {
+    return STRAYS_AT_END.matcher(result).results().map(found -> found.group(1)).findFirst();
+  }
 
   public static String killed(String timeout) {
     return KILLED + "its timeout of " + timeout;

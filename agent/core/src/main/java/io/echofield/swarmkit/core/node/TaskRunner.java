@@ -515,7 +515,7 @@ final class TaskRunner {
   private void begin(TaskView task, NextStep.Starts starts) {
     Body.Life life = starts.life();
     boolean order = starts.run().order();
-    boolean parallel = order && RemoteCommands.is(task);
+    boolean parallel = order && (RemoteCommands.is(task) || node.parts.gate().isEndless(task));
     if (!parallel && !running.isFree(order)) {
       // Its script came or went between two questions to the gate.
       due.await(task.id().key(), order ? DueTasks.For.ORDER : DueTasks.For.HANDS);

@@ -16,6 +16,9 @@ final class KeptSchedule {
   /** Runs that are dropped in a shorter delay are no problem: a schedule may be due each second. */
   private static final long DELAY_MILLIS_MIN = 20_000;
 
+  /** A script without a timeout has recovered when it has run this long. */
+  private static final long STEADY_MILLIS = 60_000;
+
   final ScheduledAction schedule;
   final DueTimes times;
   final RunLog log;
@@ -79,8 +82,8 @@ final class KeptSchedule {
   }
 
   /** Drops the due run. That is no problem if a person or a power cut has held it up. */
-  void drop(long mono) {
-    overran = log.running.isPresent() && mono - sinceMono >= DELAY_MILLIS_MIN;
+  void drop(long mono, boolean endless) {
+    overran = !endless && log.running.isPresent() && mono - sinceMono >= DELAY_MILLIS_MIN;
     if (overran
         || queuedMillis.isPresent()
         || waits.filter(why -> why.is(WaitCode.WAIT_MACHINE)).isPresent()) {
@@ -101,6 +104,16 @@ final class KeptSchedule {
   boolean lastsLong(long mono) {
     return mono - sinceMono
         >= Math.max(SHOWN_MILLIS_MIN, Math.min(2 * log.usualMillis, SHOWN_MILLIS_MAX));
+  }
+
+  /** Ends the problems of a script without a timeout that keeps running; returns whether it did. */
+  boolean recoverIfSteady(long mono) {
+    if (log.failures + log.leftOut == 0 || mono - sinceMono < STEADY_MILLIS) {
+      return false;
+    }
+    log.ended(log.startedMillis, new RunResult(true, ""), true);
+    log.leftOut = 0;
+    return true;
   }
 
   /** Ends the current run. One that was cancelled is neither a success nor a failure. */

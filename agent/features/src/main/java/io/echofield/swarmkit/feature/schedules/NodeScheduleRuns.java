@@ -11,6 +11,7 @@ import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.machine.process.ProcessTable;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.remedy.ScriptTimeout;
 import io.echofield.swarmkit.remedy.host.PowerHandler;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
 import java.nio.charset.StandardCharsets;
@@ -56,6 +57,11 @@ record NodeScheduleRuns(FeatureContext node, ScheduleSource source) implements S
         .map(Action::handler)
         .filter(RESTARTS::contains)
         .isPresent();
+  }
+
+  @Override
+  public boolean isEndless(ScheduledAction schedule) {
+    return source.action(schedule.action()).filter(ScriptTimeout::isNone).isPresent();
   }
 
   @Override

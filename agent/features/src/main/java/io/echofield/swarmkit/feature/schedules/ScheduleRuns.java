@@ -17,6 +17,9 @@ interface ScheduleRuns {
   /** Whether a schedule restarts a service or the machine, or switches it off. */
   boolean restarts(ScheduledAction schedule);
 
+  /** Whether the script of a schedule may run for ever. */
+  boolean isEndless(ScheduledAction schedule);
+
   /** Starts a run, whose end goes to {@link Scheduler#ended}. False if it may no longer start. */
   boolean start(TaskId run, ScheduledAction schedule);
 

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.node.ScheduleNote;
 import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.ScriptTimeout;
 import io.echofield.swarmkit.remedy.host.ProgramHandler;
 import java.util.Collections;
 import java.util.List;
@@ -73,6 +74,8 @@ public record ScheduledAction(
   public Optional<String> forbidden(Action found) {
     if (shared && ProgramHandler.isAsRoot(found.fixed())) {
       return Optional.of(action + " runs as root, which only the machine's own file may schedule");
+    } else if (!parallel && ScriptTimeout.isNone(found)) {
+      return Optional.of(action + " has no timeout, so its schedule needs parallel: true");
     }
     return shared && found.ownRulesOnly()
         ? Optional.of(action + " is only for this machine's own rules")

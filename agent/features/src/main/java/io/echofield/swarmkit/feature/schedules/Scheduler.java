@@ -277,6 +277,9 @@ final class Scheduler {
     }
     boolean cancelled = failed.filter(runs::isCancelled).isPresent();
     one.ended(result, cancelled, now.monoMillis());
+    if (runs.isEndless(one.schedule)) {
+      one.log.usualMillis = 0; // so that its next run becomes a task soon
+    }
     if (failed.isPresent() && !cancelled && one.log.failure.isEmpty()) {
       one.log.failedAs(failed.get(), clockMillis);
     } else if (failed.isPresent() && !cancelled) {
@@ -358,7 +361,7 @@ final class Scheduler {
             overlaps ? "the run before it has not ended" : "this schedule is not made up");
       }
       one.overlapped = overlaps;
-      one.drop(now.monoMillis());
+      one.drop(now.monoMillis(), runs.isEndless(one.schedule));
       changed |= !overlaps; // else it is stored with the end of that run
     }
   }
@@ -390,7 +393,7 @@ final class Scheduler {
   private void start(KeptSchedule one) {
     UUID random = UUID.randomUUID();
     TaskId run = new TaskId(Bytes.ofHex(random.toString().replace("-", "")));
-    one.makesUp = one.hasTimeOfDay() && isLate(one);
+    one.makesUp = one.hasTimeOfDay() && isLate(one) && !runs.isEndless(one.schedule);
     one.waits = Optional.empty();
     Runnable undo = one.times.start(now.monoMillis());
     one.log.running = Optional.of(run);
@@ -416,6 +419,9 @@ final class Scheduler {
                         leftOut(other).isPresent() && other.queuedFor(now.monoMillis()) > 0))) {
       log.shown = runs.show(log.running.get(), one.schedule.note());
       changed |= log.shown.isPresent();
+    }
+    if (log.running.isPresent() && runs.isEndless(one.schedule)) {
+      changed |= one.recoverIfSteady(now.monoMillis());
     }
     if (log.owesFailure(clockMillis)) {
       runs.record(one.schedule, new RunResult(false, log.result))

@@ -18,6 +18,7 @@ import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.machine.MachineZone;
+import io.echofield.swarmkit.remedy.ScriptEnd;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,7 +115,8 @@ final class SchedulesFeature implements Feature, ExecutionHook {
       public void start(Job job, Consumer<Function<Now, Event>> ended) {
         jobs.start(
             job,
-            event -> {
+            result -> {
+              Function<Now, Event> event = result.andThen(SchedulesFeature::failedByStrays);
               // Here, because a node that stops no longer applies the event.
               if (job instanceof Job.RunRemedy remedy
                   && event.apply(now()) instanceof Event.RemedyFinished end) {
@@ -129,6 +131,27 @@ final class SchedulesFeature implements Feature, ExecutionHook {
         jobs.stop(graceMillis);
       }
     };
+  }
+
+  /** Nobody reads the output of a run that succeeds, so one whose processes were stopped fails. */
+  private static Event failedByStrays(Event event) {
+    if (event instanceof Event.RemedyFinished end
+        && end.done()
+        && end.term() == Job.RunRemedy.NO_TASK) {
+      return ScriptEnd.straysIn(end.text())
+          .map(
+              why ->
+                  new Event.RemedyFinished(
+                      end.now(),
+                      end.task(),
+                      end.gen(),
+                      end.term(),
+                      false,
+                      why + "\n" + end.text(),
+                      false))
+          .orElse(end);
+    }
+    return event;
   }
 
   private void finished(Job.RunRemedy job, Event.RemedyFinished end) {

@@ -173,4 +173,20 @@ class LateRunsTest {
     assertThat(machine.status().failures()).isOne();
     assertThat(machine.ledger).as("its own task shows the failure").isEmpty();
   }
+
+  @Test
+  void aScriptWithoutATimeoutIsNeverLateAndRecoversByRunning() throws Exception {
+    SimulatedMachine machine = atNoon(beside("logger", SimulatedMachine.cron("* * * * *")));
+    machine.runMillis = 1_000 * HOUR;
+    machine.runFor(HOUR);
+    assertThat(machine.starts).hasSize(1);
+    assertThat(machine.status().leftOut()).isEmpty();
+
+    machine.restartAgent();
+    machine.runFor(MINUTE);
+    assertThat(machine.status().failures()).isOne();
+    machine.runFor(3 * MINUTE);
+    assertThat(machine.starts).hasSize(2);
+    assertThat(machine.status().failures()).isZero();
+  }
 }

@@ -198,6 +198,11 @@ final class SimulatedMachine implements Scheduler.Store, ScheduleRuns {
   }
 
   @Override
+  public boolean isEndless(ScheduledAction schedule) {
+    return schedule.name().equals("logger");
+  }
+
+  @Override
   public boolean start(TaskId run, ScheduledAction schedule) {
     Map<?, ?> row =
         ScheduleFile.object(ScheduleFile.object(stored.get("schedules")).get(schedule.name()));

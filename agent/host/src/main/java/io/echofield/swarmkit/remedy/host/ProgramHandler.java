@@ -97,7 +97,7 @@ public final class ProgramHandler implements RemediationHandler {
       throw OneLine.failure(program + " failed with exit code " + ended.exit() + last);
     }
     String strays =
-        ended.strays() == 0
+        ended.strays().isEmpty()
             ? ""
             : "; ended what it left running, write `daemon: true` if that is to live on";
     return OneLine.result(program + " is done" + last + strays);

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.RiskClass;
 import io.echofield.swarmkit.remedy.ScriptEnd;
+import io.echofield.swarmkit.remedy.ScriptTimeout;
 import io.echofield.swarmkit.remedy.TimeSpan;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,7 +31,7 @@ import java.util.function.Consumer;
  */
 public final class ScriptHandler implements RemediationHandler {
   static final String FILE = "file";
-  static final String TIMEOUT = "timeout_ms";
+  static final String TIMEOUT = ScriptTimeout.PARAMETER;
 
   /** The parameter with the argument of a script of the package. */
   public static final String ARGUMENT = "argument";
@@ -95,15 +96,32 @@ public final class ScriptHandler implements RemediationHandler {
           ? new RemedyException("the script was stopped\n" + keep(stopped.output(), isCommand), e)
           : e;
     }
-    String output = keep(ended.output(), isCommand);
+    String output = keep(withStrays(ended, isCommand), isCommand);
     if (ended.late()) {
       throw new RemedyException(ScriptEnd.killed(Spans.text(millis)) + "\n" + output);
     } else if (ended.exit() != 0) {
       throw new RemedyException(ScriptEnd.exited(ended.exit()) + "\n" + output);
     }
-    return ended.strays() == 0 || isCommand
-        ? output
-        : ScriptOutput.end(output + "\n(ended the processes that the script left running)");
+    return output;
+  }
+
+  /** Returns the output, with a last line about the processes that were stopped. */
+  private static String withStrays(Program.Ended ended, boolean isCommand) {
+    if (ended.strays().isEmpty()) {
+      return ended.output();
+    }
+    String notice = ScriptEnd.strays(ended.strays());
+    if (!isCommand) {
+      return withLine(ended.output(), "(" + notice + ")");
+    }
+    CommandOutput output = CommandOutput.read(ended.output());
+    return new CommandOutput(
+            output.out(), withLine(output.errors(), "echofield: " + notice), output.complete())
+        .text();
+  }
+
+  private static String withLine(String text, String line) {
+    return text + (text.isEmpty() || text.endsWith("\n") ? "" : "\n") + line + "\n";
   }
 
   /** Returns the end of the output, and passes all of it on if there is more. */

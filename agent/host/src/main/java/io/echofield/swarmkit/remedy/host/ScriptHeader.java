@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.remedy.host;
 
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.text.PastedText;
+import io.echofield.swarmkit.remedy.ScriptTimeout;
 import io.echofield.swarmkit.remedy.TimeSpan;
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +41,8 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
 
   /** A setting in another form, which must not pass for a remark. */
   private static final Pattern SLIP =
-      Pattern.compile("(?i)#+\\s*(?:(?:as|user|run[ _-]?as)[ :=]+root|time-?out[ :=]+[0-9]\\S*)");
+      Pattern.compile(
+          "(?i)#+\\s*(?:(?:as|user|run[ _-]?as)[ :=]+root|time-?out[ :=]+(?:none|[0-9]\\S*))");
 
   /** Whether the beginning of a file has the first command. */
   static boolean endsIn(String text) {
@@ -53,7 +56,7 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
   /** Reads the beginning of a file; a compiled program has the defaults. */
   static Decoded<ScriptHeader> read(String text) {
     ScriptHeader header = new ScriptHeader("", false, TIMEOUT_MILLIS);
-    List<String> lines = List.of(text.split("\n", -1));
+    List<String> lines = List.of(PastedText.withPlainSpaces(text).split("\n", -1));
     Set<String> given = new TreeSet<>();
     boolean isAbove = true;
     for (int i = 0; i < lines.size(); i++) {
@@ -67,6 +70,10 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
         return new Decoded.Rejected<>("line " + (i + 1) + ": " + fault.reason());
       }
       header = ((Decoded.Accepted<ScriptHeader>) next).value();
+      if (header.asRoot && header.timeoutMillis > TIMEOUT_MILLIS_MAX) {
+        return new Decoded.Rejected<>(
+            "line " + (i + 1) + ": a script of root needs a timeout; let it start a service");
+      }
     }
     return new Decoded.Accepted<>(header);
   }
@@ -90,10 +97,13 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
           ? new Decoded.Accepted<>(new ScriptHeader(help, true, timeoutMillis))
           : new Decoded.Rejected<>("write `# as: root`, or remove the line for the node's user");
     }
+    if (value.equalsIgnoreCase("none")) {
+      return new Decoded.Accepted<>(new ScriptHeader(help, asRoot, ScriptTimeout.NONE_MILLIS));
+    }
     OptionalLong millis = TimeSpan.millis(value);
     return millis.orElse(0) >= TIMEOUT_MILLIS_MIN && millis.orElse(0) <= TIMEOUT_MILLIS_MAX
         ? new Decoded.Accepted<>(new ScriptHeader(help, asRoot, millis.getAsLong()))
-        : new Decoded.Rejected<>("the timeout must be 1s to 12h; write `# timeout: 30m`");
+        : new Decoded.Rejected<>("the timeout must be 1s to 12h, or none; write `# timeout: 30m`");
   }
 
   /** A setting among the commands would be ignored without a word. */

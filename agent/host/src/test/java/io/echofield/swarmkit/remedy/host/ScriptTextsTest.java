@@ -40,6 +40,9 @@ class ScriptTextsTest {
     "'#!/bin/sh;# timeout=30m', 2",
     "'#!/bin/sh;# timeout: 0', 2",
     "'#!/bin/sh;# timeout: 13h', 2",
+    "'#!/bin/sh;#\u00a0timeout: 13h', 2",
+    "'#!/bin/sh;# timeout: none;# as: root', 3",
+    "'#!/bin/sh;ls;# timeout: none', 3",
     "'#!/bin/sh;# timeout: 1m;# timeout: 2m', 3",
     "'#!/bin/sh;set -e;# as: root', 3"
   })

@@ -58,29 +58,51 @@ final class ProcessTree {
   /**
    * Kills the processes that a finished program left behind.
    *
-   * @return how many
+   * @return their names
    */
-  int clear() throws InterruptedException {
+  List<String> clear() throws InterruptedException {
     if (alive().isEmpty()) {
-      return 0;
+      return List.of();
     }
     // The last program of a pipe may be about to end.
     TimeUnit.MILLISECONDS.sleep(LAST_ONES_MILLIS);
-    return kill();
+    List<String> left = names();
+    kill();
+    return left;
+  }
+
+  private List<String> names() {
+    return alive().stream()
+        .map(
+            process ->
+                ProcessTable.stat(process.pid())
+                    .map(ProcessTable.Stat::name)
+                    .orElse("process " + process.pid()))
+        .toList();
+  }
+
+  /** Waits for the end of all processes. That may take months, so it watches one at a time. */
+  void awaitAll() throws InterruptedException {
+    while (!isGone()) {
+      Optional<Long> watched = alive().stream().map(ProcessHandle::pid).findFirst();
+      do {
+        TimeUnit.SECONDS.sleep(1);
+      } while (watched.filter(this::isOurs).isPresent());
+    }
   }
 
   /** Like {@link #clear}, but first waits this long for them, and then asks them to end. */
-  int finish(long nanos) throws InterruptedException {
+  List<String> finish(long nanos) throws InterruptedException {
     long until = System.nanoTime() + nanos;
     while (!isGone()) {
       if (System.nanoTime() - until >= 0) {
-        int left = alive().size();
+        List<String> left = names();
         end(Program.GRACE_MILLIS);
         return left;
       }
       TimeUnit.MILLISECONDS.sleep(LAST_ONES_MILLIS);
     }
-    return 0;
+    return List.of();
   }
 
   /**
@@ -120,22 +142,17 @@ final class ProcessTree {
     return Stream.generate(this::alive).limit(2).allMatch(List::isEmpty);
   }
 
-  /**
-   * Kills until none is left: while one dies, another may fork.
-   *
-   * @return how many there were
-   */
-  int kill() {
+  /** Kills until none is left: while one dies, another may fork. */
+  void kill() {
     long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KILL_MILLIS);
     List<ProcessHandle> alive = alive();
-    int killed = 0;
+
     while (!alive.isEmpty() && System.nanoTime() - until < 0) {
-      killed = Math.max(killed, alive.size());
+
       alive.forEach(ProcessHandle::destroyForcibly);
       Thread.onSpinWait();
       alive = alive();
     }
-    return killed;
   }
 
   List<ProcessHandle> alive() {

@@ -29,6 +29,9 @@ public final class Program {
   /** The same for output that people read: that of an order, and logs. */
   public static final int LONG_OUTPUT_BYTES_MAX = 1_000_000;
 
+  /** A script with a deadline further ahead lasts until its last process has ended. */
+  private static final long ENDLESS_NANOS = TimeUnit.DAYS.toNanos(10 * 365);
+
   /** Time between the request to end (TERM) and KILL. */
   public static final long GRACE_MILLIS = 5_000;
 
@@ -67,11 +70,11 @@ public final class Program {
    * @param output standard output and error, at most {@link #OUTPUT_BYTES_MAX}
    * @param late whether it did not end in time and was killed
    * @param livesOn whether it did not end in time but is a service and keeps running
-   * @param strays number of processes that it left behind and that were killed
+   * @param strays the names of the processes that it left behind and that were killed
    * @param errors standard error after {@link #runApart}, which keeps it out of {@code output}
    */
   public record Ended(
-      int exit, String output, boolean late, boolean livesOn, int strays, String errors) {
+      int exit, String output, boolean late, boolean livesOn, List<String> strays, String errors) {
 
     /** Returns the last line of the output that is not empty. */
     public String lastLine() {
@@ -306,13 +309,16 @@ public final class Program {
             (terms.script() && terms.verbose())
                 ? !PackageLocks.await(tree, deadlineNanos)
                 : !tree.await(deadlineNanos);
-        int strays = 0;
+        List<String> strays = List.of();
         if (late && terms.judge().isService(process.pid())) {
           over = true;
-          return new Ended(0, "", false, true, 0, "");
+          return new Ended(0, "", false, true, List.of(), "");
         } else if (late) {
           tree.end(GRACE_MILLIS);
         } else if (terms.script() && terms.verbose()) {
+          if (deadlineNanos - System.nanoTime() > ENDLESS_NANOS) {
+            tree.awaitAll();
+          }
           strays = tree.finish(Math.min(CHILDREN_NANOS, deadlineNanos - System.nanoTime()));
         } else if (!launches) {
           strays = tree.clear();

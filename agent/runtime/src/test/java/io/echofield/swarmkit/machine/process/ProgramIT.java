@@ -34,7 +34,7 @@ class ProgramIT {
   @Test
   void exitCodeAndOutputAreReturned() throws Exception {
     Program.Ended ended = run("echo one; echo two >&2; exit 3");
-    assertThat(ended).isEqualTo(new Program.Ended(3, "one\ntwo\n", false, false, 0, ""));
+    assertThat(ended).isEqualTo(new Program.Ended(3, "one\ntwo\n", false, false, List.of(), ""));
     assertThat(ended.lastLine()).isEqualTo("two");
     assertThat(run("kill -9 $$").exit()).isEqualTo(137);
   }
@@ -82,7 +82,7 @@ class ProgramIT {
               Duration halfTheGrace = Duration.ofMillis(Program.GRACE_MILLIS / 2);
               return Waits.resultOf(call, halfTheGrace.plusNanos(deadline - System.nanoTime()));
             });
-    assertThat(ended).isEqualTo(new Program.Ended(4, "bye\n", true, false, 0, ""));
+    assertThat(ended).isEqualTo(new Program.Ended(4, "bye\n", true, false, List.of(), ""));
   }
 
   @Test
@@ -100,7 +100,7 @@ class ProgramIT {
                 + " ]; do :; done; echo done");
     assertThat(ended.exit()).isZero();
     assertThat(ended.output()).isEqualTo("done\n");
-    assertThat(ended.strays()).isGreaterThanOrEqualTo(3);
+    assertThat(ended.strays()).hasSizeGreaterThanOrEqualTo(3);
     assertNoneLeft();
   }
 
@@ -115,7 +115,7 @@ class ProgramIT {
   void aChildThatLeavesItsSessionAndEnvironmentIsFound(String escape) throws Exception {
     Path stray = program("stray", "echo $$ >" + pidFile(1) + "; exec sleep 60");
     String wait = "; until [ -s " + pidFile(1) + " ]; do :; done";
-    assertThat(run(escape.formatted(stray) + wait).strays()).isPositive();
+    assertThat(run(escape.formatted(stray) + wait).strays()).isNotEmpty();
     assertNoneLeft();
   }
 

@@ -123,4 +123,9 @@ public interface ExecutionGate {
 
   /** It may not run now; the gate is asked again when something changes. */
   record Wait(Reason reason) implements Verdict {}
+
+  /** Whether a task is for a script that may run for ever, and so must not hold up other orders. */
+  default boolean isEndless(TaskView task) {
+    return false;
+  }
 }
