@@ -47,13 +47,23 @@ public record Lookup(SwarmNode node) {
           Exit.FAILED,
           "no task " + prefix + " in this ledger",
           node.ledger().floor().exists()
-              ? "echofield task list; old tasks are only in the archive on the base"
+              ? "echofield task list; old tasks are only in the archive on " + archiveHosts()
               : "echofield task list");
     } else if (found.size() > 1) {
       throw new CallRefusal(
           Exit.USAGE, found.size() + " tasks begin with " + prefix, "type more digits");
     }
     return found.get(0);
+  }
+
+  private String archiveHosts() {
+    List<String> names =
+        node.roster().members().stream()
+            .filter(Member::hasAuthority)
+            .map(member -> member.name().text())
+            .sorted()
+            .toList();
+    return names.size() > 1 ? String.join(" or ", names) : "the base";
   }
 
   /** Returns the first few tasks whose IDs begin with these lower-case hex digits. */

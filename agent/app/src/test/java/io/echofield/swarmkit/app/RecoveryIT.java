@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentFlags.Flag;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
@@ -133,6 +134,36 @@ class RecoveryIT {
         .containsEntry("older_file", true);
     assertThat(ok(spare, "swarm.remove", Map.of("node", "base", "stolen", true)).rows("orders"))
         .containsExactly(Map.of("id", waiting, "action", "job", "node", "van", "runs", false));
+  }
+
+  @Test
+  void theMachineThatTookOverLastWritesTheWholeArchive() throws Exception {
+    Agent base = create(false);
+    Map<String, Object> recovery = Map.of("text", ok(base, "swarm.backup", Map.of()).text("text"));
+    Agent laptop = join("laptop", base);
+    until(() -> roles(laptop).equals(roles(base)));
+    for (Agent next : List.of(laptop, base)) {
+      ok(next, "swarm.recover", recovery);
+      await(PATIENCE)
+          .untilAsserted(
+              () -> assertThat(List.of(baseOf(base), baseOf(laptop))).containsOnly(next.name()));
+    }
+    ok(base, "swarm.keep", Map.of("tasks", 100));
+    until(() -> ok(base, "swarm.keep", Map.of()).rows("waiting_for").isEmpty());
+
+    for (int task = 0; task < 150; task++) {
+      ok(laptop, "task.add", Map.of("action", "notify", "params", Map.of("text", "routine")));
+    }
+    until(() -> laptop.node().driver().query(node -> node.ledger().floor().exists()).join());
+
+    assertThat(ok(base, "swarm.keep", Map.of()).document()).containsKey("archive");
+    assertThat(ok(laptop, "swarm.keep", Map.of()).document()).doesNotContainKey("archive");
+    assertThat(laptop.api().call("task.show", Map.of("id", "0".repeat(32))).text("next"))
+        .endsWith("on base or laptop");
+  }
+
+  private static NodeId baseOf(Agent agent) {
+    return agent.node().driver().query(node -> node.roster().base().orElseThrow().name()).join();
   }
 
   private static Bytes key(Agent agent) {

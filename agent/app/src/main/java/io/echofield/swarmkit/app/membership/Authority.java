@@ -196,10 +196,14 @@ public final class Authority {
             .map(Member::capabilities)
             .filter(has -> has.containsAll(least) && !least.equals(OPERATOR))
             .orElse(least);
-    if (there
-        .filter(same -> same.name().equals(name))
-        .map(Member::capabilities)
-        .equals(Optional.of(capabilities))) {
+    // The latest item decides which holder of the authority key is the base.
+    boolean takesOver =
+        least.equals(OPERATOR) && !driver.query(node -> node.roster().base()).join().equals(there);
+    if (!takesOver
+        && there
+            .filter(same -> same.name().equals(name))
+            .map(Member::capabilities)
+            .equals(Optional.of(capabilities))) {
       return;
     }
     RosterItem.Member item = new RosterItem.Member(name, publicKey, capabilities, List.of(), 0);

@@ -57,6 +57,7 @@ public final class RosterState implements Roster {
   private final SortedMap<Author, List<Body.RosterItem.Head>> revoked = new TreeMap<>();
   private final SortedMap<Author, Member> former = new TreeMap<>();
   private final SortedMap<Author, NodeId> formerNames = new TreeMap<>();
+  private final List<Author> takeovers = new ArrayList<>(); // the latest first
   private final List<KeyGrant> grants = new ArrayList<>();
   private final List<Bytes> keyLinks = new ArrayList<>();
   private int pauseVersion;
@@ -130,6 +131,11 @@ public final class RosterState implements Roster {
   public Optional<NodeId> formerName(Author author) {
     return Optional.ofNullable(formerNames.get(author))
         .filter(old -> members.values().stream().noneMatch(each -> each.name().equals(old)));
+  }
+
+  /** Returns the base: of the members with the authority key, the one that took over last. */
+  public Optional<Member> base() {
+    return takeovers.stream().flatMap(author -> member(author).stream()).findFirst();
   }
 
   /** Returns when a member became one, by the authority's clock; 0 if it is none. */
@@ -315,6 +321,7 @@ public final class RosterState implements Roster {
     named.clear();
     revoked.clear();
     former.clear();
+    takeovers.clear();
     formerNames.clear();
     grants.clear();
     keyLinks.clear();
@@ -422,6 +429,10 @@ public final class RosterState implements Roster {
           .ifPresent(old -> formerNames.put(author, old));
       members.put(
           author, new Member(member.name(), author, member.publicKey(), member.capabilities()));
+      takeovers.remove(author);
+      if (members.get(author).hasAuthority()) {
+        takeovers.add(0, author);
+      }
     } else if (item instanceof Body.RosterItem.Revoke revoke) {
       revoke(revoke);
     } else if (item instanceof Body.RosterItem.WrappedKey key) {

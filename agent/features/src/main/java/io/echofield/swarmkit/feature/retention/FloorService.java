@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.text.Reason;
@@ -86,9 +87,21 @@ final class FloorService implements AutoCloseable {
         writer.or(() -> port.authority().map(key -> new FloorWriter(new Base(), key, archive)));
     if (System.nanoTime() - pausedUntilNanos < 0) {
       timer.plan(FAILED_MILLIS);
+    } else if (client.ask(FloorService::reachesAnotherBase)) {
+      problem = Optional.empty();
     } else {
       writer.ifPresent(this::write);
     }
+  }
+
+  /** An earlier base leaves floors to the present one, so that the archive stays in one place. */
+  private static boolean reachesAnotherBase(SwarmNode core) {
+    return core.roster()
+        .base()
+        .map(Member::author)
+        .filter(base -> !base.equals(core.self()))
+        .flatMap(base -> core.board().viewIfThere(base, core.now().wallMillis()))
+        .isPresent();
   }
 
   /** Reads the answers of all members only if there is a new question or log. */
