@@ -58,7 +58,9 @@ public final class AgentDiagnoses {
         .as(AddressFields.class)
         .addressChanged()
         .ifPresentOrElse(
-            change -> exams.addAll(moved(change, peers, links)),
+            change ->
+                exams.addAll(
+                    moved(change, peers, links, answers.getOrDefault("link.shared", none))),
             () -> exams.add(peers(peers, links)));
     overdue(problems).ifPresent(exams::add);
     exams.add(health(health));
@@ -160,7 +162,7 @@ public final class AgentDiagnoses {
    * Members that dial an address which this machine has lost are not to blame for their silence.
    */
   private static List<Diagnosis> moved(
-      AddressFields.Change change, List<NodeRow> peers, List<LinkRow> links) {
+      AddressFields.Change change, List<NodeRow> peers, List<LinkRow> links, AnswerFields shared) {
     String found = "changed from " + change.before() + " to " + change.now();
     List<String> gone = gone(peers);
     if (gone.isEmpty()) {
@@ -168,15 +170,28 @@ public final class AgentDiagnoses {
       return List.of(
           Diagnosis.note(ADDRESS, found, next, "echofield link share --help"), peers(peers, links));
     }
+    List<String> informed =
+        shared.texts("urls").isEmpty()
+            ? List.of()
+            : shared.docs("applied").stream().map(row -> row.text("node")).toList();
+    List<String> uninformed = gone.stream().filter(name -> !informed.contains(name)).toList();
+    if (uninformed.isEmpty()) {
+      return List.of(
+          Diagnosis.note(
+              ADDRESS,
+              found + "; " + MessageCatalog.names(gone) + " can return by a shared address",
+              "check that one of them leads here",
+              "echofield link share"));
+    }
     // If others have found the way, these may be missing for reasons of their own.
     boolean all = gone.size() == peers.size();
     return List.of(
         new Diagnosis(
             ADDRESS,
             all ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE,
-            found + "; " + MessageCatalog.names(gone) + " may still dial the old one",
+            found + "; " + MessageCatalog.names(uninformed) + " may still dial the old one",
             "a member without the new address needs a new invitation",
-            "echofield swarm invite " + gone.get(0)));
+            "echofield swarm invite " + uninformed.get(0)));
   }
 
   /** Returns the first machine that should be back by now. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AgentDiagnosesTest {
@@ -56,6 +57,24 @@ class AgentDiagnosesTest {
     assertThat(AgentDiagnoses.of(Map.of("link.list", links), 0))
         .extracting(Diagnosis::found)
         .anyMatch(found -> found.startsWith(state + " on a slow line (round trip 5.2 s)"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"applied, echofield link share", "waiting_for, echofield swarm invite van"})
+  void afterAMoveOnlyAMemberWithoutASharedAddressNeedsAnInvitation(String answer, String command) {
+    List<Object> van = List.of(Map.of("node", "van", "state", "silent"));
+    Map<String, AnswerFields> answers =
+        Map.of(
+            "link.list",
+                new AnswerFields(
+                    Map.of("address_changed", Map.of("before", "10.0.0.1", "now", "10.0.0.2"))),
+            "node.list", new AnswerFields(Map.of("nodes", van)),
+            "link.shared", new AnswerFields(Map.of("urls", List.of("mqtts://base"), answer, van)));
+
+    assertThat(AgentDiagnoses.of(answers, 0))
+        .filteredOn(one -> one.what().equals("address"))
+        .extracting(Diagnosis::command)
+        .containsExactly(command);
   }
 
   @Test

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.RunningAgent;
 import io.echofield.swarmkit.app.SettingsResult;
+import io.echofield.swarmkit.app.links.AddressFields;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.tools.cli.ActiveSettings;
@@ -197,6 +198,9 @@ public final class DoctorCommand extends Subcommand {
               Texts.format(
                   "%s %s and answers on port %d within %s",
                   running.node(), where, running.http().port(), Spans.exact(millis))));
+      if (answers.get(LINKS).as(AddressFields.class).addressChanged().isPresent()) {
+        answers.put("link.shared", AnswerFields.of(agent, "link.shared"));
+      }
       sole = SoleDiagnoses.of(answers.get("status"), agent);
       if (archive != null) {
         MORE_CALLS.forEach(call -> answers.put(call, AnswerFields.of(agent, call)));
