@@ -284,6 +284,14 @@ public final class SwarmFormatter {
         .list();
   }
 
+  /** Warns before the removal of a member that is in contact. */
+  public static List<String> removing(AnswerFields member) {
+    return member.lines(
+        "{node} is in contact. If you remove it,",
+        "it takes no more orders, and drops the shared rules and schedules.",
+        "To undo that, somebody must log in there and join again.");
+  }
+
   /** Reports that a member was removed, and which invitations that ended. */
   public static List<String> removed(AnswerFields answer) {
     return new Lines()
@@ -298,6 +306,9 @@ public final class SwarmFormatter {
             "swarm is safe: move every machine there with echofield join --leave CODE.")
         .all(failingOrders(answer))
         .all(ended(answer))
+        .add(
+            "To bring it back, type this and paste the line on that machine:",
+            answer.fill("  echofield swarm invite {node}"))
         .list();
   }
 
@@ -455,6 +466,11 @@ public final class SwarmFormatter {
     }
     lines
         .addIf(
+            answer.flag("keeps_own_key"),
+            "Members that know this machine's own key can still connect too. For a recovery",
+            "file with both keys, type: echofield swarm backup FILE")
+        .all(lockedOut(answer))
+        .addIf(
             answer.flag("admits_unknown"),
             "Until the first member is back, the broker admits any machine, for one hour at",
             "most. To get another hour, repeat this command.")
@@ -472,6 +488,35 @@ public final class SwarmFormatter {
     next.add("echofield swarm invite --uses 20#a line for those that have no link here");
     next.add("echofield swarm remove NODE#the machine that is lost");
     return lines.all(past(answer)).section(next(next)).list();
+  }
+
+  /** Says which members cannot follow the lost machine's address, and what to do. */
+  private static List<String> lockedOut(AnswerFields answer) {
+    AnswerFields out = answer.doc("locked_out");
+    String cause =
+        switch (out.text("cause")) {
+          case "port" ->
+              "they dial port {port}, but this broker listens on {listener}. Forward that port to it.";
+          case "bind" ->
+              "this broker listens only on {listener}. Lead the old address there, or set broker.bind to 0.0.0.0.";
+          case "key" ->
+              "the file lacks its key. Repeat this command with a newer file, if you have one.";
+          default -> "";
+        };
+    if (cause.isEmpty()) {
+      return List.of();
+    }
+    Lines lines =
+        new Lines()
+            .paragraph(
+                out.fill(
+                    "Members that know only the lost machine's broker stay out: "
+                        + cause
+                        + " Otherwise, paste an invitation on each of them."));
+    if (!out.texts("nodes").isEmpty()) {
+      lines.paragraph("Not in contact now: " + String.join(", ", out.texts("nodes")) + ".");
+    }
+    return lines.list();
   }
 
   /** Lists commands and their purposes, which follow a {@code #}. */

@@ -174,6 +174,7 @@ public final class InviteCommands {
       if (globals.isDryRun()) {
         return DryRun.say(globals, "remove " + old + " and invite " + next);
       }
+      RemovalPrompt.confirm(globals, request("swarm.members"), old);
 
       return printed(
           globals, request("swarm.replace").with("old", old).with("new", next), file, consent);

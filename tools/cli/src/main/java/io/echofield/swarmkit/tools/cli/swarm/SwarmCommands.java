@@ -50,16 +50,18 @@ public final class SwarmCommands {
   }
 
   @Command(
-      customSynopsis = "echofield swarm remove NODE [--stolen] [-o json]",
+      customSynopsis = "echofield swarm remove NODE [--stolen] [--yes] [-o json]",
       description = {
         "Removes a machine from the swarm.",
         "The swarm gets a new key, the machine's broker account is deleted, and members ignore",
         "what it writes from now on. Each member applies this as soon as it reaches it over a",
         "link. If the machine has the authority key, all that it shared and ordered stays valid,",
-        "also what has not arrived here yet."
+        "also what has not arrived here yet. Only a join on that machine undoes a removal, so at a",
+        "terminal the command asks first if the machine is in contact."
       },
       footer = {"  echofield swarm remove van-1", "  echofield swarm remove base --stolen"})
   public static final class Remove extends Subcommand {
+
     @Parameters(paramLabel = "NODE", description = "a name or key from swarm members")
     private String node;
 
@@ -71,6 +73,7 @@ public final class SwarmCommands {
 
     @Override
     public Integer call() {
+      RemovalPrompt.confirm(globals, request("swarm.members"), node);
       return request("swarm.remove")
           .with("node", node)
           .withIf(stolen, "stolen", true)

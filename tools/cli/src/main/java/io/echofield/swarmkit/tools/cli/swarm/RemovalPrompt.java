@@ -1,0 +1,46 @@
+package io.echofield.swarmkit.tools.cli.swarm;
+
+import io.echofield.swarmkit.core.health.PeerState;
+import io.echofield.swarmkit.tools.cli.AgentRequest;
+import io.echofield.swarmkit.tools.cli.Globals;
+import io.echofield.swarmkit.tools.cli.Prompt;
+import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.show.SwarmFormatter;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Asks a person before a machine that is in contact is removed. Scripts are never asked. */
+final class RemovalPrompt {
+  private static final int KEY_DIGITS_MIN = 8;
+
+  private RemovalPrompt() {}
+
+  /**
+   * Ends the command if the user declines.
+   *
+   * @param members the call that lists them
+   * @param node a name, or the beginning of a key
+   */
+  static void confirm(Globals globals, AgentRequest members, String node) {
+    if (!Prompt.isPossible(globals) || globals.isYes() || globals.isDryRun()) {
+      return;
+    }
+    for (AnswerFields member : members.ask().docs("members")) {
+      if (matches(member, node.toLowerCase(Locale.ROOT)) && isInContact(member)) {
+        Prompt.confirm(
+            globals, SwarmFormatter.removing(member), "Remove " + member.text("node") + "?");
+      }
+    }
+  }
+
+  private static boolean matches(AnswerFields member, String typed) {
+    return member.text("node").equals(typed)
+        || (typed.length() >= KEY_DIGITS_MIN && member.text("key").startsWith(typed));
+  }
+
+  private static boolean isInContact(AnswerFields member) {
+    return !member.flag("self")
+        && Stream.of(PeerState.values())
+            .anyMatch(state -> state.isThere() && state.word().equals(member.text("state")));
+  }
+}
