@@ -26,7 +26,7 @@ final class AccessTable {
   private static final String UNPROVEN = digest(new Invited(Optional.empty(), Bytes.EMPTY));
 
   private final BrokerAccess access;
-  private final Optional<Bytes> ownPin;
+  private final List<Bytes> ownPins;
 
   /** Machines that may log in to join, and those whose invitation is over. */
   private final Map<Boolean, List<Invited>> invited;
@@ -37,12 +37,12 @@ final class AccessTable {
   private record Tool(ToolAccount rights, Account account) {}
 
   /**
-   * @param ownPin pin of the broker's own key, for which members sign their passwords; empty
-   *     without a TLS listener
+   * @param ownPins of the broker's keys, for which members sign their passwords; empty without a
+   *     TLS listener
    */
-  AccessTable(BrokerAccess access, Optional<Bytes> ownPin) {
+  AccessTable(BrokerAccess access, List<Bytes> ownPins) {
     this.access = access;
-    this.ownPin = ownPin;
+    this.ownPins = ownPins;
     this.invited = access.invited().stream().collect(partitioningBy(one -> one.over().isEmpty()));
     for (ToolAccount tool : access.tools()) {
       String credential =
@@ -93,7 +93,7 @@ final class AccessTable {
   }
 
   private boolean isSigned(Bytes publicKey, NodeId node, String password) {
-    return ownPin.filter(pin -> MemberPassword.isValid(publicKey, pin, node, password)).isPresent();
+    return ownPins.stream().anyMatch(pin -> MemberPassword.isValid(publicKey, pin, node, password));
   }
 
   private Optional<Invited> invitation(boolean open, NodeId node, Bytes password, Origin origin) {

@@ -22,9 +22,7 @@ record BrokerInternals(
   /** Finds the parts, and makes the queues of clients use {@link QueuedPayloads}. */
   static BrokerInternals of(EmbeddedHiveMQ started) throws BrokerException {
     try {
-      Method getter = started.getClass().getDeclaredMethod("getInjector");
-      getter.setAccessible(true);
-      Injector parts = (Injector) getter.invoke(started);
+      Injector parts = injector(started);
       Field store = ClientQueueXodusLocalPersistence.class.getDeclaredField("payloadPersistence");
       store.setAccessible(true);
       Object queues = parts.getInstance(ClientQueueLocalPersistence.class);
@@ -37,5 +35,11 @@ record BrokerInternals(
     } catch (ReflectiveOperationException e) {
       throw new BrokerException(BrokerException.Reason.FAILED, "this HiveMQ is not supported", e);
     }
+  }
+
+  static Injector injector(EmbeddedHiveMQ started) throws ReflectiveOperationException {
+    Method getter = started.getClass().getDeclaredMethod("getInjector");
+    getter.setAccessible(true);
+    return (Injector) getter.invoke(started);
   }
 }

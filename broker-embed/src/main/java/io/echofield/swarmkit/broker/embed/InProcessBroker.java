@@ -53,7 +53,7 @@ public final class InProcessBroker implements LocalBroker {
   private Consumer<BrokerState> listener;
 
   /** The access policy, which exists before the broker listens. */
-  private record Gate(AccessPolicy policy, Optional<Bytes> ownPin) {}
+  private record Gate(AccessPolicy policy, List<Bytes> ownPins) {}
 
   /** A broker that listens. */
   private record Running(
@@ -91,7 +91,8 @@ public final class InProcessBroker implements LocalBroker {
       throw new IllegalStateException("this broker is already running");
     }
     Listeners asked = Listeners.of(settings);
-    AccessExtension extension = new AccessExtension(openGate(asked.ownKey().map(OwnKey::pin)));
+    List<Bytes> pins = asked.ownKey().map(OwnKey::allPins).orElse(List.of());
+    AccessExtension extension = new AccessExtension(openGate(pins));
     BrokerFolders folders = BrokerFolders.below(settings.folder());
     folders.prepare();
     asked.requireFree();
@@ -108,6 +109,9 @@ public final class InProcessBroker implements LocalBroker {
       extension.attach(internals);
       steps.accept("an answer on its own port");
       BrokerEndpoints endpoints = asked.requireLive(listeners(extension), extension.probe());
+      if (pins.size() > 1) {
+        InheritedKeyContexts.install(broker, internals.channels());
+      }
       steps.accept("the removal of former accounts");
       extension.evict();
       running = new Running(broker, extension, StalledLogins.watch(internals.channels()));
@@ -132,7 +136,7 @@ public final class InProcessBroker implements LocalBroker {
   void know(BrokerAccess next) {
     synchronized (accounts) {
       access = next;
-      gate.ifPresent(open -> open.policy().replace(new AccessTable(next, open.ownPin())));
+      gate.ifPresent(open -> open.policy().replace(new AccessTable(next, open.ownPins())));
     }
   }
 
@@ -159,10 +163,10 @@ public final class InProcessBroker implements LocalBroker {
     listener.accept(BrokerState.STOPPED);
   }
 
-  private AccessPolicy openGate(Optional<Bytes> ownPin) throws BrokerException {
+  private AccessPolicy openGate(List<Bytes> ownPins) throws BrokerException {
     synchronized (accounts) {
-      AccessPolicy policy = policy(new AccessTable(access, ownPin));
-      gate = Optional.of(new Gate(policy, ownPin));
+      AccessPolicy policy = policy(new AccessTable(access, ownPins));
+      gate = Optional.of(new Gate(policy, ownPins));
       return policy;
     }
   }

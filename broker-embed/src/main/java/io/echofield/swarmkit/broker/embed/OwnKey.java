@@ -5,23 +5,23 @@ import io.echofield.swarmkit.broker.BrokerException.Reason;
 import io.echofield.swarmkit.broker.TlsListener;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.tls.KeyPin;
+import io.echofield.swarmkit.link.tls.ServerKey;
+import io.echofield.swarmkit.link.tls.ServerKeys;
 import io.echofield.swarmkit.link.tls.Tls;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.file.Files;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.util.Collections;
+import java.util.List;
 import javax.net.ssl.SSLSocket;
 
 /**
  * The broker's own key, by which members recognise it.
  *
  * @param pin SHA-256 of the public key, see {@link KeyPin#pinOf}
+ * @param allPins this one, and those of the keys that the broker has inherited
  */
-record OwnKey(Bytes pin) {
+record OwnKey(Bytes pin, List<Bytes> allPins) {
   private static final int HANDSHAKE_MILLIS_MAX = 10_000;
 
   /**
@@ -31,16 +31,15 @@ record OwnKey(Bytes pin) {
    * @throws BrokerException if the file is missing, damaged or empty, or has another password
    */
   static OwnKey of(TlsListener listener) throws BrokerException {
-    char[] password = listener.password().toCharArray();
-    try (InputStream in = Files.newInputStream(listener.keyStore())) {
-      KeyStore store = KeyStore.getInstance("PKCS12");
-      store.load(in, password);
-      for (String alias : Collections.list(store.aliases())) {
-        if (store.getKey(alias, password) != null) {
-          return new OwnKey(KeyPin.pinOf(store.getCertificate(alias).getPublicKey()));
-        }
+    try {
+      List<Bytes> pins =
+          ServerKeys.read(listener.keyStore(), listener.password()).stream()
+              .map(ServerKey::pin)
+              .toList();
+      if (pins.isEmpty()) {
+        throw new BrokerException(Reason.FAILED, listener.keyStore() + " holds no private key");
       }
-      throw new BrokerException(Reason.FAILED, listener.keyStore() + " holds no private key");
+      return new OwnKey(pins.get(0), pins);
     } catch (IOException | GeneralSecurityException e) {
       throw new BrokerException(
           Reason.FAILED, "cannot read the broker's key from " + listener.keyStore() + ": " + e, e);

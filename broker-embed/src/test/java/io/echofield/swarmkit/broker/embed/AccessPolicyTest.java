@@ -172,7 +172,7 @@ class AccessPolicyTest {
     BrokerAccess.Invited over =
         new BrokerAccess.Invited(Optional.empty(), invitation, "this code was withdrawn");
     BrokerAccess access = new BrokerAccess(KEY, new TreeMap<>(), false, List.of(over), List.of());
-    policy.replace(new AccessTable(access, Optional.empty()));
+    policy.replace(new AccessTable(access, List.of()));
     String password = BrokerAccounts.password(invitation, new NodeId("join-1"));
     assertThat(policy.admit(node("join-1", "join-1", password, null)))
         .isEqualTo(new Refused(Refusal.CREDENTIALS, "this code was withdrawn"));
@@ -189,8 +189,7 @@ class AccessPolicyTest {
     List<BrokerAccess.Removed> removed = List.of(new BrokerAccess.Removed(gone, KEY));
     AccessTable open =
         new AccessTable(
-            new BrokerAccess(KEY, new TreeMap<>(), false, any, List.of(), removed),
-            Optional.empty());
+            new BrokerAccess(KEY, new TreeMap<>(), false, any, List.of(), removed), List.of());
     Account guest = open.node(van, KEY, Origin.TLS).orElseThrow();
     assertThat(open.keeps(guest)).isTrue();
     assertThat(open.node(van, KEY, Origin.PLAIN_LOOPBACK)).isEmpty();
@@ -198,7 +197,7 @@ class AccessPolicyTest {
 
     BrokerAccess known =
         new BrokerAccess(KEY, new TreeMap<>(Map.of(van, KEY)), false, any, List.of());
-    AccessTable later = new AccessTable(known, Optional.empty());
+    AccessTable later = new AccessTable(known, List.of());
     assertThat(later.keeps(guest)).as("it must log in as that member").isFalse();
     assertThat(later.node(van, KEY, Origin.TLS)).isEmpty();
   }
@@ -216,7 +215,7 @@ class AccessPolicyTest {
             List.of(),
             List.of(),
             List.of(new BrokerAccess.Removed(van, key.publicKey())));
-    policy.replace(new AccessTable(access, Optional.of(pin)));
+    policy.replace(new AccessTable(access, List.of(pin)));
     String password = MemberPassword.of(key, pin, van);
     assertThat(policy.admit(node("van-1", "van-1", password, null)))
         .isEqualTo(new Refused(Refusal.CREDENTIALS, BrokerAccess.REMOVED));
@@ -299,7 +298,7 @@ class AccessPolicyTest {
   }
 
   private static AccessPolicy policy(Anonymous anonymous) {
-    AccessTable table = new AccessTable(BrokerAccess.open(KEY), Optional.empty());
+    AccessTable table = new AccessTable(BrokerAccess.open(KEY), List.of());
     return new AccessPolicy(new NodeTopics("swarm"), anonymous, table);
   }
 

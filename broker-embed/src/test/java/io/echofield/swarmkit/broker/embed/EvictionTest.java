@@ -11,7 +11,6 @@ import io.echofield.swarmkit.broker.embed.Account.Kind;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -61,7 +60,7 @@ class EvictionTest {
    * @param there those of them that really are connected
    */
   private void evict(List<String> marked, List<String> there) {
-    AccessTable table = new AccessTable(BrokerClients.members("van-1"), Optional.empty());
+    AccessTable table = new AccessTable(BrokerClients.members("van-1"), List.of());
     AccessPolicy policy = new AccessPolicy(new NodeTopics("swarm"), Anonymous.HEALTH, table);
     ClientService clients = clients(marked, new ArrayList<>(there));
     new Eviction(policy, logins, clients, retained(), () -> uptimeSeconds)

@@ -89,7 +89,7 @@ public final class HubHost implements AutoCloseable {
                 address.port(),
                 settings.cell(),
                 certificate.<Supplier<SSLContext>>map(
-                    key -> () -> Tls.server(key.keyStore(), key.password()))),
+                    key -> () -> Tls.serverWithAllKeys(key.keyStore(), key.password()))),
             identity.signer().author(),
             guard);
   }

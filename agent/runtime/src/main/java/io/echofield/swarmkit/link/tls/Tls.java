@@ -123,9 +123,8 @@ public final class Tls {
    * @throws UncheckedIOException if the file cannot be read or used
    */
   public static SSLContext server(Path keyStore, String password) {
-    try (InputStream in = Files.newInputStream(keyStore)) {
-      KeyStore store = KeyStore.getInstance("PKCS12");
-      store.load(in, password.toCharArray());
+    try {
+      KeyStore store = keyStore(keyStore, password);
       KeyManagerFactory keys =
           KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
       keys.init(store, password.toCharArray());
@@ -136,6 +135,30 @@ public final class Tls {
       throw new UncheckedIOException("cannot read " + keyStore + ": " + e.getMessage(), e);
     } catch (GeneralSecurityException e) {
       throw new UncheckedIOException(new IOException("cannot use " + keyStore, e));
+    }
+  }
+
+  /** Reads a PKCS12 file. */
+  static KeyStore keyStore(Path file, String password)
+      throws IOException, GeneralSecurityException {
+    try (InputStream in = Files.newInputStream(file)) {
+      KeyStore store = KeyStore.getInstance("PKCS12");
+      store.load(in, password.toCharArray());
+      return store;
+    }
+  }
+
+  /** Like {@link #server}, for a server that also has the inherited {@link ServerKeys}. */
+  public static SSLContext serverWithAllKeys(Path keyStore, String password) {
+    if (Files.notExists(keyStore.resolveSibling(ServerKeys.INHERITED_NAME))) {
+      return server(keyStore, password);
+    }
+    try {
+      List<ServerKey> keys = ServerKeys.read(keyStore, password);
+      return context(new KeyManager[] {new ServerKeys(keys, ServerKeys.Handshake::of)}, null);
+    } catch (IOException | GeneralSecurityException e) {
+      throw new UncheckedIOException(
+          new IOException("cannot use the keys in " + keyStore.getParent(), e));
     }
   }
 

@@ -1,0 +1,177 @@
+package io.echofield.swarmkit.link.tls;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.Principal;
+import java.security.PrivateKey;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import javax.net.ssl.ExtendedSSLSession;
+import javax.net.ssl.SNIHostName;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.X509ExtendedKeyManager;
+
+/**
+ * Chooses among the keys of a server that has taken over from another machine. Any thread.
+ *
+ * <p>A client does not say which key it has pinned. It gets the inherited key whose certificate
+ * names the host that it dialled, and otherwise the server's own. If it does not complete that
+ * handshake, its next attempt gets the next key. So members also connect by names that the server
+ * does not know, and through port forwarding.
+ */
+public final class ServerKeys extends X509ExtendedKeyManager {
+  /** A PKCS12 file beside the server's own, with the same password. */
+  public static final String INHERITED_NAME = "broker-inherited.p12";
+
+  /** Beyond this number the oldest is forgotten, which may cost its client one more attempt. */
+  private static final int OFFERS_MAX = 512;
+
+  /**
+   * An open handshake counts as refused after this time: the JDK's HTTPS server does not close its
+   * engine.
+   */
+  private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+  /**
+   * A handshake that has begun.
+   *
+   * @param client its address; empty if that is unknown
+   * @param local the address that it has reached; empty if that is unknown
+   */
+  public record Handshake(String client, String local, BooleanSupplier hasFailed) {
+    /** Returns what an engine alone shows. A fatal alert invalidates its session. */
+    static Handshake of(SSLEngine engine) {
+      long beginNanos = System.nanoTime();
+      return new Handshake(
+          "",
+          "",
+          () ->
+              engine.getHandshakeSession() == null
+                  ? !engine.getSession().isValid()
+                  : System.nanoTime() - beginNanos > HANDSHAKE_NANOS);
+    }
+  }
+
+  private record Caller(String address, String dialled) {}
+
+  private record Offer(int key, Handshake handshake) {}
+
+  // fixed; the server's own key is the first, and an alias is an index
+  private final List<ServerKey> keys;
+  private final Function<SSLEngine, Handshake> handshakes;
+
+  // guarded by this; the oldest first
+  private final Map<Caller, Offer> offers = new LinkedHashMap<>();
+
+  public ServerKeys(List<ServerKey> keys, Function<SSLEngine, Handshake> handshakes) {
+    this.keys = List.copyOf(keys);
+    this.handshakes = handshakes;
+  }
+
+  /** Returns the key in a PKCS12 file, followed by the inherited ones. */
+  public static List<ServerKey> read(Path keyStore, String password)
+      throws IOException, GeneralSecurityException {
+    List<ServerKey> keys = new ArrayList<>(ServerKey.read(keyStore, password));
+    Path inherited = keyStore.resolveSibling(INHERITED_NAME);
+    if (Files.exists(inherited)) {
+      keys.addAll(ServerKey.read(inherited, password));
+    }
+    return keys;
+  }
+
+  @Override
+  public String chooseEngineServerAlias(String type, Principal[] issuers, SSLEngine engine) {
+    if (!hasType(type)) {
+      return null;
+    }
+    Handshake handshake = handshakes.apply(engine);
+    Caller caller =
+        new Caller(
+            handshake.client(), serverName(engine.getHandshakeSession()).orElse(handshake.local()));
+    // Without this object's lock, because it takes that of an earlier engine.
+    int key =
+        lastOffer(caller)
+            .map(
+                last ->
+                    last.handshake().hasFailed().getAsBoolean()
+                        ? (last.key() + 1) % keys.size()
+                        : last.key())
+            .orElseGet(() -> keyFor(caller.dialled()));
+    remember(caller, new Offer(key, handshake));
+    return Integer.toString(key);
+  }
+
+  private synchronized Optional<Offer> lastOffer(Caller caller) {
+    return Optional.ofNullable(offers.get(caller));
+  }
+
+  private synchronized void remember(Caller caller, Offer offer) {
+    offers.remove(caller);
+    offers.put(caller, offer);
+    if (offers.size() > OFFERS_MAX) {
+      offers.remove(offers.keySet().iterator().next());
+    }
+  }
+
+  private boolean hasType(String type) {
+    return keys.get(0).secret().getAlgorithm().equals(type);
+  }
+
+  private static Optional<String> serverName(SSLSession handshake) {
+    return ((ExtendedSSLSession) handshake)
+        .getRequestedServerNames().stream()
+            .filter(SNIHostName.class::isInstance)
+            .map(name -> ((SNIHostName) name).getAsciiName().toLowerCase(Locale.ROOT))
+            .findFirst();
+  }
+
+  private int keyFor(String host) {
+    return IntStream.range(1, keys.size())
+        .filter(index -> keys.get(index).hosts().contains(host))
+        .findFirst()
+        .orElse(0);
+  }
+
+  @Override
+  public X509Certificate[] getCertificateChain(String alias) {
+    return new X509Certificate[] {keys.get(Integer.parseInt(alias)).certificate()};
+  }
+
+  @Override
+  public PrivateKey getPrivateKey(String alias) {
+    return keys.get(Integer.parseInt(alias)).secret();
+  }
+
+  @Override
+  public String chooseServerAlias(String type, Principal[] issuers, Socket socket) {
+    return hasType(type) ? "0" : null;
+  }
+
+  @Override
+  public String[] getServerAliases(String type, Principal[] issuers) {
+    return hasType(type) ? new String[] {"0"} : null;
+  }
+
+  @Override
+  public String chooseClientAlias(String[] types, Principal[] issuers, Socket socket) {
+    return null;
+  }
+
+  @Override
+  public String[] getClientAliases(String type, Principal[] issuers) {
+    return null;
+  }
+}
