@@ -2,11 +2,14 @@ package io.echofield.swarmkit.security;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.tls.KeyPin;
+import io.echofield.swarmkit.link.tls.ServerKey;
+import io.echofield.swarmkit.link.tls.ServerKeys;
 import io.echofield.swarmkit.machine.FileText;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -21,11 +24,14 @@ import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.security.spec.X509EncodedKeySpec;
 import java.util.Base64;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * The key and certificate of the node's own broker: {@code broker.p12} and {@code broker.password}
@@ -39,14 +45,12 @@ public final class BrokerCertificate {
   public static final String PASSWORD_NAME = "broker.password";
 
   private static final String ALIAS = "broker";
+  private static final String DAMAGED = "recovery file: damaged: copy it again";
   private static final int FILE_BYTES_MAX = 65_536;
   private static final int PASSWORD_RANDOM_BYTES = 24;
 
   /** In every certificate, for clients on the broker's own machine. */
   private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "::1");
-
-  /** Position of the name in the JDK's pairs of type and name. */
-  private static final int NAME_INDEX = 1;
 
   // fixed
   private final Path keyStore;
@@ -71,7 +75,7 @@ public final class BrokerCertificate {
    *
    * @throws KeyException if a file is damaged, open to others or cannot be written; one line
    */
-  public static BrokerCertificate loadOrCreate(Path keysFolder) throws KeyException {
+  public static synchronized BrokerCertificate loadOrCreate(Path keysFolder) throws KeyException {
     PrivateFiles.folder(keysFolder);
     Path store = keysFolder.toAbsolutePath().resolve(STORE_NAME);
     Path passwordFile = store.resolveSibling(PASSWORD_NAME);
@@ -116,14 +120,7 @@ public final class BrokerCertificate {
       return false;
     }
     try {
-      KeyStore content = KeyStore.getInstance("PKCS12");
-      content.load(null, null);
-      // Leave the authority out: it would add 1 kB to each handshake.
-      Certificate[] chain = {CertificateWriter.broker(key, wanted)};
-      content.setKeyEntry(ALIAS, key.getPrivate(), password.toCharArray(), chain);
-      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-      content.store(bytes, password.toCharArray());
-      PrivateFiles.write(keyStore, Bytes.copyOf(bytes.toByteArray()));
+      write(keyStore, Map.of(ALIAS, certified(key, wanted)));
     } catch (GeneralSecurityException | IOException e) {
       throw new KeyException("cannot renew the broker's certificate: " + e.getMessage(), e);
     }
@@ -131,8 +128,75 @@ public final class BrokerCertificate {
     return true;
   }
 
-  /** Returns the key as one line of text, for {@link #install}. It is a secret. */
-  public String export() {
+  private static ServerKey certified(KeyPair key, SortedSet<String> hosts)
+      throws GeneralSecurityException {
+    return new ServerKey(
+        key.getPrivate(), CertificateWriter.broker(key, hosts), List.copyOf(hosts));
+  }
+
+  private void write(Path file, Map<String, ServerKey> byAlias)
+      throws GeneralSecurityException, IOException, KeyException {
+    KeyStore content = KeyStore.getInstance("PKCS12");
+    content.load(null, null);
+    for (Map.Entry<String, ServerKey> each : byAlias.entrySet()) {
+      // Leave the authority out: it would add 1 kB to each handshake.
+      Certificate[] chain = {each.getValue().certificate()};
+      content.setKeyEntry(each.getKey(), each.getValue().secret(), password.toCharArray(), chain);
+    }
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    content.store(bytes, password.toCharArray());
+    PrivateFiles.write(file, Bytes.copyOf(bytes.toByteArray()));
+  }
+
+  /** Returns the keys of lost nodes that this one serves beside its own. */
+  private List<ServerKey> inherited() throws KeyException {
+    Path file = keyStore.resolveSibling(ServerKeys.INHERITED_NAME);
+    try {
+      return Files.exists(file) ? ServerKey.read(file, password) : List.of();
+    } catch (GeneralSecurityException | IOException e) {
+      throw new KeyException(
+          "cannot read " + file + "; delete it, and repeat echofield swarm recover", e);
+    }
+  }
+
+  /**
+   * Adds the exported key of a lost node, unless this one has it. Servers use it from their next
+   * start.
+   *
+   * @param hosts returns the known names and addresses at which members expect the key with a pin
+   */
+  public void inherit(String exported, Function<Bytes, List<String>> hosts) throws KeyException {
+    if (exportAll().contains(exported)) {
+      return;
+    }
+    KeyPair lost = parse(exported);
+    Bytes pin = KeyPin.pinOf(lost.getPublic());
+    SortedSet<String> dialled = HostNames.usable(hosts.apply(pin));
+    dialled.removeAll(HostNames.usable(LOOPBACK));
+    dialled.add("inherited.invalid"); // RFC 5280 allows no empty list of names
+    Map<String, ServerKey> all = new TreeMap<>();
+    inherited().forEach(earlier -> all.put(earlier.pin().hex(), earlier));
+    try {
+      all.put(pin.hex(), certified(lost, dialled));
+      write(keyStore.resolveSibling(ServerKeys.INHERITED_NAME), all);
+    } catch (GeneralSecurityException | IOException e) {
+      throw new KeyException("cannot store the lost broker's key: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Returns the own key and then the inherited ones, each as one line of text. They are secrets.
+   */
+  public List<String> exportAll() throws KeyException {
+    return Stream.concat(
+            Stream.of(key),
+            inherited().stream()
+                .map(one -> new KeyPair(one.certificate().getPublicKey(), one.secret())))
+        .map(BrokerCertificate::export)
+        .toList();
+  }
+
+  private static String export(KeyPair key) {
     Base64.Encoder text = Base64.getEncoder();
     return text.encodeToString(key.getPublic().getEncoded())
         + " "
@@ -145,19 +209,26 @@ public final class BrokerCertificate {
    * @throws KeyException if the text is damaged, or the key cannot be written
    */
   public static void install(Path keysFolder, String exported) throws KeyException {
+    KeyPair key = parse(exported);
+    BrokerCertificate old = loadOrCreate(keysFolder);
+    try {
+      new BrokerCertificate(old.keyStore, old.password, key, pem(key), new TreeSet<>())
+          .renew(old.names());
+    } catch (GeneralSecurityException e) {
+      throw new KeyException(DAMAGED, e);
+    }
+  }
+
+  private static KeyPair parse(String exported) throws KeyException {
     try {
       String[] parts = exported.split(" ", 2);
       Base64.Decoder bytes = Base64.getDecoder();
       KeyFactory keys = KeyFactory.getInstance("EC");
-      KeyPair key =
-          new KeyPair(
-              keys.generatePublic(new X509EncodedKeySpec(bytes.decode(parts[0]))),
-              keys.generatePrivate(new PKCS8EncodedKeySpec(bytes.decode(parts[parts.length - 1]))));
-      BrokerCertificate old = loadOrCreate(keysFolder);
-      new BrokerCertificate(old.keyStore, old.password, key, pem(key), new TreeSet<>())
-          .renew(old.names());
+      return new KeyPair(
+          keys.generatePublic(new X509EncodedKeySpec(bytes.decode(parts[0]))),
+          keys.generatePrivate(new PKCS8EncodedKeySpec(bytes.decode(parts[parts.length - 1]))));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
-      throw new KeyException("recovery file: damaged: copy it again", e);
+      throw new KeyException(DAMAGED, e);
     }
   }
 
@@ -189,6 +260,11 @@ public final class BrokerCertificate {
     return KeyPin.pinOf(key.getPublic());
   }
 
+  /** Returns {@link #pin}, and then those of the inherited keys. */
+  public List<Bytes> allPins() throws KeyException {
+    return Stream.concat(Stream.of(pin()), inherited().stream().map(ServerKey::pin)).toList();
+  }
+
   private static BrokerCertificate load(Path store, Bytes stored, String password)
       throws KeyException {
     try {
@@ -197,23 +273,14 @@ public final class BrokerCertificate {
       if (content.getKey(ALIAS, password.toCharArray()) instanceof PrivateKey secret
           && content.getCertificate(ALIAS) instanceof X509Certificate certificate) {
         KeyPair key = new KeyPair(certificate.getPublicKey(), secret);
-        return new BrokerCertificate(store, password, key, pem(key), namesIn(certificate));
+        return new BrokerCertificate(
+            store, password, key, pem(key), HostNames.usable(ServerKey.hostsIn(certificate)));
       }
       throw new KeyException(store + " holds no key of a broker");
     } catch (GeneralSecurityException | IOException e) {
       throw new KeyException(
           "cannot read " + store + " (" + e.getMessage() + "); put it back from a backup", e);
     }
-  }
-
-  private static SortedSet<String> namesIn(X509Certificate certificate)
-      throws GeneralSecurityException {
-    Collection<List<?>> found = certificate.getSubjectAlternativeNames();
-    SortedSet<String> names = new TreeSet<>();
-    if (found != null) {
-      found.forEach(name -> names.add(name.get(NAME_INDEX).toString()));
-    }
-    return HostNames.usable(names);
   }
 
   private static String pem(KeyPair key) throws GeneralSecurityException {

@@ -11,10 +11,16 @@ import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.TlsListener;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.link.tls.Tls;
 import io.echofield.swarmkit.machine.network.FreePort;
+import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.testing.Needs;
+import io.echofield.swarmkit.testing.Shows;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -23,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import org.eclipse.paho.mqttv5.common.MqttException;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +76,44 @@ class TlsListenerIT {
       readWithMosquitto(endpoints.port(), tlsPort, exported);
     } finally {
       broker.stop();
+    }
+  }
+
+  @Test
+  @Shows("K-22")
+  void anInheritedKeyIsServedAtItsHostsAndToAClientThatRefusedTheOwnOne() throws Exception {
+    BrokerCertificate lost = BrokerCertificate.loadOrCreate(folder.resolve("lost"));
+    Bytes own = fleet.certificate().pin();
+    fleet
+        .certificate()
+        .inherit(lost.exportAll().get(0), pin -> List.of("127.0.0.2", "Base.example"));
+    ChildBroker broker = new ChildBroker(fleet.settings(BrokerClients.members("base")));
+    try {
+      int port = broker.start(state -> {}).tlsPort().orElseThrow();
+
+      assertThat(serves(lost.pin(), "127.0.0.2", "127.0.0.2", port)).isTrue();
+      assertThat(serves(own, "127.0.0.1", "127.0.0.1", port)).isTrue();
+      assertThat(serves(lost.pin(), "base.example", "127.0.0.1", port)).isTrue();
+      assertThat(serves(own, "standby.example", "127.0.0.2", port)).isTrue();
+      await().until(() -> serves(lost.pin(), "unknown.example", "127.0.0.1", port));
+
+      String exported = fleet.certificate().authorityPem();
+      fleet.certificate().renew(new TreeSet<>(List.of("new.example")));
+      await(RENEWAL_MAX).until(() -> namesServed(port, exported).contains("new.example"));
+      assertThat(serves(lost.pin(), "127.0.0.2", "127.0.0.2", port)).isTrue();
+    } finally {
+      broker.stop();
+    }
+  }
+
+  private static boolean serves(Bytes pin, String name, String address, int port)
+      throws IOException {
+    try (Socket plain = new Socket(InetAddress.getAllByName(address)[0], port);
+        SSLSocket socket = (SSLSocket) Tls.pinned(pin).over(plain, name, port)) {
+      socket.startHandshake();
+      return true;
+    } catch (SSLHandshakeException anotherKey) {
+      return false;
     }
   }
 

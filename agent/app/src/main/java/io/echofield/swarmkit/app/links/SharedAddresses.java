@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.app.links;
 
+import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.api.record.RecordVersion;
 import io.echofield.swarmkit.api.record.StoredRecord;
 import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import java.util.List;
 import java.util.Map;
@@ -44,9 +44,10 @@ record SharedAddresses(List<String> urls, boolean replace) {
     return URL.matcher(url).matches() && !new StoredLink(url).place().equals(url);
   }
 
-  /** Returns the ones in force. The node's thread, after {@code TaskIndex.recentNext}. */
-  static Optional<StoredRecord<SharedAddresses>> of(SwarmNode node) {
-    return TYPE.recent(node, TASKS_MAX).stream().findFirst();
+  /** Returns the lists in the ledger; the first is in force. */
+  static List<StoredRecord<SharedAddresses>> lists(NodeClient client) {
+    client.untilTrue(node -> node.ledger().index().recentNext());
+    return client.ask(node -> TYPE.recent(node, TASKS_MAX));
   }
 
   private static SharedAddresses read(TaskView task) {

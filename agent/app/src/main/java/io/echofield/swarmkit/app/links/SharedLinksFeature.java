@@ -14,23 +14,24 @@ import io.echofield.swarmkit.api.record.MemberAnswer.State;
 import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.api.record.StoredRecord;
 import io.echofield.swarmkit.app.AgentException;
+import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.app.settings.links.StoredLink;
-import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.MemberRows;
 import io.echofield.swarmkit.feature.OnDemandTimer;
-import java.util.ArrayList;
+import io.echofield.swarmkit.security.BrokerCertificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Answers {@code link.share} and {@code link.shared}, and follows what operators have shared. It
@@ -40,35 +41,42 @@ public final class SharedLinksFeature implements Feature {
   private static final String CALL = "link.share";
   private static final long LOOK_MILLIS = 2_000;
 
+  /** Between two looks at links to removed members. */
+  private static final long SUSPEND_MILLIS = 10_000;
+
+  /**
+   * The newest lists whose answers are read: a member that is away has answered only earlier ones.
+   */
+  private static final int ANSWERED_LISTS_MAX = 8;
+
   // fixed
   private final Settings settings;
   private final NodeDriver driver;
   private final NodeClient client;
   private final Optional<SpareLinks> spares;
-  private final Supplier<List<String>> ownLinks;
+  private final KnownAddresses known;
   private final OnDemandTimer timer = new OnDemandTimer("shared-links", this::look);
 
   // the timer's thread
   private long arrivals = -1;
   private Optional<StoredRecord<SharedAddresses>> shared = Optional.empty();
+  private Optional<MemberAnswer> answered = Optional.empty();
+
+  // guarded by this
+  private List<String> ownPins = List.of();
 
   /**
    * Creates the feature.
    *
    * @param links empty if the node does not run, or its swarm is open
-   * @param ownLinks those by which others reach this node's broker and hub
    */
   public SharedLinksFeature(
-      Settings settings,
-      NodeDriver driver,
-      Optional<LinkModule> links,
-      DataUseSource dataUse,
-      Supplier<List<String>> ownLinks) {
+      Settings settings, NodeDriver driver, Optional<LinkModule> links, DataUseSource dataUse) {
     this.settings = settings;
     this.driver = driver;
     this.client = new NodeClient(driver);
-    this.spares = links.map(made -> new SpareLinks(settings, driver, made, dataUse));
-    this.ownLinks = ownLinks;
+    this.known = new KnownAddresses(new NodeFolders(settings.dataDir()).keys());
+    this.spares = links.map(made -> new SpareLinks(settings, driver, made, dataUse, known));
   }
 
   @Override
@@ -78,38 +86,89 @@ public final class SharedLinksFeature implements Feature {
     }
   }
 
+  /** Returns the addresses that are shared with a node. Not on its thread. */
+  public static List<String> urls(NodeDriver driver) {
+    return urls(SharedAddresses.lists(new NodeClient(driver)).stream().findFirst());
+  }
+
+  private static List<String> urls(Optional<StoredRecord<SharedAddresses>> list) {
+    return list.map(one -> one.value().urls()).orElse(List.of());
+  }
+
   private Optional<StoredRecord<SharedAddresses>> read() {
-    client.untilTrue(node -> node.ledger().index().recentNext());
-    return client.ask(SharedAddresses::of);
+    return SharedAddresses.lists(client).stream().findFirst();
   }
 
   private void look() throws AgentException {
-    boolean refuses = settings.remediation().sharing().keeps("links");
-    boolean had = shared.isPresent();
     long now = client.ask(node -> node.ledger().arrivals());
     if (now != arrivals) {
-      shared = read();
+      follow(SharedAddresses.lists(client));
       arrivals = now;
-      // A node that cannot write still dials.
-      MemberAnswer answer = new MemberAnswer(refuses ? State.REFUSED : State.APPLIED, "");
-      shared.ifPresent(given -> answer.give(given.key(), client));
     }
-    if (!refuses && (had || shared.isPresent())) {
-      List<String> urls = shared.map(given -> given.value().urls()).orElse(List.of());
-      spares
-          .orElseThrow()
-          .look(
-              urls.stream().filter(url -> !leadsHere(url)).toList(),
-              shared.filter(given -> given.value().replace()).isPresent());
-      if (!urls.isEmpty()) {
-        timer.plan(LOOK_MILLIS);
-      }
+    boolean refuses = settings.remediation().sharing().keeps("links");
+    boolean stopped = refuses || (shared.isPresent() && urls(shared).isEmpty());
+    SpareLinks links = spares.orElseThrow();
+    List<String> listed = urls(shared).stream().filter(url -> !leadsHere(url)).toList();
+    known.drop(url -> stopped || leadsHere(url));
+    List<String> urls = stopped ? List.of() : links.choose(listed);
+    known.save();
+    shared.ifPresent(list -> answer(list, refuses, !listed.containsAll(urls)));
+    links.look(
+        urls, shared.filter(list -> list.value().replace()).isPresent() ? listed : List.of());
+    if (!settings.links().isEmpty() && links.suspendUnneeded(ownPins())) {
+      timer.plan(SUSPEND_MILLIS);
+    }
+    if (!urls.isEmpty()) {
+      timer.plan(LOOK_MILLIS);
+    }
+  }
+
+  private void follow(List<StoredRecord<SharedAddresses>> lists) {
+    Optional<StoredRecord<SharedAddresses>> newest = lists.stream().findFirst();
+    int unread = Math.min(lists.size(), newest.equals(shared) ? 1 : ANSWERED_LISTS_MAX);
+    for (int index = unread - 1; index >= 0; index--) {
+      TaskKey list = lists.get(index).key();
+      client
+          .ask(node -> MemberAnswer.to(list, node))
+          .forEach((member, answer) -> known.learn(member, AddressAnswer.of(answer).pins()));
+    }
+    known.follow(lists);
+    shared = newest;
+    answered = Optional.empty();
+  }
+
+  private void answer(StoredRecord<SharedAddresses> list, boolean refuses, boolean keepsEarlier) {
+    MemberAnswer answer =
+        new MemberAnswer(
+            refuses ? State.REFUSED : State.APPLIED,
+            new AddressAnswer(ownPins(), keepsEarlier).detail());
+    if (!answered.equals(Optional.of(answer))) {
+      answer.give(list.key(), client); // a node that cannot write still dials
+      answered = Optional.of(answer);
     }
   }
 
   private boolean leadsHere(String url) {
-    return ownLinks.get().stream()
-        .anyMatch(own -> new StoredLink(url).hasKeyOf(new StoredLink(own)));
+    return new StoredLink(url).pin().filter(ownPins()::contains).isPresent();
+  }
+
+  /** Returns the pins of the keys that this node's broker and hub serve, its own first. */
+  private synchronized List<String> ownPins() {
+    if (ownPins.isEmpty() && (serves("mqtts") || serves("https"))) {
+      ownPins =
+          RefusalMapper.inCall(
+                  () ->
+                      BrokerCertificate.loadOrCreate(new NodeFolders(settings.dataDir()).keys())
+                          .allPins())
+              .stream()
+              .map(Bytes::base64Url)
+              .toList();
+    }
+    return ownPins;
+  }
+
+  private boolean serves(String kind) {
+    return kind.equals("https") ? settings.hub().tls() : settings.broker().tls().isPresent();
   }
 
   @Override
@@ -135,27 +194,27 @@ public final class SharedLinksFeature implements Feature {
     List<String> urls = typed.stream().map(this::pinned).distinct().toList();
     Optional<StoredRecord<SharedAddresses>> present = read();
     SharedAddresses wanted = new SharedAddresses(urls, replace);
-    if (!present.map(now -> now.value().equals(wanted)).orElse(urls.isEmpty())) {
+    if (!present
+        .map(now -> now.value().equals(wanted))
+        .orElse(urls.isEmpty() && known.kept().isEmpty())) {
       client.write(wanted.share(present));
     }
     Optional<StoredRecord<SharedAddresses>> now = read();
     MemberAnswer.await(() -> spares.isPresent() && awaitsAnswer(now));
-    return state(now);
+    return state(now)
+        .with("dropped", urls(present).stream().filter(url -> !urls.contains(url)).toList());
   }
 
-  /** People type only the address: the key is that of this node's own broker, or of its base. */
+  /** People type only the address: without a pin, it leads to the base. */
   private String pinned(String typed) {
-    StoredLink link = new StoredLink(typed);
-    List<String> known = new ArrayList<>(ownLinks.get());
-    known.addAll(
-        RefusalMapper.inCall(() -> StoredSettings.read(new NodeFolders(settings.dataDir())))
-            .links());
-    for (String other : known) {
-      link =
-          link.kind().equals(new StoredLink(other).kind())
-              ? link.withKeyOf(new StoredLink(other))
-              : link;
-    }
+    StoredLink bare = new StoredLink(typed);
+    Optional<String> own = ownPins().stream().findFirst().filter(any -> serves(bare.kind()));
+    List<LinkSetting> links =
+        settings.links().stream()
+            .filter(one -> one.address().startsWith(bare.kind() + ":"))
+            .toList();
+    StoredLink link =
+        client.ask(node -> BaseKey.find(node, own, links, known)).map(bare::withKey).orElse(bare);
     if (!SharedAddresses.isLegal(link.text())) {
       // The text is not repeated, because it may hold a password.
       throw new CallRefusal(
@@ -188,11 +247,28 @@ public final class SharedLinksFeature implements Feature {
         .toList();
   }
 
+  private static List<Author> keepingEarlier(
+      SwarmNode node, Optional<StoredRecord<SharedAddresses>> given) {
+    Map<Author, MemberAnswer> answers =
+        given.map(one -> MemberAnswer.to(one.key(), node)).orElse(Map.of());
+    return members(node, given, State.APPLIED).stream()
+        .filter(member -> AddressAnswer.of(answers.get(member)).keepsEarlier())
+        .toList();
+  }
+
   private Row state(Optional<StoredRecord<SharedAddresses>> given) {
     return client.ask(
         node ->
             Documents.of(CALL)
-                .with("urls", given.map(one -> one.value().urls()).orElse(List.of()))
+                .with("urls", urls(given))
+                .with(
+                    "of_removed",
+                    urls(given).stream()
+                        .filter(
+                            url ->
+                                known.removedOwner(new StoredLink(url), node.roster()).isPresent())
+                        .toList())
+                .with("keeping_earlier", MemberRows.of(node, keepingEarlier(node, given)))
                 .with("replace", given.filter(one -> one.value().replace()).isPresent())
                 .with("applied", MemberRows.of(node, members(node, given, State.APPLIED)))
                 .with("refused", MemberRows.of(node, members(node, given, State.REFUSED)))

@@ -20,15 +20,20 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Dials shared addresses while the node is cut off (S-6). Its own links keep trying meanwhile, so a
- * wrong address strands nobody. One thread.
+ * Dials shared addresses while the node is cut off (S-6). Its own links keep trying meanwhile,
+ * except for one to a removed member, which is itself a spare. One thread.
  */
 final class SpareLinks {
   private static final Logger LOG = LoggerFactory.getLogger(SpareLinks.class);
@@ -39,13 +44,23 @@ final class SpareLinks {
   private final LinkModule links;
   private final DataUseSource dataUse;
   private final Contact contact;
+  private final KnownAddresses known;
 
   /** The node's own links, by address. */
   private final Map<String, LinkSetting> own = new TreeMap<>();
 
   private final Map<String, LinkName> dialled = new TreeMap<>();
 
-  SpareLinks(Settings settings, NodeDriver driver, LinkModule links, DataUseSource dataUse) {
+  /** The addresses of own links that are stopped. */
+  private final Set<String> suspended = new TreeSet<>();
+
+  SpareLinks(
+      Settings settings,
+      NodeDriver driver,
+      LinkModule links,
+      DataUseSource dataUse,
+      KnownAddresses known) {
+    this.known = known;
     this.settings = settings;
     this.driver = driver;
     this.links = links;
@@ -54,8 +69,97 @@ final class SpareLinks {
     settings.links().forEach(link -> own.put(link.address(), link));
   }
 
+  /**
+   * Returns the addresses to dial: the listed ones and the kept ones, without those of removed
+   * members.
+   */
+  List<String> choose(List<String> listed) {
+    return driver.query(node -> choose(node, listed)).join();
+  }
+
+  private List<String> choose(SwarmNode node, List<String> listed) {
+    Function<String, Optional<Member>> removed =
+        url -> known.removedOwner(new StoredLink(url), node.roster());
+    List<String> valid = listed.stream().filter(url -> removed.apply(url).isEmpty()).toList();
+    List<String> connected =
+        dialled.keySet().stream().filter(url -> isUp(node, dialled.get(url))).toList();
+    known.update(
+        valid,
+        connected,
+        connected.stream().filter(url -> hasContact(node, dialled.get(url)::equals)).toList());
+    // The key of a base passes to its successor, whose answer may still be on its way.
+    known.drop(
+        url -> isOwn(url) || removed.apply(url).filter(owner -> !owner.hasAuthority()).isPresent());
+    return Stream.concat(valid.stream(), known.kept().stream()).distinct().toList();
+  }
+
+  private static boolean isUp(SwarmNode node, LinkName name) {
+    return node.links().stream().anyMatch(link -> link.up() && link.name().equals(name));
+  }
+
+  private static boolean hasContact(SwarmNode node, Predicate<LinkName> over) {
+    Contact through = new Contact(over);
+    return Contact.wanted(node).anyMatch(member -> through.reaches(node, member));
+  }
+
+  /**
+   * Stops each stored link to a removed member while it is down and not needed. It stays stored,
+   * because a new base may take over its address.
+   *
+   * @param ownPins of the keys that this node serves
+   * @return whether there are such links; call again some seconds later then
+   */
+  boolean suspendUnneeded(List<String> ownPins) throws AgentException {
+    List<LinkSetting> orphans =
+        driver
+            .query(
+                node ->
+                    own.values().stream()
+                        .filter(link -> leadsToRemoved(node, link, ownPins))
+                        .toList())
+            .join();
+    for (LinkSetting link : own.values()) {
+      boolean unneeded =
+          orphans.contains(link) && driver.query(node -> isUnneeded(node, link)).join();
+      if (!unneeded && suspended.remove(link.address())) {
+        driver.addLink(links.link(link), true);
+      } else if (unneeded && !suspended.contains(link.address()) && isStored(link)) {
+        LOG.info("link={} state=suspended reason=\"its member was removed\"", link.name());
+        suspended.add(link.address());
+        end(link.name());
+      }
+    }
+    return !orphans.isEmpty();
+  }
+
+  private boolean leadsToRemoved(SwarmNode node, LinkSetting link, List<String> ownPins) {
+    List<String> removed = removedNames(node);
+    return !removed.isEmpty()
+        && pinOf(link)
+            .filter(
+                pin ->
+                    removed.contains(link.name().text())
+                        || ownPins.contains(pin)
+                        || node.roster().revoked().keySet().stream()
+                            .anyMatch(member -> known.pinsOf(member).contains(pin)))
+            .isPresent();
+  }
+
+  private boolean isUnneeded(SwarmNode node, LinkSetting link) {
+    boolean isBase = node.roster().base().map(Member::author).equals(Optional.of(node.self()));
+    boolean savesMoney = metered().isPresent() && link.tariff().isEmpty();
+    Predicate<LinkName> lasting = Contact.configured(settings).or(OwnLinks::isShared);
+    return !isUp(node, link.name())
+        && (isBase || (!savesMoney && hasContact(node, lasting.and(name -> isUp(node, name)))));
+  }
+
+  private boolean isStored(LinkSetting link) throws AgentException {
+    return StoredSettings.read(new NodeFolders(settings.dataDir())).links().stream()
+        .anyMatch(text -> new StoredLink(text).place().equals(link.address()));
+  }
+
   /** Begins and ends links; call every few seconds while there are addresses. */
-  void look(List<String> urls, boolean replace) throws AgentException {
+  void look(List<String> urls, List<String> replacing) throws AgentException {
     long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     boolean cutOff =
         driver
@@ -74,7 +178,8 @@ final class SpareLinks {
     for (String url : wanted) {
       if (!dialled.containsKey(url)) {
         dial(url);
-      } else if (replace && driver.query(node -> hearsOperator(node, dialled.get(url))).join()) {
+      } else if (replacing.contains(url)
+          && driver.query(node -> hearsOperator(node, dialled.get(url))).join()) {
         replaceBy(url);
       }
       metered()
@@ -86,13 +191,16 @@ final class SpareLinks {
   /** Another key at the same address is another machine, such as a new base. */
   private boolean isOwn(String url) {
     LinkSetting same = own.get(new StoredLink(url).place());
-    return same != null
-        && same.fold(
-                mqtt -> LinkModule.pin(mqtt.security()),
-                drop -> Optional.<Bytes>empty(),
-                http -> LinkModule.pin(http.security()))
-            .map(pin -> url.endsWith("=" + pin.base64Url()))
-            .orElse(true);
+    return same != null && pinOf(same).map(pin -> url.endsWith("=" + pin)).orElse(true);
+  }
+
+  static Optional<String> pinOf(LinkSetting link) {
+    return link.<Optional<Bytes>>fold(
+            mqtt -> LinkModule.pin(mqtt.security()),
+            drop -> Optional.empty(),
+            http -> LinkModule.pin(http.security()),
+            radio -> Optional.empty())
+        .map(Bytes::base64Url);
   }
 
   private Optional<LinkSetting> metered() {
@@ -139,7 +247,9 @@ final class SpareLinks {
         LOG.info("link={} moved={}", name, setting.address());
         own.remove(earlier.place());
         own.put(setting.address(), setting);
-        end(name);
+        if (!suspended.remove(earlier.place())) {
+          end(name);
+        }
         driver.addLink(links.link(setting), true);
         return;
       }

@@ -114,8 +114,7 @@ final class FeaturePorts extends AbstractModule {
         node.settings(),
         node.driver(),
         node.links().filter(any -> node.closed().isPresent()),
-        dataUse,
-        node::ownLinks);
+        dataUse);
   }
 
   @ProvidesIntoSet

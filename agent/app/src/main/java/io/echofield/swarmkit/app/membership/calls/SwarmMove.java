@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.ledger.TaskIndexFile;
+import io.echofield.swarmkit.app.links.KnownAddresses;
 import io.echofield.swarmkit.app.membership.RecoveryMarker;
 import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
@@ -18,6 +19,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.feature.retention.ArchiveFolder;
 import io.echofield.swarmkit.feature.shared.SharedFile;
+import io.echofield.swarmkit.link.tls.ServerKeys;
 import io.echofield.swarmkit.machine.FileErrors;
 import io.echofield.swarmkit.machine.FolderRemoval;
 import io.echofield.swarmkit.security.KeyException;
@@ -52,7 +54,9 @@ public final class SwarmMove {
           NewSwarm.AUTHORITY_FILE,
           Invitations.NAME,
           RecoveryMarker.NAME,
-          TakeoverWindow.NAME);
+          TakeoverWindow.NAME,
+          ServerKeys.INHERITED_NAME,
+          KnownAddresses.NAME);
 
   private static final String PAST = "past";
 

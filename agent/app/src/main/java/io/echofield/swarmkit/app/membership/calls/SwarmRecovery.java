@@ -11,6 +11,7 @@ import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.app.links.SharedLinksFeature;
 import io.echofield.swarmkit.app.membership.RecoveryMarker;
 import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
@@ -23,6 +24,7 @@ import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.app.settings.links.LinkSecrets;
+import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -37,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Lets a member or a new machine take over the authority of a closed swarm, by a recovery file that
@@ -78,8 +81,8 @@ public record SwarmRecovery(NodeHost agent) {
             .join(),
         links,
         broker.isPresent() || node.settings().hub().tls()
-            ? BrokerCertificate.loadOrCreate(keys(node)).export()
-            : "",
+            ? BrokerCertificate.loadOrCreate(keys(node)).exportAll()
+            : List.of(),
         broker.map(HostPort::port).orElse(0),
         broker.isPresent() ? OwnAddresses.all() : List.of());
   }
@@ -116,19 +119,14 @@ public record SwarmRecovery(NodeHost agent) {
     document.put("roster_version", node.driver().query(n -> n.roster().version()).join());
     document.put("new_machine", isNew);
     document.put("older_file", more.isEmpty());
-    if (!isNew) {
-      reconnect(node, more, links);
+    // Before the restart, after which nobody is in contact for a moment.
+    List<String> absent = node.driver().query(BrokerTakeover::absent).join();
+    boolean lacksKeys = more.isPresent() && BrokerTakeover.lacksKeys(node, more.get());
+    if (!isNew || lacksKeys) {
+      reconnect(node, more, links, lacksKeys);
     }
     node = agent.node();
-    if (more.isPresent() && hasBrokerKey(node, more.get())) {
-      int port = more.get().brokerPort();
-      document.put(
-          "addresses",
-          more.get().addresses().stream().map(host -> new HostPort(host, port).text()).toList());
-      document.put(
-          "admits_unknown",
-          TakeoverWindow.read(keys(node)).isOpen(node.driver(), System.currentTimeMillis()));
-    }
+    BrokerTakeover.report(document, node, more, absent);
     BrokerAnswer.add(document, node);
     return document;
   }
@@ -148,12 +146,6 @@ public record SwarmRecovery(NodeHost agent) {
         "an earlier release wrote this recovery file: it lacks the swarm's key, the members and the"
             + " broker's key, so a new machine cannot use it",
         "type the command on a member; echofield swarm backup FILE there writes a complete file");
-  }
-
-  private static boolean hasBrokerKey(AgentNode node, TakeoverText file) throws KeyException {
-    return file.brokerPort() > 0
-        && node.settings().broker().tls().isPresent()
-        && BrokerCertificate.loadOrCreate(keys(node)).export().equals(file.brokerKey());
   }
 
   /**
@@ -188,8 +180,8 @@ public record SwarmRecovery(NodeHost agent) {
           NewSwarm.keepAuthority(fresh.keys(), recovery.authority());
           kept.write(fresh);
           TakeoverWindow.begin(fresh.keys());
-          if (!file.brokerKey().isEmpty()) {
-            BrokerCertificate.install(keys(before), file.brokerKey());
+          if (!file.brokerKeys().isEmpty()) {
+            BrokerCertificate.install(keys(before), file.brokerKeys().get(0));
           }
         },
         document);
@@ -214,28 +206,36 @@ public record SwarmRecovery(NodeHost agent) {
   }
 
   /** Opens the broker of a member: the lost node may have been the only one that others had. */
-  private void reconnect(AgentNode node, Optional<TakeoverText> file, List<String> links)
+  private void reconnect(
+      AgentNode node, Optional<TakeoverText> file, List<String> links, boolean lacksKeys)
       throws AgentException {
     boolean opens = agent.brokers().isPresent() && node.settings().broker().tls().isEmpty();
     boolean again = TakeoverWindow.read(keys(node)).beginMillis() > 0;
-    if (!opens && !again && links.isEmpty()) {
+    if (!opens && !again && !lacksKeys && links.isEmpty()) {
       return;
     }
-    // Members may have pinned the key that this node has for its hub.
-    Optional<TakeoverText> lost =
-        file.filter(
-            its -> opens && its.brokerPort() > 0 && node.settings().hub().address().isEmpty());
-    int port = lost.map(TakeoverText::brokerPort).orElse(MqttLinkSetting.TLS_PORT_DEFAULT);
+    int port =
+        file.map(TakeoverText::brokerPort)
+            .filter(its -> its > 0)
+            .orElse(MqttLinkSetting.TLS_PORT_DEFAULT);
     NodeFolders folders = new NodeFolders(node.settings().dataDir());
     StoredSettings linked = StoredSettings.read(folders).withLinks(links);
     StoredSettings kept = opens ? linked.withBroker(BrokerSetting.everywhere(port)) : linked;
     Settings unused = kept.over(agent.configured());
+    List<StoredLink> known =
+        Stream.concat(kept.links().stream(), SharedLinksFeature.urls(node.driver()).stream())
+            .map(StoredLink::new)
+            .toList();
     agent.change(
         node,
         () -> {
           try {
-            if (lost.isPresent()) {
-              BrokerCertificate.install(folders.keys(), lost.get().brokerKey());
+            if (lacksKeys) {
+              node.stopBroker();
+              if (!BrokerTakeover.isKnownByOwnKey(node)) {
+                BrokerCertificate.install(folders.keys(), file.orElseThrow().brokerKeys().get(0));
+              }
+              BrokerTakeover.inherit(folders.keys(), file.orElseThrow(), known);
             }
             if (again) {
               TakeoverWindow.begin(folders.keys());

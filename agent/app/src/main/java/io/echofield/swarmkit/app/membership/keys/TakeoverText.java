@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The part of a recovery file that lets a new machine take over. Its lines are comments, because
@@ -16,7 +17,8 @@ import java.util.stream.Collectors;
  *
  * @param roster its first versions, up to about {@value #ROSTER_ENTRIES} entries
  * @param links to brokers that need no account of their own
- * @param brokerKey of the lost node's broker and hub, which members have pinned; may be empty
+ * @param brokerKeys of the lost node's broker and hub, which members have pinned: its own, then
+ *     those that it had inherited; may be empty
  * @param brokerPort 0 if it had no broker
  * @param addresses at which members reached that broker
  */
@@ -25,13 +27,17 @@ public record TakeoverText(
     String cell,
     List<Entry> roster,
     List<String> links,
-    String brokerKey,
+    List<String> brokerKeys,
     int brokerPort,
     List<String> addresses) {
   /** Keeps the file below the 64 KiB that every release reads. */
   public static final int ROSTER_ENTRIES = 96;
 
   private static final String MARK = "#+ ";
+
+  /** Release 0.2.0 refuses unknown lines with the other mark. */
+  private static final String INHERITED_MARK = "#++ inherited-key ";
+
   private static final String KIND = "echofield-takeover";
   private static final String CELL = "cell";
   private static final String ROSTER = "roster";
@@ -43,15 +49,19 @@ public record TakeoverText(
   /** Formats the lines that follow a {@link RecoveryText}. */
   public String text() throws KeyException {
     return KeyText.format(
-            KIND,
-            SwarmKeyFile.lines(swarm),
-            KeyText.line(CELL, cell),
-            KeyText.line(LINKS, String.join(" ", links)),
-            KeyText.line(ADDRESSES, String.join(" ", addresses)),
-            KeyText.line(BROKER_PORT, Integer.toString(brokerPort)),
-            KeyText.line(BROKER_KEY, brokerKey),
-            KeyText.line(ROSTER, RosterFile.text(roster)))
-        .replaceAll("(?m)^(?=.)", MARK);
+                KIND,
+                SwarmKeyFile.lines(swarm),
+                KeyText.line(CELL, cell),
+                KeyText.line(LINKS, String.join(" ", links)),
+                KeyText.line(ADDRESSES, String.join(" ", addresses)),
+                KeyText.line(BROKER_PORT, Integer.toString(brokerPort)),
+                KeyText.line(BROKER_KEY, brokerKeys.isEmpty() ? "" : brokerKeys.get(0)),
+                KeyText.line(ROSTER, RosterFile.text(roster)))
+            .replaceAll("(?m)^(?=.)", MARK)
+        + brokerKeys.stream()
+            .skip(1)
+            .map(key -> INHERITED_MARK + key + "\n")
+            .collect(Collectors.joining());
   }
 
   /**
@@ -60,11 +70,7 @@ public record TakeoverText(
    * @throws KeyException if it is damaged
    */
   public static Optional<TakeoverText> parse(String file) throws KeyException {
-    String text =
-        file.lines()
-            .filter(line -> line.startsWith(MARK))
-            .map(line -> line.substring(MARK.length()))
-            .collect(Collectors.joining("\n"));
+    String text = marked(file, MARK).collect(Collectors.joining("\n"));
     if (text.isEmpty()) {
       return Optional.empty();
     }
@@ -81,13 +87,21 @@ public record TakeoverText(
               fields.text(CELL),
               RosterFile.parse(source, fields.text(ROSTER), codec),
               words(fields.text(LINKS)),
-              fields.text(BROKER_KEY),
+              Stream.concat(Stream.of(fields.text(BROKER_KEY)), marked(file, INHERITED_MARK))
+                  .filter(key -> !key.isEmpty())
+                  .toList(),
               Integer.parseInt(fields.text(BROKER_PORT)),
               words(fields.text(ADDRESSES))));
     } catch (IllegalArgumentException e) {
       // Leave out the original message: it may quote a secret.
       throw new KeyException(source + ": damaged: copy it again", e);
     }
+  }
+
+  private static Stream<String> marked(String file, String mark) {
+    return file.lines()
+        .filter(line -> line.startsWith(mark))
+        .map(line -> line.substring(mark.length()));
   }
 
   private static List<String> words(String line) {

@@ -5,9 +5,11 @@ import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A link as a data folder keeps it.
@@ -58,7 +60,18 @@ public record StoredLink(String text) {
         .fold(draft -> Optional.of(draft.make().apply(OwnLinks.LOCAL)), why -> Optional.empty());
   }
 
-  private Optional<String> pin() {
+  /** Returns the names and addresses that it dials, without ports. */
+  public List<String> hosts() {
+    return HOSTS
+        .matcher(place())
+        .results()
+        .flatMap(found -> Stream.of(found.group().split(",", -1)))
+        .map(host -> host.replaceAll(":[0-9]+$|[\\[\\]]", ""))
+        .toList();
+  }
+
+  /** Returns the key by which it knows its broker or hub. */
+  public Optional<String> pin() {
     return group(PIN);
   }
 
@@ -91,8 +104,12 @@ public record StoredLink(String text) {
 
   /** This link with the key of another one, unless it has its own or options that exclude one. */
   public StoredLink withKeyOf(StoredLink other) {
-    return other
-        .pin()
+    return other.pin().map(this::withKey).orElse(this);
+  }
+
+  /** Like {@link #withKeyOf}, for a pin. */
+  public StoredLink withKey(String pin) {
+    return Optional.of(pin)
         .filter(key -> pin().isEmpty())
         .map(key -> with("pin=" + key))
         .filter(pinned -> pinned.setting().isPresent())

@@ -19,9 +19,9 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "echofield link share [URL...] [--replace] [--stop] [-o json]",
     description = {
       "Gives all members further addresses: of a standby, or of the base after a move.",
-      "A member dials them while its own links lead to no operator. Its own links keep",
-      "trying, so a wrong address strands nobody. Each command replaces the whole list;",
-      "without a URL it shows the list, and who has it. Share before you move the base."
+      "A member dials them while its own links lead to no operator. Each command replaces",
+      "the whole list, but a member keeps an address that works until a new one does.",
+      "Without a URL it shows the list, and who has it. Share before you move the base."
     },
     footer = {
       "  echofield link share mqtts://base.example.org --replace",
@@ -40,7 +40,7 @@ public final class LinkShareCommand extends Subcommand {
           "a member stores the address in place of its link to the base, once it has reached an operator there")
   private boolean replace;
 
-  @Option(names = "--stop", description = "share no address any more")
+  @Option(names = "--stop", description = "drop all shared addresses, even those in use")
   private boolean stop;
 
   @Override
@@ -63,15 +63,28 @@ public final class LinkShareCommand extends Subcommand {
   }
 
   private static List<String> lines(AnswerFields doc) {
+    List<String> lines = new ArrayList<>();
+    list(lines, doc, "urls", "Members dial while they are cut off:");
     if (doc.texts("urls").isEmpty()) {
-      return List.of("No address is shared.");
+      lines.add("No address is shared.");
+      list(
+          lines,
+          doc,
+          "dropped",
+          "Members drop these now. One that has no other link needs a new invitation:");
+      return lines;
     }
-    List<String> lines = new ArrayList<>(List.of("Members dial while they are cut off:"));
-    doc.texts("urls").forEach(url -> lines.add("  " + url.replaceFirst("\\?.*", "")));
     if (doc.flag("replace")) {
       lines.add("Once it works, it replaces their link to the base.");
     }
+    list(lines, doc, "of_removed", "Not dialled, because the machine there was removed:");
+    list(lines, doc, "dropped", "No longer shared:");
     say(lines, doc, "applied", "Received by %s.");
+    say(
+        lines,
+        doc,
+        "keeping_earlier",
+        "An earlier address stays on %s until a listed one works there.");
     say(lines, doc, "refused", "Refused by %s, because of `keep: [links]`.");
     say(
         lines,
@@ -79,6 +92,13 @@ public final class LinkShareCommand extends Subcommand {
         "waiting_for",
         "No answer yet from %s: away, or of an earlier version. Look again: echofield link share");
     return lines;
+  }
+
+  private static void list(List<String> lines, AnswerFields doc, String field, String heading) {
+    if (!doc.texts(field).isEmpty()) {
+      lines.add(heading);
+      doc.texts(field).forEach(url -> lines.add("  " + url.replaceFirst("\\?.*", "")));
+    }
   }
 
   private static void say(List<String> lines, AnswerFields doc, String field, String sentence) {

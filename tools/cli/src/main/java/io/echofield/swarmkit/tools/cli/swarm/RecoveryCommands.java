@@ -64,7 +64,8 @@ public final class RecoveryCommands {
         "Takes over a swarm whose base is lost, with the recovery file.",
         "Use it on a member, or on a new machine, which becomes one. This machine can then give",
         "orders, and invite and remove machines. Its broker gets the key of the lost one, so",
-        "members reconnect automatically once the old address or DNS name leads here."
+        "members reconnect automatically once the old address or DNS name leads here. A standby",
+        "keeps its own key too."
       },
       footer = {
         "  echofield swarm recover /media/usb/north-sea.recovery",

@@ -1,0 +1,36 @@
+package io.echofield.swarmkit.app.links;
+
+import io.echofield.swarmkit.api.record.MemberAnswer;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The detail of a member's answer to shared addresses (S-5).
+ *
+ * @param pins of the keys that its broker or hub serves, its own first
+ * @param keepsEarlier whether it keeps an address of an earlier list
+ */
+record AddressAnswer(List<String> pins, boolean keepsEarlier) {
+  private static final String PIN = "pin=";
+  private static final String KEEPS_EARLIER = "keeps-earlier";
+  private static final int PINS_MAX = 8;
+
+  static AddressAnswer of(MemberAnswer answer) {
+    List<String> words = List.of(answer.detail().split(" ", -1));
+    return new AddressAnswer(
+        words.stream()
+            .filter(word -> word.matches(PIN + "[A-Za-z0-9_-]{43}"))
+            .map(word -> word.substring(PIN.length()))
+            .limit(PINS_MAX)
+            .toList(),
+        words.contains(KEEPS_EARLIER));
+  }
+
+  String detail() {
+    return Stream.concat(
+            pins.stream().limit(PINS_MAX).map(pin -> PIN + pin),
+            Stream.of(KEEPS_EARLIER).filter(any -> keepsEarlier))
+        .collect(Collectors.joining(" "));
+  }
+}

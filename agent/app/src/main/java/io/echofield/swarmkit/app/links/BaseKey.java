@@ -1,0 +1,51 @@
+package io.echofield.swarmkit.app.links;
+
+import io.echofield.swarmkit.app.LinkSetting;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Finds the key that a shared address without a pin stands for: that of the base. */
+final class BaseKey {
+  private BaseKey() {}
+
+  /**
+   * Returns the pin, if this node knows it. On the node's thread.
+   *
+   * @param own the pin of this node's server for such addresses
+   * @param links this node's links of that kind
+   */
+  static Optional<String> find(
+      SwarmNode node, Optional<String> own, List<LinkSetting> links, KnownAddresses known) {
+    Optional<Member> base = node.roster().base();
+    if (own.isPresent() && base.map(Member::author).equals(Optional.of(node.self()))) {
+      return own;
+    }
+    // A join names its link after the inviting machine.
+    Predicate<LinkSetting> joined =
+        link -> base.filter(one -> one.name().text().equals(link.name().text())).isPresent();
+    List<String> ofStandbys =
+        node.roster().members().stream()
+            .filter(member -> !member.hasAuthority())
+            .flatMap(member -> known.pinsOf(member.author()).stream())
+            .toList();
+    boolean wasBase = node.roster().member(node.self()).filter(Member::hasAuthority).isPresent();
+    return pins(links.stream().filter(joined))
+        .findFirst()
+        .or(() -> own.filter(any -> wasBase))
+        .or(() -> base.flatMap(one -> known.pinsOf(one.author()).stream().findFirst()))
+        .or(() -> only(pins(links.stream()).filter(pin -> !ofStandbys.contains(pin))));
+  }
+
+  private static Stream<String> pins(Stream<LinkSetting> links) {
+    return links.flatMap(link -> SpareLinks.pinOf(link).stream());
+  }
+
+  private static Optional<String> only(Stream<String> pins) {
+    List<String> all = pins.distinct().toList();
+    return all.size() == 1 ? Optional.of(all.get(0)) : Optional.empty();
+  }
+}

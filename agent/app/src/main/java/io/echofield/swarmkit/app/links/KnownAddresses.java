@@ -1,0 +1,143 @@
+package io.echofield.swarmkit.app.links;
+
+import io.echofield.swarmkit.api.record.StoredRecord;
+import io.echofield.swarmkit.app.settings.links.StoredLink;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.ledger.RosterState;
+import io.echofield.swarmkit.machine.FileErrors;
+import io.echofield.swarmkit.machine.KernelFiles;
+import io.echofield.swarmkit.security.PrivateText;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What a member remembers of shared addresses when their list is replaced: those that have worked,
+ * and which members serve their keys (S-6). It is stored, because a restart must not strand the
+ * member. Any thread.
+ */
+public final class KnownAddresses {
+  /**
+   * A file in the keys folder, with the lines {@code list NUMBER}, {@code keep URL} and {@code
+   * member ID PIN...}.
+   */
+  public static final String NAME = "shared-links";
+
+  private static final Logger LOG = LoggerFactory.getLogger(KnownAddresses.class);
+
+  private final Path file;
+
+  // durable; guarded by this
+  private long listNumber;
+  private final Set<String> kept = new TreeSet<>();
+  private final Map<String, List<String>> pinsByMember = new TreeMap<>();
+
+  // guarded by this
+  private String written;
+  private boolean writeFails;
+
+  KnownAddresses(Path keys) {
+    file = keys.resolve(NAME);
+    written = KernelFiles.whole(file);
+    for (String line : written.lines().toList()) {
+      List<String> words = List.of(line.split(" ", -1));
+      if (line.matches("list [0-9]{1,9}")) {
+        listNumber = Long.parseLong(words.get(1));
+      } else if (line.startsWith("keep ") && SharedAddresses.isLegal(words.get(1))) {
+        kept.add(words.get(1));
+      } else if (line.startsWith("member ")) {
+        pinsByMember.put(words.get(1), words.subList(2, words.size()));
+      }
+    }
+  }
+
+  /**
+   * Follows the lists in the ledger, the newest first. An empty one drops all, even if another has
+   * followed it.
+   */
+  synchronized void follow(List<StoredRecord<SharedAddresses>> lists) {
+    if (lists.isEmpty()) {
+      return;
+    }
+    if (lists.stream()
+        .anyMatch(list -> list.number() > listNumber && list.value().urls().isEmpty())) {
+      kept.clear();
+    }
+    listNumber = lists.get(0).number();
+  }
+
+  /**
+   * Keeps the addresses that work, and drops those of earlier lists once a listed one does.
+   *
+   * @param connected those with a link that is up; the list may have come over one of them
+   * @param working those of them that lead to an operator
+   */
+  synchronized void update(List<String> listed, List<String> connected, List<String> working) {
+    kept.addAll(connected);
+    if (!Collections.disjoint(listed, working)) {
+      kept.retainAll(listed);
+    }
+  }
+
+  synchronized void drop(Predicate<String> url) {
+    kept.removeIf(url);
+  }
+
+  synchronized List<String> kept() {
+    return List.copyOf(kept);
+  }
+
+  /** Notes the keys that a member serves. */
+  synchronized void learn(Author member, List<String> pins) {
+    if (!pins.isEmpty()) {
+      pinsByMember.put(member.toString(), pins);
+    }
+  }
+
+  synchronized List<String> pinsOf(Author member) {
+    return pinsByMember.getOrDefault(member.toString(), List.of());
+  }
+
+  /** Returns the removed member that served a link's key, unless a member serves it now. */
+  Optional<Member> removedOwner(StoredLink link, RosterState roster) {
+    Predicate<Author> serves = member -> link.pin().filter(pinsOf(member)::contains).isPresent();
+    return roster.members().stream().map(Member::author).anyMatch(serves)
+        ? Optional.empty()
+        : roster.revoked().keySet().stream()
+            .filter(serves)
+            .flatMap(member -> roster.formerMember(member).stream())
+            .max(Comparator.comparing(Member::hasAuthority));
+  }
+
+  /** Writes the file if anything has changed. After a failure, the next call tries again. */
+  synchronized void save() {
+    StringBuilder lines = new StringBuilder(kept.isEmpty() ? "" : "list " + listNumber + "\n");
+    kept.forEach(url -> lines.append("keep " + url + "\n"));
+    pinsByMember.forEach(
+        (member, pins) -> lines.append("member " + member + " " + String.join(" ", pins) + "\n"));
+    String text = lines.toString();
+    try {
+      if (!text.equals(written)) {
+        PrivateText.write(file, text);
+      }
+      written = text;
+      writeFails = false;
+    } catch (IOException e) {
+      if (!writeFails) {
+        LOG.warn("file={} state=unwritten reason=\"{}\"", file, FileErrors.of(e));
+      }
+      writeFails = true;
+    }
+  }
+}
