@@ -180,11 +180,12 @@ class MisbehavingMemberTest {
             s.create(HARMLESS, Optional.of(s.target)),
             s.key());
     s.say(create);
+    s.run(1_000);
+    assertThat(s.target.core().entriesAhead()).isNotEmpty();
     s.run(MINUTE);
     TaskId own = s.operator.add(s.third, REPAIR).orElseThrow();
     assertThat(s.view(s.operator, own).create().hlc().wallMillis())
         .isLessThan(s.wall() + 10 * MINUTE);
-    assertThat(s.target.core().clockSuspects()).isPositive();
   }
 
   private static void forksItsLog(GuardedSwarm s) {

@@ -1,20 +1,26 @@
 package io.echofield.swarmkit.api.problem;
 
 import io.echofield.swarmkit.api.NodeNames;
+import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.health.ReadingText;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.node.ContinuityView;
+import io.echofield.swarmkit.core.node.EntriesAhead;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.IncarnationDetector;
 import io.echofield.swarmkit.core.node.event.ContinuityBreak;
+import io.echofield.swarmkit.core.node.peer.PeerClocks;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.link.LinkStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Finds the problems of this node that no reading and no missing machine shows. */
 final class OwnProblems {
@@ -46,9 +52,7 @@ final class OwnProblems {
     if (node.forgedEntries() > 0) {
       add(ProblemCode.FORGED_ENTRIES.reason().with("count", node.forgedEntries()));
     }
-    if (node.clockSuspects() > 0) {
-      add(ProblemCode.ENTRIES_AHEAD.reason().with("count", node.clockSuspects()));
-    }
+    node.entriesAhead().forEach(this::clockAhead);
     long unread = node.ledger().index().unreadEntries();
     if (node.ledger().index().lacksRoom()) {
       add(ProblemCode.INDEX_LACKS_ROOM.reason());
@@ -80,6 +84,25 @@ final class OwnProblems {
     List<LinkStatus> up =
         snapshot.links().stream().filter(link -> link.state() == LinkStatus.State.UP).toList();
     return !up.isEmpty() && up.stream().map(LinkStatus::name).allMatch(OwnLinks::isFallback);
+  }
+
+  /** Names both machines, unless one of them reports that its own clock is the wrong one. */
+  private void clockAhead(EntriesAhead.Found entries) {
+    Problem.Machine peer = snapshot.machine(entries.last().author());
+    Optional<HealthReport> theirs =
+        node.board().viewIfThere(peer.id(), snapshot.nowMillis()).flatMap(PeerView::report);
+    if (Stream.of(node.report(), theirs)
+        .flatMap(Optional::stream)
+        .allMatch(report -> report.reading(PeerClocks.READING).isEmpty())) {
+      Reason reason =
+          ProblemCode.ENTRIES_AHEAD
+              .reason()
+              .with("node", snapshot.self().name())
+              .with("peer", peer.name())
+              .with("count", entries.count())
+              .with("offset", ReadingText.clockOffset(entries.aheadMillis()));
+      found.add(new Problem(reason, List.of(peer)));
+    }
   }
 
   private void add(Reason reason) {

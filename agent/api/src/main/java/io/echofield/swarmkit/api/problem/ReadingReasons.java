@@ -52,7 +52,9 @@ public final class ReadingReasons {
           default -> ProblemCode.READING_BAD;
         };
     String name = reading.name();
-    if (code != ProblemCode.READING_BAD) {
+    if (code == ProblemCode.CLOCK_OFF) {
+      return code.reason().with("offset", ReadingText.clockOffset(reading.milli() * 60));
+    } else if (code != ProblemCode.READING_BAD) {
       return code.reason();
     } else if (ScheduleReading.FAILURES.schedule(reading).isPresent()) {
       return ProblemCode.SCHEDULE_FAILED

@@ -211,6 +211,34 @@ class ProblemsTest {
     assertThat(only().get("since")).isNotEqualTo(since);
   }
 
+  @ParameterizedTest
+  @CsvSource({"365, 365 days ahead", "-3, 3 days behind", "-20000, not set"})
+  void aWrongClockIsOneProblemThatEndsWhenItIsSet(long days, String offset) {
+    VirtualNode hut = huts.get(0);
+    hut.clock.skewMillis = days * 24 * 60 * MINUTE;
+    hut.restart();
+    hut.add(hut, "noop");
+    run(1);
+    assertThat(brief()).containsExactly("clock-off [hut-1] on-site");
+    assertThat(only().get("fields")).asString().contains(offset);
+
+    hut.clock.skewMillis = 0;
+    run(1);
+    assertThat(rows()).isEmpty();
+  }
+
+  @Test
+  void aMachineWithOnePeerIsNamedUntilItsClockIsSet() {
+    van.clock.skewMillis = 600 * MINUTE;
+    van.add(van, "noop");
+    run(1);
+    assertThat(brief()).containsExactly("entries-ahead [van] you");
+
+    van.clock.skewMillis = 0;
+    run(1);
+    assertThat(rows()).isEmpty();
+  }
+
   private static void reads(VirtualNode node, Reading... readings) {
     node.machine = () -> Findings.of(List.of(readings));
   }
@@ -252,7 +280,9 @@ class ProblemsTest {
     assertThat(rows().get(0))
         .containsEntry("what", name(van) + " has 2.1 % of its disk left.")
         .containsEntry("why", name(van) + " is at 96 °C.")
-        .containsEntry("next", "Delete files that are no longer needed there.");
+        .containsEntry(
+            "next",
+            "Delete files that are no longer needed there. Files of root or other users need a login or a root script.");
     assertThat(rows().get(1))
         .containsEntry("why", "The link reports: connection refused.")
         .extractingByKey("what", STRING)

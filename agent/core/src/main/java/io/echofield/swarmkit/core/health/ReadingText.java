@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.core.health;
 
+import io.echofield.swarmkit.core.time.Spans;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
@@ -13,6 +14,9 @@ public final class ReadingText {
   private static final String UP = "_up";
   private static final String LINKS_UP = "links_up";
   private static final String DISK = "the disk";
+
+  /** A clock that is 20 years behind has started from its default, in 1970 or 2000. */
+  private static final long UNSET_CLOCK_MILLIS = 20 * 365 * 86_400_000L;
 
   /** Fractions are rounded to this many digits in all. */
   private static final int DIGITS = 3;
@@ -31,6 +35,7 @@ public final class ReadingText {
     /** Returns {@link #says}, unless this value has words of its own. */
     String at(long milli) {
       return switch (name) {
+        case "clock_off_min" -> "is " + clockOffset(milli * 60);
         case UP -> milli == 0 ? "is down" : says;
         case LINKS_UP -> milli == 0 ? "has no link up" : says;
         case "undervoltage" -> milli == 0 ? "is normal" : says;
@@ -100,6 +105,13 @@ public final class ReadingText {
   public static String of(String name, long milli) {
     String says = form(name).map(form -> form.at(milli)).orElse("is at #");
     return subject(name) + " " + says.replace("#", rounded(milli));
+  }
+
+  /** Returns {@code 45 min ahead}, {@code 3 days behind} or {@code not set}. */
+  public static String clockOffset(long aheadMillis) {
+    return aheadMillis < -UNSET_CLOCK_MILLIS
+        ? "not set"
+        : Spans.nearest(Math.abs(aheadMillis)) + (aheadMillis < 0 ? " behind" : " ahead");
   }
 
   /** Returns what a reading is about: {@code nginx}, {@code the disk}. */

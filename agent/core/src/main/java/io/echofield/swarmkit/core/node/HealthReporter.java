@@ -62,6 +62,7 @@ final class HealthReporter {
   private final PeerClocks clocks = new PeerClocks();
   private boolean checking;
   private boolean hasChecked;
+  private boolean clockWasSet;
   private boolean complete = true;
   private long begunMono;
   private long dueMono;
@@ -90,9 +91,11 @@ final class HealthReporter {
     return found;
   }
 
-  /** Returns what is known of the peers' clocks. */
-  PeerClocks clocks() {
-    return clocks;
+  /** Tells the peers soon that this node's clock was set, which may end a problem there. */
+  void clockSet() {
+    clocks.clockSet();
+    clockWasSet = true;
+    checkSoon(node.now);
   }
 
   /** Returns the checks that failed to run in the newest cycle, one line each. */
@@ -120,7 +123,22 @@ final class HealthReporter {
   void heard(Author author, HealthReport theirs, long ageSeconds) {
     repairs.guard().heard(author, theirs, node.now.monoMillis() - 1_000 * ageSeconds);
     if (ageSeconds < FRESH_SECONDS) {
-      clocks.heard(author, theirs, node.now);
+      compareClocks(author, theirs);
+    }
+  }
+
+  /** Takes any beacon of a peer. After a restart, calm peers send no new report for minutes. */
+  void beacon(Author author, Optional<HealthReport> theirs, boolean live) {
+    if (!live) {
+      theirs.ifPresent(old -> clocks.retained(author, old, node.now));
+    } else if (theirs.isEmpty()) {
+      clocks.confirmed(author, node.now).ifPresent(recent -> compareClocks(author, recent));
+    }
+  }
+
+  private void compareClocks(Author author, HealthReport theirs) {
+    if (clocks.heard(author, theirs, node.now)) {
+      checkSoon(node.now);
     }
   }
 
@@ -257,6 +275,10 @@ final class HealthReporter {
     numbers.look(now.monoMillis());
     HealthReport newer = make(readings(now), uptimeSeconds, now.wallMillis());
     HealthNews news = report.map(before -> news(before, newer)).orElse(HealthNews.STATE);
+    if (clockWasSet && news == HealthNews.NONE) {
+      news = HealthNews.READING;
+    }
+    clockWasSet = false;
     report = Optional.of(newer);
     publish(report, now.monoMillis());
     awaitNumbers(now.monoMillis());

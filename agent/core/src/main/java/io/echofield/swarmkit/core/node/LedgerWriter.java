@@ -22,7 +22,6 @@ import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Restored;
 import io.echofield.swarmkit.core.node.event.Write;
-import io.echofield.swarmkit.core.time.HybridClock;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -55,10 +54,11 @@ final class LedgerWriter {
   private final Map<Author, String> makers = new TreeMap<>();
   private long forgedEntries;
   private boolean leftBranches;
-  private long clockSuspects;
+  private final EntriesAhead ahead;
 
   LedgerWriter(NodeContext node, RepairRecorder repairs, Restored restored) {
     this.node = node;
+    this.ahead = new EntriesAhead(node);
     this.runner = new TaskRunner(node, repairs, this::writeStep, restored.due());
     if (restored.counter(Write.Counter.Name.ROSTER_VERSION) != node.roster.version()) {
       // The previous process ended before it had searched all tasks for due ones.
@@ -89,13 +89,8 @@ final class LedgerWriter {
     return forgedEntries;
   }
 
-  long clockSuspects() {
-    return clockSuspects;
-  }
-
-  /** Forgets which entries were suspect, because this node's own clock was wrong. */
-  void clockSet() {
-    clockSuspects = 0;
+  EntriesAhead ahead() {
+    return ahead;
   }
 
   /** Begins a new epoch if this node's log cannot be continued with what is here. */
@@ -222,9 +217,7 @@ final class LedgerWriter {
 
   private void witness(StoredEntry stored) {
     Entry entry = stored.entry();
-    if (node.clock.witness(entry.hlc(), node.now.wallMillis()) == HybridClock.Admission.SUSPECT) {
-      clockSuspects++;
-    }
+    ahead.witnessed(entry, node.clock.witness(entry.hlc(), node.now.wallMillis()));
     node.out.counter(Write.Counter.Name.HYBRID_TIME, node.clock.last().bits());
     if (entry.author().equals(node.self)) {
       witnessOwn(entry);

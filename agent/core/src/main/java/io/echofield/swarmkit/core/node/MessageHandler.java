@@ -150,6 +150,9 @@ final class MessageHandler {
         if (newer && live) {
           feeds.heard(received.link(), sender, beacon.manner().feeding());
         }
+        if (!gateway.isRadio(received.link())) {
+          reporter.beacon(sender, beacon.health(), live);
+        }
         gateway.heard(received.link(), sender);
         far.spoke(received.link(), sender, beacon, node.now);
         beacon.far().forEach(other -> far(sender, beacon, other));

@@ -170,11 +170,11 @@ public final class SwarmNode {
     if (Math.abs(step) >= ClockStep.STEP_MILLIS_MIN) {
       ClockStep set = new ClockStep(startedWall, before.wallMillis(), step);
       startedWall += step;
-      core.writer.clockSet();
+      core.writer.ahead().clockSet();
       core.writer.runner().clocks().clockSet();
       core.peers.clockSet(set);
       node.rejections.clockSet(set);
-      core.reporter.clocks().clockSet();
+      core.reporter.clockSet();
       core.continuity.clockSet(set);
     }
   }
@@ -457,9 +457,9 @@ public final class SwarmNode {
     return core.writer.forgedEntries();
   }
 
-  /** Returns the number of entries whose stamp was too far ahead of this node's clock. */
-  public long clockSuspects() {
-    return core.writer.clockSuspects();
+  /** Returns the entries of each peer whose clock is still far ahead of this node's. */
+  public List<EntriesAhead.Found> entriesAhead() {
+    return core.writer.ahead().current();
   }
 
   /** Returns why the store takes no writes at present; empty if it does. */

@@ -49,4 +49,10 @@ public final class Spans {
     }
     return millis < 2 * DAY ? millis / HOUR + " h" : millis / DAY + " d";
   }
+
+  /** Rounds to the nearest minute, hour or day: {@code 45 min}, {@code 3 days}. */
+  public static String nearest(long millis) {
+    long unit = millis < 2 * HOUR ? MINUTE : millis < 2 * DAY ? HOUR : DAY;
+    return exact((millis + unit / 2) / unit * unit);
+  }
 }

@@ -443,7 +443,7 @@ class SwarmTest {
     assertThat(status(swarm.node(1), ahead)).isEqualTo(TaskStatus.DONE);
     assertThat(status(swarm.node(0), behind)).isEqualTo(TaskStatus.FAILED);
     assertThat(status(swarm.node(1), mine)).isEqualTo(TaskStatus.DONE);
-    assertThat(swarm.node(2).core().clockSuspects()).isPositive();
+    assertThat(swarm.node(2).core().entriesAhead()).isNotEmpty();
     long stamp = swarm.node(2).task(mine).orElseThrow().create().hlc().wallMillis();
     assertThat(stamp).isLessThan(VirtualSwarm.WALL_START_MILLIS + 20 * MINUTE);
   }

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.node.ReadingRow;
 import io.echofield.swarmkit.api.problem.ProblemRow;
 import io.echofield.swarmkit.app.links.AddressFields;
+import io.echofield.swarmkit.core.health.ReadingText;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.OwnLinks;
 import io.echofield.swarmkit.core.text.Texts;
@@ -94,7 +95,10 @@ public final class AgentDiagnoses {
   public static Diagnosis clock(List<ReadingRow> readings, long nowMillis) {
     if (!WallTime.isPossible(nowMillis)) {
       return Diagnosis.fix(
-          CLOCK, "is not set", "tasks cannot expire until it is", "sudo timedatectl set-ntp true");
+          CLOCK,
+          "is not set",
+          "set it; until then, orders wait for the time",
+          "sudo timedatectl set-ntp true");
     }
     return readings.stream()
         .filter(reading -> reading.name().equals("clock_off_min"))
@@ -105,7 +109,9 @@ public final class AgentDiagnoses {
                     ? Diagnosis.ok(CLOCK, "agrees with those of the peers")
                     : Diagnosis.fix(
                         CLOCK,
-                        off.value() + " min off, compared with the peers",
+                        "is "
+                            + ReadingText.clockOffset(off.value().longValue() * 60_000)
+                            + ", compared with the peers",
                         "set it",
                         "sudo timedatectl set-ntp true"))
         .orElseGet(() -> Diagnosis.ok(CLOCK, "is set"));

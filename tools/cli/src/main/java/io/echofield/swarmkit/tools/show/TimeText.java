@@ -117,7 +117,7 @@ public final class TimeText {
   }
 
   /** Returns null if the text is no time. */
-  static Instant parse(String time) {
+  public static Instant parse(String time) {
     try {
       return time.isEmpty() ? null : Instant.parse(time);
     } catch (DateTimeParseException e) {

@@ -6,8 +6,10 @@ import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.event.Now;
-import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.core.time.WallTime;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -16,24 +18,49 @@ import java.util.TreeMap;
  * shows the minutes that it is ahead of their median, or behind it if negative.
  *
  * <p>Reports may be delayed by a health cycle and a slow link, so the reading appears only from
- * {@value #OFF_MILLIS} ms on. With a single peer there is none, since either clock could be wrong.
- * One thread.
+ * {@value #OFF_MILLIS} ms on. With a single peer there is none, since either clock could be wrong,
+ * unless this one is not set. One thread.
  */
 public final class PeerClocks {
-  static final String READING = "clock_off_min";
+  public static final String READING = "clock_off_min";
   static final long OFF_MILLIS = 1_800_000;
 
   /** Older reports are not compared. */
   private static final long TOLD_MILLIS = 900_000;
 
+  /** A running peer sends a beacon within this time after this node has connected. */
+  private static final long CONFIRM_MILLIS = 180_000;
+
   private record Difference(long aheadMillis, long mono) {}
 
-  private final SortedMap<Author, Difference> peers = new TreeMap<>();
+  private record Retained(HealthReport report, long mono) {}
 
-  /** Takes a report that another node sent just now. */
-  public void heard(Author author, HealthReport report, Now now) {
+  private final SortedMap<Author, Difference> peers = new TreeMap<>();
+  private final SortedMap<Author, Retained> retained = new TreeMap<>();
+  private boolean wasOff;
+
+  /** Takes a report that another node sent just now; returns whether the reading comes or goes. */
+  public boolean heard(Author author, HealthReport report, Now now) {
+    retained.remove(author);
+    if (!WallTime.isPossible(report.time().wallMillis())) {
+      peers.remove(author); // a clock that is not set says nothing about this one
+      return false;
+    }
     long ahead = now.wallMillis() - report.time().wallMillis();
     peers.put(author, new Difference(ahead, now.monoMillis()));
+    return (Math.abs(ahead) >= OFF_MILLIS) != wasOff && offMillis(now).isPresent() != wasOff;
+  }
+
+  /** Takes a retained report, which may be of any age. */
+  public void retained(Author author, HealthReport report, Now now) {
+    retained.put(author, new Retained(report, now.monoMillis()));
+  }
+
+  /** Returns the retained report that a live beacon without one shows to be recent. */
+  public Optional<HealthReport> confirmed(Author author, Now now) {
+    return Optional.ofNullable(retained.remove(author))
+        .filter(one -> now.monoMillis() - one.mono() < CONFIRM_MILLIS)
+        .map(Retained::report);
   }
 
   /** Forgets all differences after this node's clock was set. */
@@ -41,20 +68,28 @@ public final class PeerClocks {
     peers.clear();
   }
 
-  public Findings found(Now now) {
+  /** Returns how far this clock is ahead of the peers', if that is worth a reading. */
+  private OptionalLong offMillis(Now now) {
     peers.values().removeIf(difference -> now.monoMillis() - difference.mono() > TOLD_MILLIS);
     List<Long> ahead = peers.values().stream().map(Difference::aheadMillis).sorted().toList();
     long middle = middle(ahead);
-    if (ahead.size() < 2 || Math.abs(middle) < OFF_MILLIS) {
+
+    int peersMin = WallTime.isPossible(now.wallMillis()) ? 2 : 1;
+    return ahead.size() < peersMin || Math.abs(middle) < OFF_MILLIS
+        ? OptionalLong.empty()
+        : OptionalLong.of(middle);
+  }
+
+  public Findings found(Now now) {
+    retained.values().removeIf(one -> now.monoMillis() - one.mono() >= CONFIRM_MILLIS);
+    OptionalLong off = offMillis(now);
+    wasOff = off.isPresent();
+    if (off.isEmpty()) {
       return Findings.of(List.of());
     }
-    long minutes = middle / 60_000;
-    String why =
-        Texts.format(
-            "this clock is %d min %s those of most peers",
-            Math.abs(minutes), minutes > 0 ? "ahead of" : "behind");
+    long minutes = Math.round(off.getAsLong() / 60_000.0);
     SortedMap<String, String> reasons = new TreeMap<>();
-    reasons.put(READING, why);
+    reasons.put(READING, "most peers report another time");
     return new Findings(
         List.of(new Reading(READING, minutes * 1_000, HealthState.DEGRADED)), List.of(), reasons);
   }

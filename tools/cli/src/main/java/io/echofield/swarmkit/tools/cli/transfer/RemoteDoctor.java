@@ -5,7 +5,9 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.core.health.ReadingText;
 import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.time.HybridClock;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
@@ -15,7 +17,9 @@ import io.echofield.swarmkit.tools.doctor.Diagnosis;
 import io.echofield.swarmkit.tools.doctor.RootCauses;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.DoctorFormatter;
+import io.echofield.swarmkit.tools.show.TimeText;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -42,7 +46,16 @@ public final class RemoteDoctor {
     }
     Map<String, AnswerFields> answers = new TreeMap<>();
     report.fields().keySet().forEach(call -> answers.put(call, report.doc(call)));
-    List<Diagnosis> exams = RootCauses.first(AgentDiagnoses.of(answers, report.number("time")));
+    Instant asked = TimeText.parse(output.doc("transfer").text("created"));
+    long askedMillis = asked == null ? 0 : asked.toEpochMilli();
+    List<Diagnosis> exams =
+        RootCauses.first(
+            AgentDiagnoses.of(answers, report.number("time")).stream()
+                .map(
+                    exam ->
+                        compared(
+                            exam, report.number("time"), askedMillis, System.currentTimeMillis()))
+                .toList());
     Row document = Documents.of("doctor").with("node", output.text("node")).with("running", true);
     if (exams.stream().anyMatch(exam -> !exam.command().isEmpty())) {
       HintPrinter.print(
@@ -50,5 +63,19 @@ public final class RemoteDoctor {
     }
     ApiAnswer answer = Diagnosis.answer(document, exams);
     return AnswerPrinter.print(globals, answer, "exams", DoctorFormatter::lines);
+  }
+
+  /** A machine with one peer cannot tell that its clock is off, but the time of its report can. */
+  static Diagnosis compared(Diagnosis exam, long reportMillis, long askedMillis, long nowMillis) {
+    long aheadMillis = reportMillis - Math.min(nowMillis, Math.max(askedMillis, reportMillis));
+    return exam.what().equals("clock")
+            && exam.verdict() == Diagnosis.Verdict.OK
+            && Math.abs(aheadMillis) > HybridClock.AHEAD_MAX_MILLIS
+        ? Diagnosis.fix(
+            exam.what(),
+            "is " + ReadingText.clockOffset(aheadMillis) + ", compared with this machine",
+            "set the wrong one",
+            "sudo timedatectl set-ntp true")
+        : exam;
   }
 }
