@@ -131,6 +131,9 @@ final class Fetch implements AutoCloseable {
   /** {@code own}: whether this command has asked for it, and so may cancel it. */
   int await(String id, boolean own, Arrival arrival) {
     AnswerFields output = follow(id);
+    if (own) {
+      boolean unused = cancelIfFolder(output);
+    }
     return hasArrived(output, own)
         ? arrival.take(output)
         : AnswerPrinter.print(
@@ -162,6 +165,18 @@ final class Fetch implements AutoCloseable {
       }
     }
     return output;
+  }
+
+  /** Returns whether a fetch has found a folder, which should not stay in lists as a failure. */
+  boolean cancelIfFolder(AnswerFields output) {
+    boolean isFolder =
+        isFile(output.doc("transfer"))
+            && AcceptedFolders.isRefusedAsFolder(output.doc("transfer").text("reason"));
+    if (isFolder) {
+      AnswerFields unused =
+          call("task.cancel", Map.of("id", output.text("id"), "reason", "it is a folder"));
+    }
+    return isFolder;
   }
 
   /** Returns false with a hint if the transfer still waits, and throws if it has failed. */

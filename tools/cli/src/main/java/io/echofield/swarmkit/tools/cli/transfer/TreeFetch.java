@@ -158,8 +158,7 @@ final class TreeFetch {
   private void finish(Item item, String task) {
     fetch.destination = Optional.of(item.local().toString());
     AnswerFields output = fetch.follow(task);
-    if (item.patterns().isEmpty()
-        && AcceptedFolders.isRefusedAsFolder(output.doc("transfer").text("reason"))) {
+    if (fetch.cancelIfFolder(output)) {
       wanted.add(Item.folder(item.node(), item.path(), item.local(), EVERYTHING));
     } else if (!fetch.hasArrived(output, true)) {
       LocalFile.createFolders(item.local().resolveSibling("")); // for the command in the hint
