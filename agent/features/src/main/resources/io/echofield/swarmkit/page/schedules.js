@@ -68,7 +68,7 @@ export function scheduleTable(rows, overview, ofAll) {
           html`<tr data-key="${row.node}/${row.schedule}">
             <td><b>${row.schedule}</b>${ofAll && html` on ${machine(row.node)}`}</td>
             <td>${signed(SIGNS[row.state] || row.state, row.state)}</td>
-            <td data-lead="Last run">${row.state === 'new' ? 'none' : time(row.last_run)}</td>
+            <td data-lead="Last run">${row.state === 'new' || (row.state === 'running' && !row.last_run) ? 'none' : time(row.last_run)}</td>
             <td data-lead="Next run">${row.at_boot ? 'at boot' : time(row.next_run)}</td>
             <td class="wide why">${unbroken(note(row, overview.time))}${row.task && runLink(row.task)}</td>
           </tr>`,

@@ -34,13 +34,19 @@ final class MachineFacts {
   synchronized NodeProfile.Machine get() {
     if (facts == null || System.nanoTime() - readNanos >= FRESH_NANOS) {
       readNanos = System.nanoTime();
-      List<String> addresses = OwnAddresses.all().stream().limit(ADDRESSES_MAX).toList();
+      List<String> addresses =
+          OwnAddresses.all().stream().limit(ADDRESSES_MAX).map(MachineFacts::shortened).toList();
       // The node's thread asks too, and must not wait for a disk.
       facts =
           new NodeProfile.Machine(
               facts == null ? system() : facts.system(), addresses, startSeconds);
     }
     return facts;
+  }
+
+  /** Writes the first run of zeros in an IPv6 address as {@code ::}. */
+  private static String shortened(String address) {
+    return address.replaceFirst("(:0){2,}(:|$)", "::");
   }
 
   /** Source: os-release(5). */
