@@ -193,6 +193,10 @@ public final class SwarmFormatter {
       lines.addIf(renamed, "It was called " + before + " before.");
       lines.add("Delete the file now: whoever has it is this node.");
       lines.all(missingRoster(answer));
+    } else if (answer.flag("was_copy")) {
+      lines.paragraph(
+          answer.fill(
+              "It has a new key. The old key and its tasks stay with {node_before}; if no machine has that name now, remove that member."));
     } else if (renamed && answer.flag("member_already")) {
       lines.paragraph(
           answer.fill(

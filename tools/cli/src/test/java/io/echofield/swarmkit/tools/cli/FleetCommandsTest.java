@@ -198,6 +198,15 @@ class FleetCommandsTest {
   }
 
   @Test
+  void joinSaysWhatBecomesOfTheMemberThatWasCopied() throws IOException {
+    agent.answers(
+        "join",
+        JOINED.replace("{\"schema\"", "{\"node_before\":\"van-1\",\"was_copy\":true,\"schema\""));
+    assertThat(agent.run("join", CODE, "--leave")).isZero();
+    assertThat(agent.out()).contains("stay with van-1").doesNotContain("swarm invite");
+  }
+
+  @Test
   void aLongRosterFollowsTheMembershipInPages() throws IOException {
     agent.answers("join", JOINED.replace("{\"schema\"", "{" + WITHOUT_ROSTER + ",\"schema\""));
     agent.answers("roster.take", "{\"roster_complete\":true}");
