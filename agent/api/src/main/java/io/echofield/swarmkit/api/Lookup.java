@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -110,7 +111,7 @@ public record Lookup(SwarmNode node) {
       return node.self();
     }
     SortedSet<Author> found = new TreeSet<>();
-    SortedSet<String> known = new TreeSet<>();
+    SortedSet<String> known = new TreeSet<>(NaturalOrder.NAMES);
     known.add(own.text());
     for (Member member : node.roster().members()) {
       known.add(member.name().text());
