@@ -24,7 +24,6 @@ record Destinations(AcceptedFolders folders, Spool spool, OutputTexts texts) {
 
   PartialFile open(Transfer transfer, String path, Manifest manifest) throws IOException {
     if (transfer.isPutToPath()) {
-
       spool.mark(transfer, partPath(transfer, path));
       return new PartialFile(
           folders.forWriting(path),

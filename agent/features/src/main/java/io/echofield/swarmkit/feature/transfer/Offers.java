@@ -66,7 +66,6 @@ final class Offers implements AutoCloseable {
 
     /** Returns the end of the result of a fetch, which {@link Transfer} reads. */
     String summary() {
-
       return " (" + Texts.size(manifest.size()) + attributes + ")";
     }
   }

@@ -146,9 +146,7 @@ final class ProcessTree {
   void kill() {
     long until = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(KILL_MILLIS);
     List<ProcessHandle> alive = alive();
-
     while (!alive.isEmpty() && System.nanoTime() - until < 0) {
-
       alive.forEach(ProcessHandle::destroyForcibly);
       Thread.onSpinWait();
       alive = alive();
