@@ -13,6 +13,7 @@ import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.TlsListener;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.link.tls.Tls;
+import io.echofield.swarmkit.link.tls.TlsFault;
 import io.echofield.swarmkit.machine.network.FreePort;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.testing.Needs;
@@ -113,6 +114,7 @@ class TlsListenerIT {
       socket.startHandshake();
       return true;
     } catch (SSLHandshakeException anotherKey) {
+      assertThat(TlsFault.isFirstWrongKey(anotherKey)).isTrue();
       return false;
     }
   }

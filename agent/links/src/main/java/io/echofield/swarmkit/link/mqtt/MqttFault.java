@@ -186,7 +186,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
     }
     Optional<TlsFault> tls = TlsFault.of(e, "broker", address, client);
     if (tls.isPresent()) {
-      return lasting(tls.get());
+      return new MqttFault(tls.get().reason(), tls.get().next(), !TlsFault.isFirstWrongKey(e));
     }
     if (e instanceof UnknownHostException) {
       return passing(

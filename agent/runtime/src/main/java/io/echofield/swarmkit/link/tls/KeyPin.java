@@ -6,6 +6,7 @@ import java.net.Socket;
 import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -17,6 +18,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  */
 public final class KeyPin extends X509ExtendedTrustManager {
   private final Bytes pin;
+  private final AtomicBoolean refusedLast = new AtomicBoolean();
 
   /** {@code pin}: the hash of the key, or its first bytes. */
   KeyPin(Bytes pin) {
@@ -27,8 +29,12 @@ public final class KeyPin extends X509ExtendedTrustManager {
   static final class WrongKeyException extends CertificateException {
     private static final long serialVersionUID = 1L;
 
-    WrongKeyException() {
+    /** Whether the attempt before had met a wrong key too. */
+    final boolean repeated;
+
+    WrongKeyException(boolean repeated) {
       super("the broker has another key than expected");
+      this.repeated = repeated;
     }
   }
 
@@ -39,8 +45,9 @@ public final class KeyPin extends X509ExtendedTrustManager {
 
   private void check(X509Certificate[] chain) throws CertificateException {
     if (!pinOf(chain[0].getPublicKey()).startsWith(pin)) {
-      throw new WrongKeyException();
+      throw new WrongKeyException(refusedLast.getAndSet(true));
     }
+    refusedLast.set(false);
   }
 
   @Override

@@ -10,9 +10,11 @@ import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertPathValidatorException;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
@@ -41,6 +43,15 @@ public record TlsFault(String reason, String next) {
    */
   public static Optional<TlsFault> of(IOException e, String server, String address) {
     return of(e, server, address, Optional.empty());
+  }
+
+  /**
+   * Whether the next attempt may meet the right key, because the server may have several {@link
+   * ServerKeys}.
+   */
+  public static boolean isFirstWrongKey(IOException e) {
+    return Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+        .anyMatch(cause -> cause instanceof WrongKeyException wrong && !wrong.repeated);
   }
 
   /** {@code client}: what the link presented; absent: unknown. */
