@@ -20,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +33,9 @@ final class Machine {
       node_id: %s
       data_dir: %s
       sync: {interval: 1s, lease: 15s}
-      health: {interval: %ss}
+      health: {interval: %ss, checks: {%s}}
       notices: {silent_after: 10s}
+      %s
       %s
       """;
 
@@ -43,6 +45,8 @@ final class Machine {
   final Path place;
 
   private String links = "";
+  private String checks = "";
+  private String remediation = "";
   private int healthSeconds = 3;
   private Optional<Agent> agent = Optional.empty();
   private Optional<TcpProxy> cable = Optional.empty();
@@ -59,6 +63,7 @@ final class Machine {
   Machine(String name, Path place) throws IOException {
     this.name = name;
     this.place = TrialFiles.folder(place);
+    setClockError(Duration.ZERO);
     TrialFiles.folder(disk());
     TrialFiles.folder(files());
     TrialFiles.permit(TrialFiles.folder(data()), "rwx------");
@@ -99,10 +104,36 @@ final class Machine {
     links = "links: [{name: hq, http: 'http://127.0.0.1:%s'}]".formatted(toBase.port());
   }
 
+  /** Adds a check and its rule to the next configuration. */
+  void addRule(String check, String section) {
+    checks = check;
+    remediation = section;
+  }
+
+  /** Applies from the agent's next start. */
+  void setClockError(Duration error) throws IOException {
+    Files.writeString(place.resolve(ClockPlugin.FILE), Long.toString(error.toMillis()));
+  }
+
+  void backUp() throws IOException {
+    TrialFiles.snapshot(data(), place.resolve("backup"));
+  }
+
+  /** Replaces the stopped agent's data folder by the backup, except for the owner's consent. */
+  void restore() throws IOException {
+    Path backup = place.resolve("backup");
+    Files.move(
+        data().resolve("accept.yaml"),
+        backup.resolve("accept.yaml"),
+        StandardCopyOption.REPLACE_EXISTING);
+    FolderRemoval.remove(data());
+    Files.move(backup, data());
+  }
+
   /** Changes a harmless setting, so that a reload has something to do. */
   void editConfig() throws IOException {
     healthSeconds = healthSeconds == 3 ? 4 : 3;
-    String text = CONFIG.formatted(name, data(), healthSeconds, links);
+    String text = CONFIG.formatted(name, data(), healthSeconds, checks, links, remediation);
     Files.move(
         TrialFiles.write(place.resolve("draft"), text, "rw-r--r--"),
         config(),

@@ -40,13 +40,40 @@ final class MachineSteps {
 
   static boolean switchOff(SeedTrial trial, Dice dice) throws Exception {
     Machine machine = dice.pick(trial.fleet.all(Machine::isOn));
-    disturb(trial, machine, "shuts down");
-    machine.stop();
-    trial.findings.await(FaultKind.LEFT_BEHIND, () -> trial.story.alive(machine));
+    shutDown(trial, machine);
     if (machine == trial.fleet.base) {
       machine.start();
     }
     return true;
+  }
+
+  static void shutDown(SeedTrial trial, Machine machine) throws Exception {
+    disturb(trial, machine, "shuts down");
+    machine.stop();
+    trial.findings.await(FaultKind.LEFT_BEHIND, () -> trial.story.alive(machine));
+  }
+
+  /**
+   * Restores a van from the backup of its first day. Call when all work has ended: a run that no
+   * peer knows of would rightly be repeated.
+   */
+  static void restore(SeedTrial trial, Dice dice) throws Exception {
+    Machine van = dice.pick(trial.fleet.vans());
+    if (!dice.oneIn(3)) {
+      trial.operator.type("swarm rotate").require();
+      trial.fleet.awaitConnected();
+      shutDown(trial, van);
+      bringBack(trial, van);
+    }
+    trial.fleet.awaitConnected();
+    shutDown(trial, van);
+    trial.story.tell(van.name + " is restored from its first backup");
+    van.restore();
+    bringBack(trial, van);
+    trial.findings.await(
+        FaultKind.RESTORED_BUT_OFFLINE,
+        () -> trial.fleet.isReachable(van) ? List.of() : List.of(van.name));
+    trial.fleet.awaitConnected();
   }
 
   static boolean cut(SeedTrial trial, Dice dice) {

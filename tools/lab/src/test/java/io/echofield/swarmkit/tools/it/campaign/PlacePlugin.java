@@ -24,10 +24,14 @@ import java.util.TreeMap;
 public final class PlacePlugin implements SwarmPlugin {
   static final String PLACEHOLDER = "@PLACE@";
 
-  /** Returns a context class loader for the threads whose agents are to have this plugin. */
+  /**
+   * Returns a context class loader for the threads whose agents are to have the campaign's plugins.
+   */
   static URLClassLoader loader(Path folder) throws IOException {
     Path services = Files.createDirectories(folder.resolve("META-INF/services"));
-    Files.writeString(services.resolve(SwarmPlugin.class.getName()), PlacePlugin.class.getName());
+    Files.writeString(
+        services.resolve(SwarmPlugin.class.getName()),
+        PlacePlugin.class.getName() + "\n" + ClockPlugin.class.getName());
     return new URLClassLoader(
         new URL[] {folder.toUri().toURL()}, PlacePlugin.class.getClassLoader());
   }

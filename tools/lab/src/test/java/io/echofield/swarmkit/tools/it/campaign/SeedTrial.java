@@ -18,10 +18,14 @@ final class SeedTrial {
   final List<Order> orders = new ArrayList<>();
   final List<FileWork> transfers = new ArrayList<>();
   final CommandRuns commands = new CommandRuns();
+  final Repairs repairs = new Repairs();
+  final WrongClocks clocks = new WrongClocks();
 
   private final List<Check> checks =
       List.of(
           commands,
+          repairs,
+          clocks,
           new RunCheck(),
           new RollCheck(),
           new ConsentCheck(),
@@ -52,6 +56,10 @@ final class SeedTrial {
       }
       finish();
       Dice last = new Dice(random.nextLong());
+      if (last.oneIn(3)) {
+        MachineSteps.restore(this, last);
+        look();
+      }
       if (last.oneIn(2)) {
         SwarmSteps.recover(this, last);
       }
@@ -87,6 +95,7 @@ final class SeedTrial {
     settle();
     scripts.unschedule();
     scripts.release();
+    repairs.release();
     commands.cancelAll(this);
     settle();
     findings.await(FaultKind.STUCK_UNTOLD, () -> ProblemCheck.unfinished(this));

@@ -45,6 +45,11 @@ final class TrialFleet implements AutoCloseable {
     awaitConnected();
   }
 
+  /** Returns the port on which the base answers vans. */
+  int port() {
+    return port;
+  }
+
   String nextName() {
     named++;
     return "van-" + named;
@@ -57,6 +62,7 @@ final class TrialFleet implements AutoCloseable {
     AnswerFields invited = base.ask("swarm.invite", Map.of("node", van.name, "offline", true));
     van.ask("join", Map.of("membership", invited.text("membership")));
     van.stop();
+    van.backUp();
     TcpProxy cable = TcpProxy.to(port);
     cable.limit(CABLE_BYTES_PER_SECOND);
     van.plugIn(cable);
