@@ -24,6 +24,7 @@ public final class Faults {
 
   private final List<Fault> faults = new ArrayList<>();
   private final Set<Origin> tolerated = new HashSet<>();
+  private final Set<Origin> explained = new HashSet<>();
 
   /** By file and line: a character that may have come with pasted text. */
   private final Map<Origin, String> oddCharacters = new HashMap<>();
@@ -34,15 +35,22 @@ public final class Faults {
         .ifPresent(name -> oddCharacters.put(Origin.file(file, number, 1), name));
   }
 
+  /** Notes that the fault at this place names its pasted character itself. */
+  public void explained(Origin at) {
+    explained.add(at);
+  }
+
   /** Names of keys come from the user and may have any character; the message stays one line. */
   public void add(Origin at, String message) {
     // A tolerated fault at this place is the cause, and now prevents the start.
     if (!tolerated.remove(at)) {
       String odd =
-          Optional.ofNullable(oddCharacters.get(Origin.file(at.source(), at.line(), 1)))
-              .or(() -> PastedText.oddCharacter(message))
-              .map(name -> "; the line contains " + name)
-              .orElse("");
+          explained.contains(at)
+              ? ""
+              : Optional.ofNullable(oddCharacters.get(Origin.file(at.source(), at.line(), 1)))
+                  .or(() -> PastedText.oddCharacter(message))
+                  .map(name -> "; the line contains " + name)
+                  .orElse("");
       faults.add(new Fault(at, Texts.withoutControls(message) + odd));
     }
   }

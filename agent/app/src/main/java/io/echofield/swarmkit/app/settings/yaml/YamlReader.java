@@ -192,6 +192,7 @@ public final class YamlReader {
     if (!event.isPlain()) {
       return new Yaml.Scalar(at(event), text);
     } else if (QUOTED.matcher(text).lookingAt()) {
+      faults.explained(at(event));
       faults.tolerate(
           at(event),
           Wording.shown(text)
