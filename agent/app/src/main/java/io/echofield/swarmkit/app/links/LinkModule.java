@@ -19,6 +19,7 @@ import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
 import io.echofield.swarmkit.app.settings.links.PasswordFile;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.broker.BrokerAccounts;
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.core.id.Hashes;
@@ -302,7 +303,7 @@ public final class LinkModule extends AbstractModule {
   }
 
   private RecordingLink drop(DropLinkSetting setting) {
-    return new DropLink(folder(setting), identity.signer().author(), FrameWire::senderOf);
+    return new DropLink(folder(settings, setting), identity.signer().author(), FrameWire::senderOf);
   }
 
   private RecordingLink http(HttpLinkSetting setting) {
@@ -344,7 +345,7 @@ public final class LinkModule extends AbstractModule {
     return Hashes.hmac(identity.keys().get().current(), purpose);
   }
 
-  private DropLinkSettings folder(DropLinkSetting setting) {
+  private static DropLinkSettings folder(Settings settings, DropLinkSetting setting) {
     return new DropLinkSettings(
         setting.name(), setting.folder(), settings.topicRoot(), settings.syncIntervalMillis());
   }
@@ -354,9 +355,27 @@ public final class LinkModule extends AbstractModule {
     // A broker retains nothing of a guest, and a hub soon forgets a stopped caller.
     if (link instanceof DropLinkSetting drop) {
       try {
-        DropLink.remove(folder(drop), past);
+        DropLink.remove(folder(settings, drop), past);
       } catch (IOException e) {
         LOG.info("link={} left={} reason=\"{}\"", drop.name(), past, FileErrors.of(e));
+      }
+    }
+  }
+
+  /**
+   * Removes what a stopped node wrote into shared folders with its old key. With the new one it
+   * would take that for another node's, and never replace it.
+   */
+  public static void forgetKey(Settings settings, Author oldKey) {
+    for (LinkSetting link : settings.links()) {
+      if (link instanceof DropLinkSetting drop) {
+        try {
+          DropLink.removeOwn(
+              folder(settings, drop), settings.nodeId(), oldKey, FrameWire::senderOf);
+        } catch (IOException e) {
+          LOG.warn(
+              "link={} left={} reason=\"{}\"", drop.name(), settings.nodeId(), FileErrors.of(e));
+        }
       }
     }
   }

@@ -118,6 +118,19 @@ public final class DropLink extends RecordingLink {
     }
   }
 
+  /**
+   * Deletes the folder that a node wrote with a key that it has given up. Its link must be stopped.
+   */
+  public static void removeOwn(
+      DropLinkSettings settings,
+      NodeId node,
+      Author key,
+      Function<Bytes, Optional<Author>> senderOf)
+      throws IOException {
+    Path root = settings.folder().resolve(settings.root());
+    remove(settings, new FolderChoice(root, node, key, senderOf).next(System.currentTimeMillis()));
+  }
+
   @Override
   public LinkLimits limits() {
     return new LinkLimits(

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.ledger.TaskIndexFile;
 import io.echofield.swarmkit.app.links.KnownAddresses;
+import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.membership.RecoveryMarker;
 import io.echofield.swarmkit.app.membership.TakeoverWindow;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
@@ -95,6 +96,7 @@ public final class SwarmMove {
     List<TaskView> tasks =
         before.authority().hasLeft() ? List.of() : before.driver().query(OpenTasks::own).join();
     boolean hadTasks = before.driver().query(OpenTasks::hasAny).join();
+    Author oldKey = before.identity().signer().author();
     Optional<Path> archive =
         agent.change(
             before,
@@ -102,10 +104,17 @@ public final class SwarmMove {
               before.stopBroker();
               before.jobs().scripts().endAll(); // nobody could see or cancel them in the next swarm
 
-              return make(folders, entry);
+              Optional<Path> past = make(folders, entry);
+              boolean gaveUpKey =
+                  past.isPresent() && Files.exists(nodeKey(new NodeFolders(past.get())));
+              // In a closed swarm, the key may still belong to the original of this copy.
+              if (gaveUpKey && before.closed().isEmpty()) {
+                LinkModule.forgetKey(before.settings(), oldKey);
+              }
+              return past;
             });
     archive.filter(past -> hadTasks).ifPresent(past -> answer.put("archive", past.toString()));
-    Author oldKey = before.identity().signer().author();
+
     Author newKey = agent.node().identity().signer().author();
     if (!newKey.equals(oldKey)
         && before.identity().swarm().swarmId().equals(agent.node().identity().swarm().swarmId())) {
