@@ -97,6 +97,11 @@ class TlsListenerIT {
       assertThat(serves(lost.pin(), "base.example", "127.0.0.1", port)).isTrue();
       assertThat(serves(own, "standby.example", "127.0.0.2", port)).isTrue();
       await().until(() -> serves(lost.pin(), "unknown.example", "127.0.0.1", port));
+      Tls member = Tls.pinned(lost.pin());
+      assertThat(serves(member, "first.example", "127.0.0.1", port)).isFalse();
+      assertThat(serves(member, "second.example", "127.0.0.1", port))
+          .as("it has asked for its key")
+          .isTrue();
 
       String exported = fleet.certificate().authorityPem();
       fleet.certificate().renew(new TreeSet<>(List.of("new.example")));
@@ -109,12 +114,16 @@ class TlsListenerIT {
 
   private static boolean serves(Bytes pin, String name, String address, int port)
       throws IOException {
+    return serves(Tls.pinned(pin), name, address, port);
+  }
+
+  private static boolean serves(Tls tls, String name, String address, int port) throws IOException {
     try (Socket plain = new Socket(InetAddress.getAllByName(address)[0], port);
-        SSLSocket socket = (SSLSocket) Tls.pinned(pin).over(plain, name, port)) {
+        SSLSocket socket = (SSLSocket) tls.over(plain, name, port)) {
       socket.startHandshake();
       return true;
     } catch (SSLHandshakeException anotherKey) {
-      assertThat(TlsFault.isFirstWrongKey(anotherKey)).isTrue();
+      assertThat(TlsFault.mayOfferAnotherKey(anotherKey)).isTrue();
       return false;
     }
   }

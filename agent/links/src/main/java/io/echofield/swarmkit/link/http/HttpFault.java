@@ -133,7 +133,8 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
     if (tls.isPresent()) {
       // With TLS, a network that asks for a login can only show a certificate of its own.
       String login = has(e, CertificateException.class) ? LoginPage.MAYBE : "";
-      return lasting(tls.get().reason(), tls.get().next() + login);
+      return new HttpFault(
+          tls.get().reason(), tls.get().next() + login, !TlsFault.mayOfferAnotherKey(e));
     }
     String place = through.isEmpty() ? address : "the proxy " + through;
     if (has(e, UnresolvedAddressException.class) || has(e, UnknownHostException.class)) {

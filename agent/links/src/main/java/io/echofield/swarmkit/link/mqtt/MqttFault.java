@@ -186,7 +186,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
     }
     Optional<TlsFault> tls = TlsFault.of(e, "broker", address, client);
     if (tls.isPresent()) {
-      return new MqttFault(tls.get().reason(), tls.get().next(), !TlsFault.isFirstWrongKey(e));
+      return new MqttFault(tls.get().reason(), tls.get().next(), !TlsFault.mayOfferAnotherKey(e));
     }
     if (e instanceof UnknownHostException) {
       return passing(

@@ -6,7 +6,9 @@ import java.net.Socket;
 import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -17,8 +19,17 @@ import javax.net.ssl.X509ExtendedTrustManager;
  * plain {@code X509TrustManager}.
  */
 public final class KeyPin extends X509ExtendedTrustManager {
+  /**
+   * Attempts in which a server with several {@link ServerKeys} is expected to offer the right one.
+   */
+  private static final int ATTEMPTS_PER_ROUND = 4;
+
+  /** Enough to tell the keys of one server apart. */
+  private static final int REQUEST_BYTES = 4;
+
   private final Bytes pin;
-  private final AtomicBoolean refusedLast = new AtomicBoolean();
+  private final AtomicInteger refusals = new AtomicInteger();
+  private final AtomicBoolean justRefused = new AtomicBoolean();
 
   /** {@code pin}: the hash of the key, or its first bytes. */
   KeyPin(Bytes pin) {
@@ -29,7 +40,7 @@ public final class KeyPin extends X509ExtendedTrustManager {
   static final class WrongKeyException extends CertificateException {
     private static final long serialVersionUID = 1L;
 
-    /** Whether the attempt before had met a wrong key too. */
+    /** Whether a whole round of attempts has met wrong keys. */
     final boolean repeated;
 
     WrongKeyException(boolean repeated) {
@@ -43,11 +54,24 @@ public final class KeyPin extends X509ExtendedTrustManager {
     return Bytes.copyOf(SwarmHash.sha256().digest(key.getEncoded()));
   }
 
+  /**
+   * Returns the server name that asks for the pinned key, once after each wrong key. Not always,
+   * because a proxy may route by the real name.
+   */
+  Optional<String> takeRequest() {
+    return justRefused.getAndSet(false) ? Optional.of(requestFor(pin)) : Optional.empty();
+  }
+
+  static String requestFor(Bytes pin) {
+    return "key-" + pin.slice(0, Math.min(pin.size(), REQUEST_BYTES)).hex() + ".invalid";
+  }
+
   private void check(X509Certificate[] chain) throws CertificateException {
     if (!pinOf(chain[0].getPublicKey()).startsWith(pin)) {
-      throw new WrongKeyException(refusedLast.getAndSet(true));
+      justRefused.set(true);
+      throw new WrongKeyException(refusals.incrementAndGet() % ATTEMPTS_PER_ROUND == 0);
     }
-    refusedLast.set(false);
+    refusals.set(0);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.link.tls;
 
+import io.echofield.swarmkit.core.id.BoundedMap;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -9,7 +10,6 @@ import java.security.Principal;
 import java.security.PrivateKey;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -27,10 +27,10 @@ import javax.net.ssl.X509ExtendedKeyManager;
 /**
  * Chooses among the keys of a server that has taken over from another machine. Any thread.
  *
- * <p>A client does not say which key it has pinned. It gets the inherited key whose certificate
- * names the host that it dialled, and otherwise the server's own. If it does not complete that
- * handshake, its next attempt gets the next key. So members also connect by names that the server
- * does not know, and through port forwarding.
+ * <p>An MQTT client that was offered a wrong key names the right one. Any other client gets the
+ * inherited key whose certificate names the host that it dialled, and otherwise the server's own.
+ * If it does not complete that handshake, its next attempt gets the next key. So members also
+ * connect by names that the server does not know, and through port forwarding.
  */
 public final class ServerKeys extends X509ExtendedKeyManager {
   /** A PKCS12 file beside the server's own, with the same password. */
@@ -67,14 +67,15 @@ public final class ServerKeys extends X509ExtendedKeyManager {
 
   private record Caller(String address, String dialled) {}
 
-  private record Offer(int key, Handshake handshake) {}
+  /** {@code refusals}: how many offers in a row were refused before this one. */
+  private record Offer(int key, int refusals, Handshake handshake) {}
 
   // fixed; the server's own key is the first, and an alias is an index
   private final List<ServerKey> keys;
   private final Function<SSLEngine, Handshake> handshakes;
 
-  // guarded by this; the oldest first
-  private final Map<Caller, Offer> offers = new LinkedHashMap<>();
+  // guarded by this
+  private final Map<Caller, Offer> offers = BoundedMap.lru(OFFERS_MAX);
 
   public ServerKeys(List<ServerKey> keys, Function<SSLEngine, Handshake> handshakes) {
     this.keys = List.copyOf(keys);
@@ -97,21 +98,34 @@ public final class ServerKeys extends X509ExtendedKeyManager {
     if (!hasType(type)) {
       return null;
     }
+    Optional<String> name = serverName(engine.getHandshakeSession());
+    for (int key = 0; key < keys.size(); key++) {
+      if (KeyPin.requestFor(keys.get(key).pin()).equals(name.orElse(""))) {
+        return Integer.toString(key);
+      }
+    }
     Handshake handshake = handshakes.apply(engine);
-    Caller caller =
-        new Caller(
-            handshake.client(), serverName(engine.getHandshakeSession()).orElse(handshake.local()));
+    Caller caller = new Caller(handshake.client(), name.orElse(handshake.local()));
     // Without this object's lock, because it takes that of an earlier engine.
-    int key =
+    Offer offer =
         lastOffer(caller)
-            .map(
-                last ->
-                    last.handshake().hasFailed().getAsBoolean()
-                        ? (last.key() + 1) % keys.size()
-                        : last.key())
-            .orElseGet(() -> keyFor(caller.dialled()));
-    remember(caller, new Offer(key, handshake));
-    return Integer.toString(key);
+            .map(last -> after(last, handshake))
+            .orElseGet(() -> new Offer(keyFor(caller.dialled()), 0, handshake));
+    remember(caller, offer);
+    return Integer.toString(offer.key());
+  }
+
+  /**
+   * Repeats a key once all were refused: clients behind one address may take turns, so that each
+   * gets the key of the other.
+   */
+  private Offer after(Offer last, Handshake handshake) {
+    if (!last.handshake().hasFailed().getAsBoolean()) {
+      return new Offer(last.key(), 0, handshake);
+    }
+    int refusals = last.refusals() + 1;
+    int key = refusals % keys.size() == 0 ? last.key() : (last.key() + 1) % keys.size();
+    return new Offer(key, refusals, handshake);
   }
 
   private synchronized Optional<Offer> lastOffer(Caller caller) {
@@ -119,11 +133,7 @@ public final class ServerKeys extends X509ExtendedKeyManager {
   }
 
   private synchronized void remember(Caller caller, Offer offer) {
-    offers.remove(caller);
     offers.put(caller, offer);
-    if (offers.size() > OFFERS_MAX) {
-      offers.remove(offers.keySet().iterator().next());
-    }
   }
 
   private boolean hasType(String type) {

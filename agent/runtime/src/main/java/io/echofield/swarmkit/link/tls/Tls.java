@@ -17,6 +17,7 @@ import java.util.Optional;
 import javax.net.ssl.ExtendedSSLSession;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -44,12 +45,19 @@ public final class Tls {
   private final Contexts contexts;
   private final Optional<ClientFiles> client;
   private final Optional<String> alpn;
+  private final Optional<KeyPin> pin;
 
   // the last connection
   private volatile Optional<ClientKey> presented = Optional.empty();
   private volatile SSLSocket socket;
 
-  private Tls(Trust trust, Contexts contexts, Optional<ClientFiles> client, Optional<String> alpn) {
+  private Tls(
+      Trust trust,
+      Contexts contexts,
+      Optional<ClientFiles> client,
+      Optional<String> alpn,
+      Optional<KeyPin> pin) {
+    this.pin = pin;
     this.trust = trust;
     this.contexts = contexts;
     this.client = client;
@@ -57,7 +65,7 @@ public final class Tls {
   }
 
   private Tls(Trust trust, Contexts contexts) {
-    this(trust, contexts, Optional.empty(), Optional.empty());
+    this(trust, contexts, Optional.empty(), Optional.empty(), Optional.empty());
   }
 
   /** Trusts a certificate for the server's host name from an authority that this machine trusts. */
@@ -86,7 +94,8 @@ public final class Tls {
    * @param pin SHA-256 of the public key
    */
   public static Tls pinned(Bytes pin) {
-    TrustManager[] managers = {new KeyPin(pin)};
+    KeyPin check = new KeyPin(pin);
+    TrustManager[] managers = {check};
     // One context for each pin, because a resumed session does not call the trust manager again.
     SSLContext context;
     try {
@@ -94,7 +103,8 @@ public final class Tls {
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("TLS is part of every JDK", e);
     }
-    return new Tls(() -> managers, () -> context);
+    return new Tls(
+        () -> managers, () -> context, Optional.empty(), Optional.empty(), Optional.of(check));
   }
 
   /**
@@ -104,7 +114,7 @@ public final class Tls {
    * @param key PEM; both are read for each connection, so that a changed file takes effect
    */
   public Tls presenting(Path certificates, Path key) {
-    return new Tls(trust, contexts, Optional.of(new ClientFiles(certificates, key)), alpn);
+    return new Tls(trust, contexts, Optional.of(new ClientFiles(certificates, key)), alpn, pin);
   }
 
   /** Returns why {@link #presenting} cannot load these files now, a semicolon, and what to do. */
@@ -114,7 +124,7 @@ public final class Tls {
 
   /** Lets sockets ask for this protocol by ALPN, such as {@code x-amzn-mqtt-ca}. */
   public Tls speaking(String protocol) {
-    return new Tls(trust, contexts, client, Optional.of(protocol));
+    return new Tls(trust, contexts, client, Optional.of(protocol), pin);
   }
 
   /**
@@ -177,6 +187,12 @@ public final class Tls {
     if (alpn.isPresent()) {
       SSLParameters parameters = made.getSSLParameters();
       parameters.setApplicationProtocols(new String[] {alpn.get()});
+      made.setSSLParameters(parameters);
+    }
+    Optional<String> request = pin.flatMap(KeyPin::takeRequest);
+    if (request.isPresent()) {
+      SSLParameters parameters = made.getSSLParameters();
+      parameters.setServerNames(List.of(new SNIHostName(request.get())));
       made.setSSLParameters(parameters);
     }
     socket = made;

@@ -49,7 +49,7 @@ public record TlsFault(String reason, String next) {
    * Whether the next attempt may meet the right key, because the server may have several {@link
    * ServerKeys}.
    */
-  public static boolean isFirstWrongKey(IOException e) {
+  public static boolean mayOfferAnotherKey(Throwable e) {
     return Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
         .anyMatch(cause -> cause instanceof WrongKeyException wrong && !wrong.repeated);
   }
