@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The streams of a command.
@@ -67,6 +68,24 @@ public record Terminal(
         Files.readString(Path.of("/proc/self/fdinfo/1"))
             .replaceFirst("(?s).*?flags:\\s*([0-7]+).*", "$1");
     return (type == S_IFIFO || type == S_IFSOCK) && (Long.parseLong(flags, 8) & O_NONBLOCK) == 0;
+  }
+
+  /** Whether {@code in} is the output of a running program, which may not have written yet. */
+  public boolean inHasWriter() {
+    Optional<String> own =
+        descriptor(ProcessHandle.current(), 0).filter(name -> name.startsWith("pipe:"));
+    return in.equals(System.in)
+        && own.isPresent()
+        && ProcessHandle.allProcesses().anyMatch(other -> descriptor(other, 1).equals(own));
+  }
+
+  private static Optional<String> descriptor(ProcessHandle process, int number) {
+    try {
+      return Optional.of(
+          Files.readSymbolicLink(Path.of("/proc/" + process.pid() + "/fd/" + number)).toString());
+    } catch (IOException e) {
+      return Optional.empty(); // it has ended, or belongs to another user
+    }
   }
 
   /** Whether output was lost that somebody wanted, as on a full disk. */

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
+import io.echofield.swarmkit.tools.cli.Terminal;
 import io.echofield.swarmkit.tools.cli.transfer.FilePutCommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
@@ -45,13 +46,14 @@ final class RunInput {
   }
 
   /**
-   * Warns if a pipe or file on standard input has data, without reading any; returns whether it
-   * did.
+   * Warns if a pipe or file on standard input has data or a writer, without reading any; returns
+   * whether it did.
    */
   static boolean warnIfIgnored(Globals globals) {
     try {
+      Terminal terminal = globals.terminal();
       boolean hasData =
-          !globals.terminal().inIsTerminal() && globals.terminal().in().available() > 0;
+          !terminal.inIsTerminal() && (terminal.inHasWriter() || terminal.in().available() > 0);
       if (hasData) {
         HintPrinter.warn(
             globals, "the command gets no input; add --stdin to pass it on, or </dev/null");

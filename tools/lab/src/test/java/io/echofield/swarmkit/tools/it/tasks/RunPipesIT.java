@@ -37,6 +37,13 @@ class RunPipesIT extends InLab {
     assertThat(shell("$run echo lost >/dev/full").exit()).isEqualTo(Exit.FAILED);
     assertThat(shell("script -qec \"$run printf 'a\\033]0;title\\007\\033[2Jb'\" /dev/null").out())
         .isEqualTo("ab");
+    assertThat(
+            shell(
+                    "{ until [ -e \"%s\" ]; do sleep 0.1; done; } | { $run true; touch \"%1$s\"; }"
+                        .formatted(folder.resolve("ran")))
+                .err())
+        .as("a program that has not written yet")
+        .contains("add --stdin");
     base.stop();
   }
 }
