@@ -11,7 +11,19 @@ public final class PastedText {
       Pattern.compile(
           "[\\p{Z}\\p{Cf}\\p{Pd}\\p{Pi}\\p{Pf}\\x{201A}\\x{201E}\\x{2026}\\x{2032}\\x{2033}\\x{2212}\\x{2217}\\x{FF01}-\\x{FF5E}&&[^\\x00-\\x7F]]");
 
+  private static final String UNSEEN = "[\\p{Z}\\p{Cf}&&[^ ]]";
+  private static final Pattern AT_EDGE = Pattern.compile("(^|/)" + UNSEEN + "|" + UNSEEN + "(/|$)");
+
   private PastedText() {}
+
+  /** Names an invisible character at either end of a name in a path. Inside one it may be meant. */
+  public static Optional<String> invisibleInPath(String path) {
+    return AT_EDGE
+        .matcher(path)
+        .results()
+        .findFirst()
+        .flatMap(found -> oddCharacter(found.group()));
+  }
 
   /** Replaces all kinds of spaces by the ordinary one, and removes invisible characters. */
   public static String withPlainSpaces(String text) {

@@ -138,6 +138,7 @@ public final class AcceptedFolders {
         new PriorityQueue<>(Comparator.comparing(row -> (String) row.get("modified")));
     long count = 0;
     long unnamed = 0;
+    long skipped = 0;
     if (path.equals("/")) {
       return new Row()
           .with(
@@ -163,6 +164,8 @@ public final class AcceptedFolders {
           if (++count > LISTED_MAX) {
             newest.remove();
           }
+        } else {
+          skipped++;
         }
       }
     } catch (AccessDeniedException e) {
@@ -175,7 +178,8 @@ public final class AcceptedFolders {
                 .sorted(Comparator.comparing(row -> (String) row.get("name"), NaturalOrder.NAMES))
                 .toList())
         .with("left_out", count - newest.size())
-        .with("odd_names", unnamed);
+        .with("odd_names", unnamed)
+        .with("skipped", skipped);
   }
 
   private static Row row(String name, PosixFileAttributes file) {

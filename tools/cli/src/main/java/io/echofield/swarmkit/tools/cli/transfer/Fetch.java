@@ -37,6 +37,8 @@ import java.util.TreeMap;
  * command: {@code task output} collects it later.
  */
 final class Fetch implements AutoCloseable {
+  private static final String IS_FOLDER = "it is a folder";
+
   private static final long PAUSE_MILLIS_MIN = 100;
   private static final long PAUSE_MILLIS_MAX = 1_000;
   private static final int READ_ID_DIGITS = 8;
@@ -55,6 +57,9 @@ final class Fetch implements AutoCloseable {
 
   /** Where the command was to save its file. */
   Optional<String> destination = Optional.empty();
+
+  /** Whether a listing is only the first step, so that collecting it later brings no files. */
+  boolean listsForFiles;
 
   Fetch(Globals globals, TransferOptions options) {
     this.globals = globals;
@@ -174,7 +179,7 @@ final class Fetch implements AutoCloseable {
             && AcceptedFolders.isRefusedAsFolder(output.doc("transfer").text("reason"));
     if (isFolder) {
       AnswerFields unused =
-          call("task.cancel", Map.of("id", output.text("id"), "reason", "it is a folder"));
+          call("task.cancel", Map.of("id", output.text("id"), "reason", IS_FOLDER));
     }
     return isFolder;
   }
@@ -228,6 +233,10 @@ final class Fetch implements AutoCloseable {
           "this costs " + Texts.size(transfer.number("size")) + " on a metered link",
           "to fetch it anyway, add --yes");
     }
+    if (listsForFiles && !isFile(transfer)) {
+      hint(node + " has not listed " + transfer.text("subject") + " yet.");
+      return;
+    }
     hint(
         switch (transfer.text("waits")) {
           case "away" -> node + " is away; it sends this when it returns.";
@@ -238,6 +247,9 @@ final class Fetch implements AutoCloseable {
           default -> "The transfer " + transfer.text("text") + ".";
         });
     hint("Later: " + later(transfer));
+    if (own && isFile(transfer) && transfer.number("size") == 0) {
+      hint("If it is a folder, repeat this command instead, or add --wait.");
+    }
   }
 
   private String later(AnswerFields transfer) {
@@ -256,6 +268,14 @@ final class Fetch implements AutoCloseable {
     // Release 3775dedd misses the path of a file in the request for a listing.
     if (!isFile(transfer) && reason.startsWith("a path begins with /")) {
       return cannotList(node);
+    } else if (AcceptedFolders.isRefusedAsFolder(reason) || reason.equals(IS_FOLDER)) {
+      return new Failure(
+          Exit.FAILED,
+          node + ": " + reason,
+          "to fetch the folder: echofield file get "
+              + ShellWord.of(node)
+              + " "
+              + ShellWord.of(transfer.text("subject") + "/"));
     }
     return reason.equals(ActionCatalog.UNSUPPORTED)
         ? new Failure(Exit.FAILED, node + " has a version without transfers", "upgrade it first")

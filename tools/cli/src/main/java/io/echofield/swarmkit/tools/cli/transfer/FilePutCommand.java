@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TransferKind;
 import io.echofield.swarmkit.core.node.StalledTask;
+import io.echofield.swarmkit.core.text.PastedText;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.FileAccess;
@@ -48,6 +49,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -107,6 +109,14 @@ public final class FilePutCommand extends Subcommand {
   public Integer call() {
     if (!machines.hasNames()) {
       throw new Failure(Exit.USAGE, "name the machines", "add --all, or --on NODE");
+    }
+    Optional<String> invisible =
+        PastedText.invisibleInPath(name == null ? folder : folder + "/" + name);
+    if (invisible.isPresent() && !globals.isYes()) {
+      throw new Failure(
+          Exit.USAGE,
+          "the destination contains " + invisible.get(),
+          "type it again, or add --yes if that is meant");
     }
     files = typedFiles.stream().map(LocalFile::path).distinct().toList();
     long bytes = files.stream().mapToLong(this::checkedSize).sum();

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.Transfer;
@@ -72,6 +73,10 @@ final class TreeFetch {
   private final List<Row> errors = new ArrayList<>();
   private final List<Row> waiting = new ArrayList<>();
   private int unchanged;
+  private long skipped;
+
+  /** Empty if the same command continues the fetch. */
+  private Optional<String> pathToContinue = Optional.empty();
 
   TreeFetch(Globals globals, Fetch fetch, String to) {
     this.globals = globals;
@@ -89,6 +94,7 @@ final class TreeFetch {
       throw new Failure(
           Exit.USAGE, "standard output takes only one file", "name a folder with --to");
     }
+    fetch.listsForFiles = true;
     // This machine is left out unless it accepts the path, which may be an accepted folder itself.
     AnswerFields checked = fetch.check(TransferKind.GET, nodes, Map.of(Transfer.PATH, path + "/-"));
     List<String> names = checked.docs("machines").stream().map(one -> one.text("node")).toList();
@@ -136,6 +142,9 @@ final class TreeFetch {
     // As with cp -r, a folder that does not exist yet becomes the copy.
     Path local =
         ofSeveral || Files.isDirectory(base) ? base.resolve(AcceptedFolders.nameOf(path)) : base;
+    if (local.equals(base)) {
+      pathToContinue = Optional.of(ShellWord.of(path + "/*"));
+    }
     return new Item(node, path, local, Optional.of(EVERYTHING).filter(any -> isFolder), "");
   }
 
@@ -186,6 +195,7 @@ final class TreeFetch {
     List<String> below = patterns.stream().skip(1).toList();
     if (patterns.isEmpty()) {
       LocalFile.createFolders(folder.local());
+      skipped += listing.number("skipped");
     }
     List<Item> found = new ArrayList<>();
     long bytes = 0;
@@ -218,8 +228,13 @@ final class TreeFetch {
       throw new Failure(
           Exit.FAILED,
           Texts.format(
-              "%s: the listing of %s leaves out %d of its entries",
-              folder.node(), folder.path(), missing),
+              "%s: the listing of %s leaves out %d of its entries, because %s",
+              folder.node(),
+              folder.path(),
+              missing,
+              listing.number("left_out") > 0
+                  ? "it has too many"
+                  : "their names have control characters or are not UTF-8"),
           "pack the folder with tar there");
     }
   }
@@ -258,15 +273,23 @@ final class TreeFetch {
   }
 
   private int print() {
+    if (skipped > 0) {
+      HintPrinter.warn(
+          globals, "hidden files, links and devices are not fetched: " + skipped + " skipped");
+    }
     if (!waiting.isEmpty()) {
+      String how = pathToContinue.map(path -> " with the path " + path).orElse("");
       HintPrinter.print(
-          globals, Paragraph.lines("To fetch the rest, repeat this command later, or add --wait."));
+          globals,
+          Paragraph.lines(
+              "To fetch the rest, repeat this command" + how + ", later or with --wait."));
     }
     int exit = !errors.isEmpty() ? Exit.FAILED : waiting.isEmpty() ? Exit.OK : Exit.DEGRADED;
     Row document =
         Documents.of("file.get")
             .with("files", saved)
             .with("unchanged", unchanged)
+            .with("skipped", skipped)
             .with("waiting", waiting)
             .with("errors", errors);
     String summary =

@@ -167,6 +167,16 @@ class EverydayFilesIT {
     }
     assertThat(fleet.type("file put " + hosts + " –on van").err())
         .contains("argument 4 contains U+2013 (en dash)");
+    Lab.Result pasted =
+        fleet.type(
+            "file put "
+                + hosts
+                + " --on van --to "
+                + there
+                + "/hosts"
+                + Character.toString(0x200B));
+    assertThat(pasted.exit()).isEqualTo(Exit.USAGE);
+    assertThat(pasted.err()).contains("U+200B");
   }
 
   @Test
@@ -180,6 +190,8 @@ class EverydayFilesIT {
     assertThat(ok(folderGet).out()).contains("2 saved");
     assertThat(here.resolve("there/day/empty")).isEmptyDirectory();
     assertThat(ok(folderGet).out()).contains("0 saved, 2 unchanged");
+    Files.createFile(there.resolve("day/.env"));
+    assertThat(ok(folderGet).err()).contains("1 skipped");
     Path edited = Files.writeString(here.resolve("there/day/b.log"), "mine");
     assertThat(fleet.type(folderGet).exit()).isEqualTo(Exit.FAILED);
     assertThat(edited).hasContent("mine");
@@ -222,7 +234,14 @@ class EverydayFilesIT {
                 .type("file get van " + there + "/kaese --to " + here + "/got")
                 .err()
                 .replaceAll("\\s+", " "))
-        .contains("--to " + here + "/got");
+        .contains("--to " + here + "/got", "If it is a folder");
+    assertThat(
+            fleet
+                .type("file get van " + there + "/ --to " + here + "/all")
+                .err()
+                .replaceAll("\\s+", " "))
+        .contains("with the path '" + there + "/*'")
+        .doesNotContain("task output");
   }
 
   @Test
