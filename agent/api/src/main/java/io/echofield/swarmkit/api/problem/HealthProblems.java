@@ -25,6 +25,7 @@ import io.echofield.swarmkit.core.node.StalledTask;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.IncarnationDetector;
 import io.echofield.swarmkit.core.node.context.ResourceLimits;
+import io.echofield.swarmkit.core.node.peer.PeerClocks;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.remedy.Orders;
@@ -147,6 +148,8 @@ final class HealthProblems {
                     .thenComparing(Reading::state, Comparator.reverseOrder())
                     // The other readings may be those of either copy.
                     .thenComparing(each -> !each.equals(IncarnationDetector.DUPLICATE))
+                    // Load passes by itself, and must not hide the advice for a clock.
+                    .thenComparing(each -> !each.name().equals(PeerClocks.READING))
                     // Lost files also look like a failing disk.
                     .thenComparing(each -> !ReadingReasons.isLoss(each))
                     // A node that cannot write does no work at all.

@@ -60,7 +60,7 @@ public record ProblemRow(
     }
   }
 
-  /** Returns a copy whose commands for this node end with these options. */
+  /** Returns a copy whose commands for this node have these options. */
   public ProblemRow withOptions(String options) {
     return new ProblemRow(
         id,
@@ -87,6 +87,13 @@ public record ProblemRow(
 
   private String completed(String text, String options) {
     boolean isForHere = typeOn.isEmpty() && command.orElse("").startsWith("echofield ");
-    return isForHere && text.endsWith(command.get()) ? text + options : text;
+    if (!isForHere || !text.endsWith(command.get())) {
+      return text;
+    }
+    // What follows "--" belongs to the remote command.
+    int dashes = text.indexOf(" -- ", text.length() - command.get().length());
+    return dashes < 0
+        ? text + options
+        : text.substring(0, dashes) + options + text.substring(dashes);
   }
 }

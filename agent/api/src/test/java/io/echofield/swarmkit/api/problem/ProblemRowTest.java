@@ -41,6 +41,12 @@ class ProblemRowTest {
   }
 
   @Test
+  void theNameComesBeforeARemoteCommand() {
+    assertThat(row(Map.of("command", "echofield run --on b -- top")).withOptions(" -n a").command())
+        .contains("echofield run --on b -n a -- top");
+  }
+
+  @Test
   void commandsOfOtherMachinesAndProgramsStay() {
     assertThat(row(Map.of("command", WHY, "type_on", "b")).withOptions(" -n a").command())
         .contains(WHY);
