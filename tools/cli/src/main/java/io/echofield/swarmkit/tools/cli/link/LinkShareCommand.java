@@ -72,6 +72,9 @@ public final class LinkShareCommand extends Subcommand {
           doc,
           "dropped",
           "Members drop these now. One that has no other link needs a new invitation:");
+      if (!doc.texts("dropped").isEmpty()) {
+        lines.add("They also drop any address that they have kept from an earlier list.");
+      }
       return lines;
     }
     if (doc.flag("replace")) {
@@ -79,6 +82,15 @@ public final class LinkShareCommand extends Subcommand {
     }
     list(lines, doc, "of_removed", "Not dialled, because the machine there was removed:");
     list(lines, doc, "dropped", "No longer shared:");
+    List<String> listed = doc.texts("urls").stream().map(LinkShareCommand::withoutPin).toList();
+    doc.texts("dropped").stream()
+        .map(LinkShareCommand::withoutPin)
+        .filter(listed::contains)
+        .forEach(
+            url ->
+                lines.addAll(
+                    Paragraph.lines(
+                        url + " now expects another key. Without ?pin=KEY, that is the base's.")));
     say(lines, doc, "applied", "Received by %s.");
     say(
         lines,
@@ -97,8 +109,12 @@ public final class LinkShareCommand extends Subcommand {
   private static void list(List<String> lines, AnswerFields doc, String field, String heading) {
     if (!doc.texts(field).isEmpty()) {
       lines.add(heading);
-      doc.texts(field).forEach(url -> lines.add("  " + url.replaceFirst("\\?.*", "")));
+      doc.texts(field).forEach(url -> lines.add("  " + withoutPin(url)));
     }
+  }
+
+  private static String withoutPin(String url) {
+    return url.replaceFirst("\\?.*", "");
   }
 
   private static void say(List<String> lines, AnswerFields doc, String field, String sentence) {
