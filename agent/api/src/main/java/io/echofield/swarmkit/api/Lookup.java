@@ -58,12 +58,7 @@ public record Lookup(SwarmNode node) {
   }
 
   private String archiveHosts() {
-    List<String> names =
-        node.roster().members().stream()
-            .filter(Member::hasAuthority)
-            .map(member -> member.name().text())
-            .sorted()
-            .toList();
+    List<String> names = NodeNames.withAuthority(node);
     return names.size() > 1 ? String.join(" or ", names) : "the base";
   }
 

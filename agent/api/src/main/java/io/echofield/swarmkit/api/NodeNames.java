@@ -9,10 +9,10 @@ import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -49,11 +49,16 @@ public final class NodeNames {
   public static String authorities(SwarmNode node) {
     return node.roster().member(node.self()).filter(Member::hasAuthority).isPresent()
         ? ""
-        : node.roster().members().stream()
-            .filter(Member::hasAuthority)
-            .map(member -> member.name().text())
-            .sorted(NaturalOrder.NAMES)
-            .collect(Collectors.joining(" or "));
+        : String.join(" or ", withAuthority(node));
+  }
+
+  /** Returns the names of the members that have the authority's key. */
+  static List<String> withAuthority(SwarmNode node) {
+    return node.roster().members().stream()
+        .filter(Member::hasAuthority)
+        .map(member -> member.name().text())
+        .sorted(NaturalOrder.NAMES)
+        .toList();
   }
 
   /** Returns a node's name for a sentence. */

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.security.KeyException;
 import java.nio.file.Path;
@@ -114,7 +115,7 @@ final class BrokerTakeover {
         .filter(
             member -> !member.hasAuthority() && Contact.present(node, member.author()).isEmpty())
         .map(member -> member.name().text())
-        .sorted()
+        .sorted(NaturalOrder.NAMES)
         .toList();
   }
 }

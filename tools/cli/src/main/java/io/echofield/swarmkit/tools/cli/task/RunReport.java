@@ -10,6 +10,7 @@ import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskShow.Machine;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.ledger.RemoteCommands;
+import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.machine.StopHook;
 import io.echofield.swarmkit.machine.process.CommandOutput;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
@@ -46,7 +47,7 @@ public final class RunReport {
   private final Globals globals;
   private final String id;
   private final TaskWait wait;
-  private final SortedMap<String, RunOutcome> results = new TreeMap<>();
+  private final SortedMap<String, RunOutcome> results = new TreeMap<>(NaturalOrder.NAMES);
 
   // by the prefix of their lines
   private final Map<String, MachineOutput> outputs = new HashMap<>();
