@@ -83,7 +83,7 @@ class ActionsOfOthersIT {
           .contains("rover is not an operator, and only operators may ask for disruptive actions");
       assertThat(disruptive.text("fields", "cause", "operators")).isEqualTo("base");
       assertThat(disruptive.text("fields", "cause", "add"))
-          .isEqualTo("echofield task add reset --on van");
+          .isEqualTo("echofield task add reset --on van --param port=a");
       assertThat(outcome(rover, "blink", "van")).isEqualTo("done");
 
       assertThat(
