@@ -49,6 +49,10 @@ public final class TestWorker implements TestExecutionListener {
         worker.run(launcher, classes.nextLine());
         results.println("done");
       }
+    } catch (OutOfMemoryError full) {
+      // JUnit passes this one on. The pool reports the class as failed once the JVM has ended.
+      full.printStackTrace();
+      System.exit(1);
     }
     // Threads that a test left behind do not keep the JVM.
     System.exit(0);
