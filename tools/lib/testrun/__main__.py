@@ -112,21 +112,24 @@ def run_tests(
         flags = [*(f"-D{one}" for one in properties), *(coverage.jvm_flags if coverage else ())]
         with Pool(build, tests, flags, is_long=FULL_SIZE in properties) as pool:
             if is_some:
-                build_some(build, pool, tests)
+                build_some(build, tests)
             else:
                 print("check: building", flush=True)
                 build.by_maven("-DskipTests")
-                for module in build.project.modules:
-                    pool.admit(module, module.target / "test-classes")
-            with build.counts_as_built():
+            with build.counts_as_built():  # before the first test starts
+                if is_some:
+                    admit_some(build, pool, tests)
+                else:
+                    for module in build.project.modules:
+                        pool.admit(module, module.target / "test-classes")
                 outcomes = pool.finish()
         if coverage:
             coverage.report()
     return outcomes
 
 
-def build_some(build: Build, pool: Pool, tests: Sequence[Test]) -> None:
-    """Compiles what changed, and the tests."""
+def build_some(build: Build, tests: Sequence[Test]) -> None:
+    """Compiles what changed in the modules that the tests need."""
     build.make_ready()
     modules = [module for module in build.project.modules if any(test.module == module for test in tests)]
     if any(test.is_integration for test in tests):
@@ -134,6 +137,10 @@ def build_some(build: Build, pool: Pool, tests: Sequence[Test]) -> None:
         build.refresh_distribution()
     else:
         build.refresh(modules[-1])
+
+
+def admit_some(build: Build, pool: Pool, tests: Sequence[Test]) -> None:
+    """Compiles the tests. Those of a module start while the next module's are compiled."""
     for module in dict.fromkeys(test.module for test in tests):
         pool.admit(module, build.compile_tests(module, [test.source for test in tests if test.module == module]))
 
