@@ -287,9 +287,10 @@ final class NodeDocuments {
         report.map(HealthReport::tasksOpen),
         report.map(HealthReport::uptimeSeconds),
         // A relayed report may be from a later boot than the profile.
-        view.author()
-            .filter(any -> view.via().isEmpty())
-            .flatMap(peer -> report.flatMap(last -> sinceBoot(peer, last.uptimeSeconds()))),
+        view.via().isPresent()
+            ? Optional.empty()
+            : view.author()
+                .flatMap(peer -> report.flatMap(last -> sinceBoot(peer, last.uptimeSeconds()))),
         report.flatMap(any -> Documents.age(view.reportedWallMillis(), nowMillis)),
         report.map(KeyReadings::of));
   }

@@ -108,10 +108,10 @@ public final class FleetHistory {
         view.report()
             .ifPresent(report -> seen.add(readings(key, report, heard.contains(key), nowMillis)));
       }
-      if (isThere
-          ? view.report().filter(FleetHistory::isStarting).isPresent()
-          : nowMillis - view.sinceWallMillis() < RESTART_MILLIS) {
-        keepReadings(key, view.report().filter(any -> isThere));
+      if (isThere && view.report().filter(FleetHistory::isStarting).isPresent()) {
+        keepReadings(key, view.report());
+      } else if (!isThere && nowMillis - view.sinceWallMillis() < RESTART_MILLIS) {
+        keepReadings(key, Optional.empty());
       }
       Spell now =
           new Spell(

@@ -48,11 +48,11 @@ public final class MissingConsent {
 
   /** Returns all words that a built-in order may need, so that one visit is enough. */
   public static String forOrder(ActionName order, Map<String, String> parameters) {
-    return Optional.ofNullable(parameters.get("service"))
-        .filter(any -> order.text().equals(Orders.RESTART))
-        .flatMap(service -> repairs(service, ""))
-        .map(word -> "orders " + word)
-        .orElse("orders");
+    String service = parameters.get("service");
+    if (service == null || !order.text().equals(Orders.RESTART)) {
+      return "orders";
+    }
+    return repairs(service, "").map(word -> "orders " + word).orElse("orders");
   }
 
   /** Whether a machine has accepted such a word since it refused a task for this reason. */

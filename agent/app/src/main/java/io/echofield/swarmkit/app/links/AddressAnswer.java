@@ -30,7 +30,7 @@ record AddressAnswer(List<String> pins, boolean keepsEarlier) {
   String detail() {
     return Stream.concat(
             pins.stream().limit(PINS_MAX).map(pin -> PIN + pin),
-            Stream.of(KEEPS_EARLIER).filter(any -> keepsEarlier))
+            keepsEarlier ? Stream.of(KEEPS_EARLIER) : Stream.empty())
         .collect(Collectors.joining(" "));
   }
 }

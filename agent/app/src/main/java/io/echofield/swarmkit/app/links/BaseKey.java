@@ -35,7 +35,7 @@ final class BaseKey {
     boolean wasBase = node.roster().member(node.self()).filter(Member::hasAuthority).isPresent();
     return pins(links.stream().filter(joined))
         .findFirst()
-        .or(() -> own.filter(any -> wasBase))
+        .or(() -> wasBase ? own : Optional.empty())
         .or(() -> base.flatMap(one -> known.pinsOf(one.author()).stream().findFirst()))
         .or(() -> only(pins(links.stream()).filter(pin -> !ofStandbys.contains(pin))));
   }

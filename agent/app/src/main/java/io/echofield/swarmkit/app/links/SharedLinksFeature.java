@@ -208,7 +208,7 @@ public final class SharedLinksFeature implements Feature {
   /** People type only the address: without a pin, it leads to the base. */
   private String pinned(String typed) {
     StoredLink bare = new StoredLink(typed);
-    Optional<String> own = ownPins().stream().findFirst().filter(any -> serves(bare.kind()));
+    Optional<String> own = serves(bare.kind()) ? ownPins().stream().findFirst() : Optional.empty();
     List<LinkSetting> links =
         settings.links().stream()
             .filter(one -> one.address().startsWith(bare.kind() + ":"))

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.time.WallTime;
 import java.util.Map;
+import java.util.Optional;
 
 /** Answers the nodes that ask for the time because of a task of this node (H-5). One thread. */
 final class ClockAnswers {
@@ -23,9 +24,10 @@ final class ClockAnswers {
 
   /** Takes a new entry of another node. */
   void merged(TaskKey key, Entry entry) {
-    ClockNotes.nonce(entry)
-        .filter(any -> !node.roster.open() && node.ledger.mayWrite(entry.author()))
-        .ifPresent(nonce -> waiting.put(nonce, key));
+    Optional<String> nonce = ClockNotes.nonce(entry);
+    if (nonce.isPresent() && !node.roster.open() && node.ledger.mayWrite(entry.author())) {
+      waiting.put(nonce.get(), key);
+    }
   }
 
   /** Writes the answers, normally in the commit that stores their questions. */

@@ -119,7 +119,7 @@ final class Download {
 
   /** Returns where a put stores its file; empty for a fetch. */
   Optional<String> path() {
-    return Optional.of(place).filter(any -> transfer.isPutToPath());
+    return transfer.isPutToPath() ? Optional.of(place) : Optional.empty();
   }
 
   boolean isAfter(Download other) {

@@ -145,7 +145,9 @@ final class TreeFetch {
     if (local.equals(base)) {
       pathToContinue = Optional.of(ShellWord.of(path + "/*"));
     }
-    return new Item(node, path, local, Optional.of(EVERYTHING).filter(any -> isFolder), "");
+    return isFolder
+        ? Item.folder(node, path, local, EVERYTHING)
+        : new Item(node, path, local, Optional.empty(), "");
   }
 
   private void start(Item item) {
