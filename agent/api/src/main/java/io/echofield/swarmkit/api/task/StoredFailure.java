@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.core.ledger.RemoteCommands;
-import io.echofield.swarmkit.core.ledger.Upgrades;
+import io.echofield.swarmkit.core.order.RemoteCommands;
+import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.FromMembers;

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.app.OrderSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.core.ledger.RemoteCommands;
+import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;

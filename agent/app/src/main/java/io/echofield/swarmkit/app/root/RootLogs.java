@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.root;
 
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.transfer.LogSource;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.machine.ThisUser;

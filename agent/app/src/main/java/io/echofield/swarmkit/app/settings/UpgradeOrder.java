@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.app.settings;
 
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.ledger.Upgrades;
+import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.host.ScriptHandler;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.core.node;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.ledger.Upgrades;
+import io.echofield.swarmkit.core.order.Upgrades;
 import java.util.Optional;
 
 /**

@@ -2,13 +2,13 @@ package io.echofield.swarmkit.core.node;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.GroupTasks;
-import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.order.GroupTasks;
+import io.echofield.swarmkit.core.order.RemoteCommands;
+import io.echofield.swarmkit.core.order.TransferKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package io.echofield.swarmkit.feature.dashboard;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.ledger.InternalTasks;
-import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
-import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.order.RemoteCommands;
+import io.echofield.swarmkit.core.order.TransferKind;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;

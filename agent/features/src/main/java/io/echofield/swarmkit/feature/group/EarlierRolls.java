@@ -5,7 +5,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.RollStop;
+import io.echofield.swarmkit.core.order.RollStop;
 import io.echofield.swarmkit.feature.FeatureContext;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -6,7 +6,7 @@ import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.task.TaskChanged;
 import io.echofield.swarmkit.core.id.Utf8;
 import io.echofield.swarmkit.core.ledger.Body;
-import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.order.TransferKind;
 import java.util.Optional;
 
 /**

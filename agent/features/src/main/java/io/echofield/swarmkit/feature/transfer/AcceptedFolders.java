@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.core.ledger.Upgrades;
+import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;

@@ -2,9 +2,9 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.CommandInput;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
+import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;

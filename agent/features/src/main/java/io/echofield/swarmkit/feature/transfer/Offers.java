@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.machine.Daemons;

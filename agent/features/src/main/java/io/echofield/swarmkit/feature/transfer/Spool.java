@@ -3,7 +3,7 @@ package io.echofield.swarmkit.feature.transfer;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
-import io.echofield.swarmkit.core.ledger.CommandInput;
+import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.FolderSync;

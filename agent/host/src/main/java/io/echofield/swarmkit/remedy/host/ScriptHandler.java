@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.remedy.host;
 
-import io.echofield.swarmkit.core.ledger.CommandInput;
-import io.echofield.swarmkit.core.ledger.RemoteCommands;
+import io.echofield.swarmkit.core.order.CommandInput;
+import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.machine.process.CommandOutput;
 import io.echofield.swarmkit.machine.process.Program;

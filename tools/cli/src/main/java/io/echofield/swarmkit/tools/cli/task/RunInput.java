@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.cli.task;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.ledger.CommandInput;
+import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.cli.task;
 
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.task.TaskRow;
-import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.transfer.TaskOutputs;
 import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.machine.process.CommandOutput;

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskShow.Machine;
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.core.ledger.RemoteCommands;
+import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.machine.StopHook;
 import io.echofield.swarmkit.machine.process.CommandOutput;

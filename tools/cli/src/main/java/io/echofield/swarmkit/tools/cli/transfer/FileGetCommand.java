@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
-import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.tools.cli.Failure;

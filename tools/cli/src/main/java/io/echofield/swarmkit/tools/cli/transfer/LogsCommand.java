@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.machine.service.ServiceLog;

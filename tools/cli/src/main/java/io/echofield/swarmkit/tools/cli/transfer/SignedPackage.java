@@ -2,7 +2,7 @@ package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
-import io.echofield.swarmkit.core.ledger.Upgrades;
+import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.tools.cli.Failure;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,7 +1,7 @@
 package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.core.ledger.TransferKind;
+import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.tools.cli.DurationArgument;
 import java.time.Duration;

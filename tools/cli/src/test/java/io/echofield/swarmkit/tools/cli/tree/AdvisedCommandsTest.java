@@ -3,7 +3,7 @@ package io.echofield.swarmkit.tools.cli.tree;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.echofield.swarmkit.core.ledger.RemoteCommands;
+import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.testing.Checkout;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.core.ledger.Upgrades;
 import io.echofield.swarmkit.core.node.RuleNotification;
+import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.it.harness.Lab;

@@ -9,9 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.id.Bytes;
-import io.echofield.swarmkit.core.ledger.CommandInput;
-import io.echofield.swarmkit.core.ledger.RemoteCommands;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.core.order.CommandInput;
+import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.testing.Needs;

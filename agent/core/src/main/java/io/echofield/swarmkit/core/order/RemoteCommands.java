@@ -1,6 +1,7 @@
-package io.echofield.swarmkit.core.ledger;
+package io.echofield.swarmkit.core.order;
 
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import java.util.Map;
 
 /** What all nodes know about the order behind {@code echofield run} (G-9). Pure. */

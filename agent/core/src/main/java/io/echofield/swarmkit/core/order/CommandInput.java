@@ -1,6 +1,7 @@
-package io.echofield.swarmkit.core.ledger;
+package io.echofield.swarmkit.core.order;
 
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;

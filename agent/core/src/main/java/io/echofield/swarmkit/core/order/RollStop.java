@@ -1,5 +1,7 @@
-package io.echofield.swarmkit.core.ledger;
+package io.echofield.swarmkit.core.order;
 
+import io.echofield.swarmkit.core.ledger.Entry;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.core.ledger;
+package io.echofield.swarmkit.core.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,9 +1,10 @@
-package io.echofield.swarmkit.core.ledger;
+package io.echofield.swarmkit.core.order;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,8 @@
-package io.echofield.swarmkit.core.ledger;
+package io.echofield.swarmkit.core.order;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Function;
