@@ -81,7 +81,8 @@ import picocli.CommandLine.Parameters;
       "  echofield file put app.conf.new --on van-2 --to /srv/app --as app.conf"
     })
 public final class FilePutCommand extends Subcommand {
-  static final AgentRequirement EFFORT = new AgentRequirement(Duration.ofMinutes(2), false, true);
+  public static final AgentRequirement EFFORT =
+      new AgentRequirement(Duration.ofMinutes(2), false, true);
 
   /** Larger calls overflow the agent's young generation, and then cause full collections. */
   public static final int CALL_BYTES = 64 * 1_024;
@@ -147,7 +148,8 @@ public final class FilePutCommand extends Subcommand {
   }
 
   /** Returns the machines of a put, with the way to each. */
-  static AnswerFields check(Globals globals, AgentCalls agent, AgentRequest call, String path) {
+  public static AnswerFields check(
+      Globals globals, AgentCalls agent, AgentRequest call, String path) {
     AgentRequest put = call.with("action", TransferKind.PUT.action().text());
     AnswerFields checked = put.with("params", Map.of(Transfer.PATH, path)).ask(agent);
     HintPrinter.notice(globals, checked);
@@ -317,7 +319,7 @@ public final class FilePutCommand extends Subcommand {
   }
 
   /** Gives the node its copy, and returns the parameters of the task. */
-  static Map<String, String> upload(
+  public static Map<String, String> upload(
       Globals globals, AgentCalls agent, Path file, String path, boolean paid) {
     String id = UUID.randomUUID().toString();
     try (FileChannel channel = FileChannel.open(file);

@@ -29,13 +29,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The place on this machine where a fetched file is saved. Its name means what it means to cp. */
-record LocalFile(Globals globals, Path file) {
+public record LocalFile(Globals globals, Path file) {
   static final Path OUTPUT = Path.of("-");
 
   private static final int UNDECODED = 0xFFFD;
 
   /** Returns a name as typed, even if it looks like a variable; only ~ is replaced. */
-  static Path path(String typed) {
+  public static Path path(String typed) {
     boolean isHome = (typed + "/").startsWith("~/") && !new File(typed).exists();
     Path path = isHome ? Path.of(PathArgument.parse("~") + typed.substring(1)) : Path.of(typed);
     return typed.indexOf(UNDECODED) < 0 ? path : withItsBytes(path);

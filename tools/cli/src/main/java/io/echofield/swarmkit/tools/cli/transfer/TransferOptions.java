@@ -42,7 +42,7 @@ public final class TransferOptions {
   }
 
   /** Returns the call that adds the task. */
-  Row task(TransferKind kind, String on, Map<String, String> parameters) {
+  public Row task(TransferKind kind, String on, Map<String, String> parameters) {
     boolean isFile = kind == TransferKind.GET || kind == TransferKind.PUT;
     Optional<Duration> span =
         Optional.ofNullable(expires)

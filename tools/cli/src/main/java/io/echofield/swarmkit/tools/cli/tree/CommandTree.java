@@ -53,7 +53,7 @@ import io.echofield.swarmkit.tools.cli.transfer.FileListCommand;
 import io.echofield.swarmkit.tools.cli.transfer.FilePutCommand;
 import io.echofield.swarmkit.tools.cli.transfer.LogsCommand;
 import io.echofield.swarmkit.tools.cli.transfer.TaskOutputCommand;
-import io.echofield.swarmkit.tools.cli.transfer.UpgradeCommand;
+import io.echofield.swarmkit.tools.cli.upgrade.UpgradeCommand;
 import io.echofield.swarmkit.tools.demo.DemoCommand;
 import io.echofield.swarmkit.tools.manual.CommandText;
 import java.util.ArrayList;

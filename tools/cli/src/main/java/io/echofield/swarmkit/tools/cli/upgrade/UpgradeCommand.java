@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.tools.cli.transfer;
+package io.echofield.swarmkit.tools.cli.upgrade;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
@@ -20,6 +20,8 @@ import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.MachineOptions;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.cli.task.TaskWait;
+import io.echofield.swarmkit.tools.cli.transfer.FilePutCommand;
+import io.echofield.swarmkit.tools.cli.transfer.TransferOptions;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;

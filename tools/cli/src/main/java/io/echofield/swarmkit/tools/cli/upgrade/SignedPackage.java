@@ -1,9 +1,10 @@
-package io.echofield.swarmkit.tools.cli.transfer;
+package io.echofield.swarmkit.tools.cli.upgrade;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.tools.cli.Failure;
+import io.echofield.swarmkit.tools.cli.transfer.LocalFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
