@@ -127,16 +127,11 @@ final class FeaturePorts extends AbstractModule {
   }
 
   @ProvidesIntoSet
-  Feature upgradeReport() {
+  Feature upgradeReport(FeatureContext context) {
     if (!node.isLive() || !ThisUser.name().equals(ThisUser.OF_SERVICE)) {
       return new Feature() {};
     }
-    return new UpgradeReport(
-        node.settings(),
-        node.driver(),
-        node.jobs().scripts()::resumable,
-        () ->
-            node.broker().filter(one -> !one.isStarting() && one.failure().isEmpty()).isPresent());
+    return new UpgradeReport(context, new NodeUpgradeHost(node));
   }
 
   @Provides

@@ -95,8 +95,8 @@ public final class RootActions {
       Optional<RootCall> call = RootCall.find(deadlineNanos);
       if (call.isPresent()) {
         String request = request(action, job, parameters).text();
-        return new UpgradeGuard(Path.of("/"))
-            .orResult(job, () -> read(call.get().ask(request, deadlineNanos), action));
+        return RootResults.orGuardResult(
+            Path.of("/"), job, () -> read(call.get().ask(request, deadlineNanos), action));
       }
       if (OF_ROOT.contains(action.handler())) {
         return withoutRoot(local, parameters, deadlineNanos);
@@ -139,5 +139,10 @@ public final class RootActions {
     }
     return new RootRequest(
         action.name(), job.order(), job.parallel(), values, Optional.of(Attempt.of(job)));
+  }
+
+  /** Checks that root's process answers. */
+  public static void probe(long deadlineNanos) throws RemedyException {
+    String unused = RootCall.askNow(RootProcess.PROBE, deadlineNanos);
   }
 }

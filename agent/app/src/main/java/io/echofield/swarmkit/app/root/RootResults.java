@@ -123,7 +123,9 @@ public record RootResults(Path root) {
   /** Returns the whole output of a script, or the report before a restart, if root has one. */
   public Optional<String> output(Job.RunRemedy job) {
     UpgradeGuard guard = new UpgradeGuard(root);
-    return guard.has(job) ? guard.output() : text(job.lane(), Attempt.of(job).text());
+    return guard.has(Attempt.of(job).text())
+        ? guard.output()
+        : text(job.lane(), Attempt.of(job).text());
   }
 
   /** Returns the latest attempts that root began for this user, whether or not they have ended. */
@@ -180,7 +182,7 @@ public record RootResults(Path root) {
    * @throws RemedyException if it failed, or has no result
    */
   public String await(Job.RunRemedy job) throws RemedyException {
-    return new UpgradeGuard(root).orResult(job, () -> awaitProcess(job));
+    return orGuardResult(root, job, () -> awaitProcess(job));
   }
 
   private String awaitProcess(Job.RunRemedy job) throws RemedyException {
@@ -210,5 +212,31 @@ public record RootResults(Path root) {
 
   private List<Path> files(String name) {
     return FOLDERS.stream().map(folder -> root.resolve(folder).resolve(name)).toList();
+  }
+
+  /** Waits for the answer of root's process. */
+  interface Answer {
+    String await() throws RemedyException;
+  }
+
+  /**
+   * Returns the text of a job that is done. If the upgrade guard has taken it over, the guard
+   * decides, however root's process has ended.
+   */
+  static String orGuardResult(Path root, Job.RunRemedy job, Answer ofProcess)
+      throws RemedyException {
+    UpgradeGuard guard = new UpgradeGuard(root);
+    String attempt = Attempt.of(job).text();
+    try {
+      String text = ofProcess.await();
+      if (!guard.has(attempt)) {
+        return text;
+      }
+    } catch (RemedyException e) {
+      if (!guard.has(attempt)) {
+        throw e;
+      }
+    }
+    return RootAnswer.read(guard.await(attempt));
   }
 }

@@ -1,6 +1,5 @@
 package io.echofield.swarmkit.app.root;
 
-import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.nio.file.Path;
@@ -11,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * Reads the files of the script {@code upgrade-guard}, which decides how an upgrade ends. It
  * outlives root's process and a power cut, and may belong to an earlier version. Any thread.
  */
-final class UpgradeGuard {
+public final class UpgradeGuard {
   private static final long LOOK_MILLIS = 250;
 
   /** A guard that somebody has stopped must not hold back all later orders. */
@@ -20,13 +19,13 @@ final class UpgradeGuard {
   private final Path folder;
 
   /** {@code root} contains var. */
-  UpgradeGuard(Path root) {
+  public UpgradeGuard(Path root) {
     this.folder = root.resolve("var/lib/echofield-upgrade");
   }
 
   /** Whether the guard has taken over this attempt. */
-  boolean has(Job.RunRemedy job) {
-    return read("attempt").filter(Attempt.of(job).text()::equals).isPresent();
+  public boolean has(String attempt) {
+    return read("attempt").filter(attempt::equals).isPresent();
   }
 
   /** Whether the new version is installed and has yet to prove that it works. */
@@ -34,36 +33,14 @@ final class UpgradeGuard {
     return read("work/phase").filter("trial"::equals).isPresent();
   }
 
-  /** Waits for the answer of root's process. */
-  interface Answer {
-    String await() throws RemedyException;
-  }
-
-  /**
-   * Returns the text of a job that is done. If the guard has taken it over, the guard decides,
-   * however root's process has ended.
-   */
-  String orResult(Job.RunRemedy job, Answer ofProcess) throws RemedyException {
-    try {
-      String text = ofProcess.await();
-      if (!has(job)) {
-        return text;
-      }
-    } catch (RemedyException e) {
-      if (!has(job)) {
-        throw e;
-      }
-    }
-    return await(job);
-  }
-
-  private String await(Job.RunRemedy job) throws RemedyException {
+  /** Waits for the guard's result, which is a line in the format of root's answers. */
+  public String await(String attempt) throws RemedyException {
     long start = System.nanoTime();
     try {
-      while (has(job) && System.nanoTime() - start < WAIT_NANOS_MAX) {
+      while (has(attempt) && System.nanoTime() - start < WAIT_NANOS_MAX) {
         Optional<String> result = read("result");
         if (result.isPresent()) {
-          return RootAnswer.read(result.get());
+          return result.get();
         }
         Thread.sleep(LOOK_MILLIS);
       }
@@ -76,7 +53,7 @@ final class UpgradeGuard {
   }
 
   /** Returns the lines that did not fit into the result. */
-  Optional<String> output() {
+  public Optional<String> output() {
     return read("output");
   }
 

@@ -3,30 +3,24 @@ package io.echofield.swarmkit.app.root;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.folder.NodeFolders;
-import io.echofield.swarmkit.app.folder.ProgramVersion;
-import io.echofield.swarmkit.app.links.Contact;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
-import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.OnDemandTimer;
+import io.echofield.swarmkit.feature.upgrade.UpgradeHost;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.store.AtomicFile;
-import io.echofield.swarmkit.store.mapdb.recovery.FormatFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,12 +38,9 @@ public final class UpgradeReport implements Feature {
   private static final Logger LOG = LoggerFactory.getLogger(UpgradeReport.class);
 
   // fixed
-  private final Path store;
-  private final Contact contact;
+  private final UpgradeHost host;
   private final NodeDriver driver;
   private final NodeClient client;
-  private final Supplier<List<Job.RunRemedy>> scripts;
-  private final BooleanSupplier brokerListens;
   private final UpgradeGuard guard = new UpgradeGuard(Path.of("/"));
   private final OnDemandTimer timer = new OnDemandTimer("upgrade", this::look);
 
@@ -59,18 +50,10 @@ public final class UpgradeReport implements Feature {
   private boolean reachedRoot;
   private long nextRootCallNanos = System.nanoTime();
 
-  /** {@code scripts}: the latest of each lane. */
-  public UpgradeReport(
-      Settings settings,
-      NodeDriver driver,
-      Supplier<List<Job.RunRemedy>> scripts,
-      BooleanSupplier brokerListens) {
-    this.store = new NodeFolders(settings.dataDir()).store();
-    this.contact = new Contact(Contact.configured(settings));
-    this.driver = driver;
-    this.client = new NodeClient(driver);
-    this.scripts = scripts;
-    this.brokerListens = brokerListens;
+  public UpgradeReport(FeatureContext node, UpgradeHost host) {
+    this.host = host;
+    this.driver = node.driver();
+    this.client = node.client();
   }
 
   @Override
@@ -83,7 +66,7 @@ public final class UpgradeReport implements Feature {
   }
 
   private Optional<TaskKey> upgrade(SwarmNode node) {
-    return scripts.get().stream()
+    return host.scripts().stream()
         .filter(job -> job.action().equals(Upgrades.ACTION) && node.runs(job.task()))
         .map(job -> job.task().key())
         .findFirst();
@@ -104,21 +87,21 @@ public final class UpgradeReport implements Feature {
     List<String> lines =
         List.of(
             "time=" + System.nanoTime(), // a report that stays the same is that of a hung agent
-            "build=" + ProgramVersion.text(),
-            "format=" + FormatFile.NEWEST,
-            "store=" + store.toAbsolutePath(),
+            "build=" + client.ask(SwarmNode::version),
+            "format=" + host.storeFormat(),
+            "store=" + host.storeFolder().toAbsolutePath(),
             fact("writes", writes),
             fact("health", client.ask(SwarmNode::hasChecked)),
             fact("root", !trial || reachedRoot),
-            fact("broker", brokerListens.getAsBoolean()),
-            fact("contact", trial ? confirmed : client.ask(contact::isLinked)));
+            fact("broker", host.brokerListens()),
+            fact("contact", trial ? confirmed : client.ask(host::isLinked)));
     Path draft = FILE.resolveSibling(FILE.getFileName() + ".new");
     AtomicFile.write(draft, FILE, (String.join("\n", lines) + "\n").getBytes(UTF_8));
   }
 
   /** Writes an entry, sees whether a peer has confirmed it, and calls root's process. */
   private void prove(TaskKey task) {
-    String text = Upgrades.trialNote(ProgramVersion.text());
+    String text = Upgrades.trialNote(client.ask(SwarmNode::version));
     if (note.isEmpty() && !client.command(new Command.AddNote(task, text), "upgrade").isError()) {
       note =
           client.ask(
@@ -135,9 +118,9 @@ public final class UpgradeReport implements Feature {
   }
 
   /** Without root's process, no later upgrade could repair this version. */
-  private static boolean reachesRoot() {
+  private boolean reachesRoot() {
     try {
-      String unused = RootCall.askNow(RootProcess.PROBE, System.nanoTime() + ROOT_CALL_NANOS);
+      host.probeRoot(System.nanoTime() + ROOT_CALL_NANOS);
       return true;
     } catch (RemedyException e) {
       LOG.warn("upgrade root=failed reason=\"{}\"", e.getMessage());
@@ -148,7 +131,7 @@ public final class UpgradeReport implements Feature {
   private boolean isConfirmed(SwarmNode node) {
     return node.links().stream()
         .flatMap(link -> link.peers().stream())
-        .anyMatch(peer -> contact.hears(node, peer) && node.holds(peer, note.orElseThrow()));
+        .anyMatch(peer -> host.hears(node, peer) && node.holds(peer, note.orElseThrow()));
   }
 
   private static String fact(String name, boolean holds) {

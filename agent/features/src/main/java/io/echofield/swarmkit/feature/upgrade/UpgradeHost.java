@@ -1,0 +1,30 @@
+package io.echofield.swarmkit.feature.upgrade;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.remedy.RemedyException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Port: the parts of an agent that must work after an upgrade. */
+public interface UpgradeHost {
+  /** Returns the latest script of each lane. */
+  List<Job.RunRemedy> scripts();
+
+  Path storeFolder();
+
+  /** Returns the newest store format that this version can read. */
+  int storeFormat();
+
+  boolean brokerListens();
+
+  /** Whether the node's configured links lead to any member. On the node's thread. */
+  boolean isLinked(SwarmNode core);
+
+  /** Whether a member's messages arrive on a configured link. On the node's thread. */
+  boolean hears(SwarmNode core, Author member);
+
+  /** Sends root's process a request that changes nothing, and waits for its answer. */
+  void probeRoot(long deadlineNanos) throws RemedyException;
+}
