@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.Decoding;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
+import io.echofield.swarmkit.feature.upgrade.UpgradeOrder;
 import io.echofield.swarmkit.setting.Setting;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.Collection;

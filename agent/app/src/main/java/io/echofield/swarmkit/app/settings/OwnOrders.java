@@ -6,6 +6,7 @@ import io.echofield.swarmkit.app.settings.rules.OwnServices;
 import io.echofield.swarmkit.app.settings.value.Layer;
 import io.echofield.swarmkit.app.settings.value.SettingKey;
 import io.echofield.swarmkit.app.settings.value.SourcedValue;
+import io.echofield.swarmkit.feature.upgrade.UpgradeOrder;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.Parameter;

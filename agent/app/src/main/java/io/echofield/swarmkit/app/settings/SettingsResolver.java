@@ -28,6 +28,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
+import io.echofield.swarmkit.feature.upgrade.UpgradeOrder;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.AlertTopic;

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.app.settings;
+package io.echofield.swarmkit.feature.upgrade;
 
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.order.Upgrades;
@@ -12,10 +12,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The order that installs signed packages, on a machine whose owner has named their keys. */
-final class UpgradeOrder {
+public final class UpgradeOrder {
   private static final String NAME = Upgrades.ACTION.text();
 
-  static final String FOLDER = Upgrades.FOLDER;
+  public static final String FOLDER = Upgrades.FOLDER;
 
   private static final String SCRIPT = "/usr/share/echofield/upgrade";
 
@@ -28,14 +28,14 @@ final class UpgradeOrder {
 
   private UpgradeOrder() {}
 
-  static Decoded<String> readKey(String text) {
+  public static Decoded<String> readKey(String text) {
     return KEY.matcher(text).matches()
         ? new Decoded.Accepted<>(text)
         : new Decoded.Rejected<>(
             "that is no public key; write the one that tools/package --sign prints");
   }
 
-  static Action of(List<String> keys) {
+  public static Action of(List<String> keys) {
     return ScriptHandler.ofPackage(NAME, SCRIPT, String.join(",", keys), TIMEOUT)
         .withHelp(Upgrades.help(packages()));
   }
@@ -51,7 +51,7 @@ final class UpgradeOrder {
   }
 
   /** Returns the keys of this order, if it is among these. */
-  static List<String> keys(List<Action> orders) {
+  public static List<String> keys(List<Action> orders) {
     return orders.stream()
         .filter(order -> order.name().text().equals(NAME))
         .flatMap(order -> Stream.ofNullable(order.fixed().get(ScriptHandler.ARGUMENT)))

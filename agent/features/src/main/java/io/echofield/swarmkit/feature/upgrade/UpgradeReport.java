@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.app.root;
+package io.echofield.swarmkit.feature.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,7 +12,6 @@ import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.OnDemandTimer;
-import io.echofield.swarmkit.feature.upgrade.UpgradeHost;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.app.root;
+package io.echofield.swarmkit.feature.upgrade;
 
 import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.remedy.RemedyException;
