@@ -5,6 +5,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyO
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -13,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.graph.GraphBuilder;
 import com.google.common.graph.Graphs;
 import com.google.common.graph.MutableGraph;
+import com.google.inject.multibindings.ProvidesIntoSet;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -28,6 +30,7 @@ import io.echofield.swarmkit.check.host.HostChecks;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.link.mqtt.MqttLink;
 import io.echofield.swarmkit.remedy.TimeSpan;
@@ -460,6 +463,20 @@ class ArchitectureTest {
         .filteredOn(name -> !name.equals("package-info"))
         .contains("Agent")
         .allMatch(name -> supported.contains("\napp." + name + ": "));
+  }
+
+  /** Any other module would add a feature that is missing from the list {@code Features}. */
+  @Test
+  void onlyFeatureModulesBindFeatures() {
+    check(
+        methods()
+            .that()
+            .areAnnotatedWith(ProvidesIntoSet.class)
+            .and()
+            .haveRawReturnType(Feature.class)
+            .should()
+            .beDeclaredInClassesThat()
+            .areAssignableTo(FeatureModule.class));
   }
 
   @Test

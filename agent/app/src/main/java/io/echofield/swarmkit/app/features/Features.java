@@ -15,6 +15,7 @@ import io.echofield.swarmkit.feature.schedules.SchedulesModule;
 import io.echofield.swarmkit.feature.shared.SharedSettingsModule;
 import io.echofield.swarmkit.feature.traffic.TrafficModule;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
+import io.echofield.swarmkit.feature.upgrade.UpgradeModule;
 import io.echofield.swarmkit.setting.Setting;
 import java.util.List;
 import java.util.stream.Stream;
@@ -40,7 +41,12 @@ public final class Features {
         new TransferModule(),
         new SchedulesModule(), // after history, which would record the times of runs as
         // measurements
-        new SharedSettingsModule());
+        new SharedSettingsModule(),
+        new LinkFeatureModule(LinkFeatures::nearby),
+        new LinkFeatureModule(LinkFeatures::unusedBrokers),
+        new LinkFeatureModule(LinkFeatures::sharedLinks),
+        new LinkFeatureModule(LinkFeatures::addressWatch),
+        new UpgradeModule());
   }
 
   /** Returns the settings that they declare. */

@@ -2,32 +2,24 @@ package io.echofield.swarmkit.app.node;
 
 import com.google.inject.AbstractModule;
 import com.google.inject.Provides;
-import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.api.DataUseSource;
-import io.echofield.swarmkit.api.node.LinkList;
 import io.echofield.swarmkit.api.record.RecordTypes;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.NoticeSetting;
 import io.echofield.swarmkit.app.Settings;
-import io.echofield.swarmkit.app.links.AddressWatch;
+import io.echofield.swarmkit.app.features.LinkFeatures;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.LinkModule;
-import io.echofield.swarmkit.app.links.NearbyBrokers;
-import io.echofield.swarmkit.app.links.OwnAddresses;
-import io.echofield.swarmkit.app.links.SharedLinksFeature;
-import io.echofield.swarmkit.app.nearby.NearbyFeature;
 import io.echofield.swarmkit.app.refusal.RefusalMapper;
 import io.echofield.swarmkit.app.root.RootLogs;
-import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.links.LinkSecrets;
 import io.echofield.swarmkit.app.settings.stored.StoredInboxes;
 import io.echofield.swarmkit.broker.LocalClient;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.Signer;
-import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Timers;
 import io.echofield.swarmkit.feature.alerts.AlertOptions;
@@ -43,10 +35,9 @@ import io.echofield.swarmkit.feature.traffic.Tariffs;
 import io.echofield.swarmkit.feature.transfer.LogSource;
 import io.echofield.swarmkit.feature.transfer.RunningOutputs;
 import io.echofield.swarmkit.feature.transfer.SecretFiles;
-import io.echofield.swarmkit.feature.upgrade.UpgradeReport;
+import io.echofield.swarmkit.feature.upgrade.UpgradeHost;
 import io.echofield.swarmkit.link.Tariff;
 import io.echofield.swarmkit.link.proxy.Proxies;
-import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.security.KeyException;
 import jakarta.inject.Singleton;
@@ -77,61 +68,14 @@ final class FeaturePorts extends AbstractModule {
     return new NodeFeatureContext(node, NodeFeatureContext.values(node.settings()), timers);
   }
 
-  @ProvidesIntoSet
-  Feature nearby() {
-    Settings settings = node.settings();
-    if (!node.isLive()
-        || node.closed().isEmpty()
-        || !settings.features().get(Consent.ACCEPTS_NEARBY)) {
-      return new Feature() {};
-    }
-    return new NearbyFeature(
-        settings,
-        node.identity(),
-        node.driver(),
-        node.links().orElseThrow(),
-        () ->
-            node.broker()
-                .filter(BrokerHost::welcomesOthers)
-                .flatMap(BrokerHost::reachable)
-                .map(NearbyBrokers.OwnBroker::port)
-                .orElse(0));
+  @Provides
+  LinkFeatures linkFeatures(FeatureContext context, DataUseSource dataUse) {
+    return new NodeLinkFeatures(node, context, dataUse);
   }
 
-  @ProvidesIntoSet
-  Feature unusedBrokers() {
-    return new Feature() {
-      @Override
-      public Optional<Record> addition(Record answer) {
-        return node.nearby().filter(any -> answer instanceof LinkList).map(NearbyBrokers::fields);
-      }
-    };
-  }
-
-  @ProvidesIntoSet
-  Feature sharedLinks(DataUseSource dataUse) {
-    return new SharedLinksFeature(
-        node.settings(),
-        node.driver(),
-        node.links().filter(any -> node.closed().isPresent()),
-        dataUse);
-  }
-
-  @ProvidesIntoSet
-  Feature addressWatch(FeatureContext context) {
-    Settings settings = node.settings();
-    boolean called = settings.broker().tls().isPresent() || settings.hub().tls();
-    return node.isLive() && called
-        ? new AddressWatch(context, OwnAddresses::all)
-        : new Feature() {};
-  }
-
-  @ProvidesIntoSet
-  Feature upgradeReport(FeatureContext context) {
-    if (!node.isLive() || !ThisUser.name().equals(ThisUser.OF_SERVICE)) {
-      return new Feature() {};
-    }
-    return new UpgradeReport(context, new NodeUpgradeHost(node));
+  @Provides
+  UpgradeHost upgradeHost() {
+    return new NodeUpgradeHost(node);
   }
 
   @Provides

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The guard belongs to the old version, so later ones must keep all lines of the report.
  */
-public final class UpgradeReport implements Feature {
+final class UpgradeReport implements Feature {
   private static final Path FILE = Path.of("/run/echofield/upgrade-report");
   private static final long LOOK_MILLIS = 500;
   private static final int ENTRIES_MAX = 4_096;
@@ -49,7 +49,7 @@ public final class UpgradeReport implements Feature {
   private boolean reachedRoot;
   private long nextRootCallNanos = System.nanoTime();
 
-  public UpgradeReport(FeatureContext node, UpgradeHost host) {
+  UpgradeReport(FeatureContext node, UpgradeHost host) {
     this.host = host;
     this.driver = node.driver();
     this.client = node.client();

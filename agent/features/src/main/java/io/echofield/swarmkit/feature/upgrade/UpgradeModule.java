@@ -1,0 +1,16 @@
+package io.echofield.swarmkit.feature.upgrade;
+
+import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.machine.ThisUser;
+
+/** Upgrades of EchoField by signed packages. */
+public final class UpgradeModule extends FeatureModule {
+  @ProvidesIntoSet
+  Feature report(FeatureContext node, UpgradeHost host) {
+    boolean isService = node.isLive() && ThisUser.name().equals(ThisUser.OF_SERVICE);
+    return isService ? new UpgradeReport(node, host) : new Feature() {};
+  }
+}
