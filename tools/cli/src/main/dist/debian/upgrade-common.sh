@@ -12,15 +12,23 @@ guard=echofield-upgrade.service
 lock=/run/echofield-upgrade.lock
 report_file=/run/echofield/upgrade-report
 
+has_systemd() { [[ -d /run/systemd/system ]]; }
+
+# The IDs of the service's groups: those of its user, and those that a drop-in adds.
+service_groups() {
+  id -G echofield | tr ' ' '\n'
+  has_systemd || return 0
+  systemctl show --property Group,SupplementaryGroups --value echofield.service | xargs -r getent group | cut -d : -f 3 || true
+}
+node_groups=$(service_groups | paste -sd ,)
+
 # The node's user can change its files at any time, so root never opens a path there.
-as_node() { setpriv --reuid echofield --regid echofield --clear-groups "$@"; }
+as_node() { setpriv --reuid echofield --regid echofield --groups "$node_groups" "$@"; }
 read_as_node() { as_node timeout 10 head -c 4096 -- "$1" 2>/dev/null | tr -d '\0' || true; }
 
 # Removes a file of the inbox, unless the package of the next upgrade has replaced it since it was read.
 stamp() { as_node stat -c '%i %s %Z %n' "$inbox/$1" 2>/dev/null; }
 remove_signed() { ! grep -qsxF -- "$(stamp "$1")" "$work/stamps" || as_node rm -f "$inbox/$1" || true; }
-
-has_systemd() { [[ -d /run/systemd/system ]]; }
 
 # Replaces a file with standard input, so that a power cut leaves the old or the new content.
 put() { cat >"$1.new" && sync "$1.new" && mv "$1.new" "$1" && sync "${1%/*}"; }
