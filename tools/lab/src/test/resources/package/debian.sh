@@ -472,6 +472,15 @@ script hang '# as: root' '# timeout: 8h' "trap 'echo cleaned; exit 1' TERM" ': >
 script sample '# as: root' ': >/srv/sample'
 hang=$(base task add hang --on station --unchecked -o json | grep -oP '"id":"\K\w+')
 await test -e /srv/hangs
+# needrestart itself would restart the services of the machine that runs the tests, so only its configuration is evaluated.
+needrestart_skips() {
+  perl -e 'do "/etc/needrestart/conf.d/echofield.conf"; %rules = %{$nrconf{override_rc}};
+    exit !grep { $ARGV[0] =~ $_ && !$rules{$_} } keys %rules' "$1"
+}
+for unit in "$(grep -om 1 'echofield-root@.*' "/proc/$(pgrep -of 'sleep 28000')/cgroup")" echofield-upgrade.service; do
+  needrestart_skips "$unit" || fail "needrestart would restart $unit"
+done
+if needrestart_skips echofield.service; then fail 'needrestart would leave the agent with old libraries'; fi
 answers 'parallel sample' 'untried refused: * has no parallel schedule for sample'
 cp /etc/echofield/service.yaml /tmp/before.yaml
 echo "schedules: [{do: sample, every: 5s, parallel: true}]" >>/etc/echofield/service.yaml
@@ -566,6 +575,7 @@ dpkg -r echofield-broker echofield >/tmp/dpkg.log 2>&1 || fail "$(cat /tmp/dpkg.
 step 'purge the settings of the service alone'
 touch /etc/echofield/echo_config.yaml
 dpkg -P echofield >/tmp/dpkg.log 2>&1 || fail "$(cat /tmp/dpkg.log)"
+[[ ! -e /etc/needrestart/conf.d/echofield.conf ]] || fail 'the file for needrestart has stayed'
 [[ $(ls /etc/echofield) == echo_config.yaml ]] || fail "in /etc/echofield: $(ls /etc/echofield)"
 [[ -d /var/lib/echofield/node/store ]] || fail 'the data is gone'
 step 'all done'
