@@ -51,6 +51,17 @@ is_complete() {
   [[ $(dpkg-query --show --showformat '${db:Status-Status} ${Version}' "$1" 2>/dev/null) == @(installed|triggers-*)" $2" ]]
 }
 
+# EchoField's packages that "apt-mark hold" has marked, on one line.
+held_packages() { dpkg --get-selections echofield{,-broker,-lab} 2>/dev/null | awk '$2 == "hold" { print $1 }' | xargs; }
+
+installed_files() { dpkg-query --listfiles echofield{,-broker,-lab} 2>/dev/null | grep ^/ || true; }
+
+# files_of new|old: the paths in these packages. Those of folders end with a slash.
+files_of() {
+  local deb
+  for deb in "$work/$1"/*.deb; do dpkg-deb --fsys-tarfile "$deb" | tar -tf -; done | sed 's/^\.//' | sort -u
+}
+
 # field REPORT NAME
 field() { sed -n "/^$2=/{s///p;q}" <<<"$1"; }
 
