@@ -1,5 +1,6 @@
 # What the order "upgrade" and its guard share. The guard is a copy from the old version, and works with agents of later ones:
-# the files "attempt", "result", "output" and "work/phase" (read by UpgradeGuard) and the report (UpgradeReport) keep their form.
+# the files "attempt", "result", "output", "rollback-failed" and "work/phase" (read by UpgradeGuard)
+# and the report (UpgradeReport) keep their form.
 # shellcheck shell=bash disable=SC2034
 export LC_ALL=C
 umask 022
@@ -11,6 +12,8 @@ work=$state/work
 guard=echofield-upgrade.service
 lock=/run/echofield-upgrade.lock
 report_file=/run/echofield/upgrade-report
+# How often the guard may start for one upgrade between two boots.
+starts_max=10
 
 has_systemd() { [[ -d /run/systemd/system ]]; }
 

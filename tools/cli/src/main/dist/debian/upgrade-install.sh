@@ -77,10 +77,12 @@ install_dependencies() {
 }
 
 # remove_strays FROM TO: after a power cut dpkg does not know all the files that it has unpacked, and Java would load such a jar.
+# The files that dpkg knows stay, because the agent needs them if dpkg fails.
 remove_strays() {
-  local path
+  local path known
+  known=$(installed_files)
   comm -23 <(files_of "$1") <(files_of "$2") | while IFS= read -r path; do
     rm -rf "${path%/}.dpkg-new"
-    [[ $path != /usr/lib/echofield/*[^/] ]] || rm -f "$path"
+    [[ $path != /usr/lib/echofield/*[^/] ]] || grep -qxF -- "$path" <<<"$known" || rm -f "$path"
   done
 }

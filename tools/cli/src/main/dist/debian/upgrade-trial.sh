@@ -14,13 +14,35 @@ start_service() {
   systemctl start --no-block echofield.service || true
 }
 
+# An ID that changes with each start of the service.
+service_run() { [[ -z $before ]] || systemctl show --property InvocationID --value echofield.service || true; }
+
+# Waits until the agent, of whichever version, has been able to report for $STEADY_SECONDS. Returns 1 if it is not.
+await_working_agent() {
+  local report last='' round steady=0
+  [[ -n $before ]] || return 0
+  for ((round = 0; round < START_SECONDS + STEADY_SECONDS; round++)); do
+    sleep 1
+    report=$(read_as_node "$report_file")
+    if [[ $(field "$report" writes) != yes ]] || has_lost_contact "$report"; then
+      steady=0
+    elif [[ $report != "$last" ]] && ((++steady >= STEADY_SECONDS)); then
+      return 0
+    fi
+    last=$report
+  done
+  return 1
+}
+
+has_lost_contact() { [[ $(field "$before" contact) == yes && $(field "$1" contact) != yes ]]; }
+
 # Returns once the new version has worked for long enough. Otherwise sets $reason and returns 1.
 # shellcheck disable=SC2034
 pass_trial() {
   local service id run='' report last='' defect failures=0 steady=0 unfit=0 total=0
   while sleep 1; do
     require_version "$new"
-    service=$(systemctl show --property ActiveState,SubState,InvocationID,Job,ExecMainStatus echofield.service) || continue
+    service=$(systemctl show --property ActiveState,SubState,InvocationID,Job,ExecMainStatus echofield.service) || true
     id=$(field "$service" InvocationID)
     if [[ -n $id && $id != "$run" ]]; then run=$id steady=0; fi
     if [[ -z $(field "$service" Job) && $(field "$service" SubState) == @(dead|failed|auto-restart) ]]; then
@@ -47,7 +69,7 @@ pass_trial() {
     reason="$defect after $START_SECONDS s"
     ((unfit < START_SECONDS)) || return 1
 
-    if [[ $(field "$before" contact) == yes && $(field "$report" contact) != yes ]]; then
+    if has_lost_contact "$report"; then
       reason="has reached no peer in $CONTACT_SECONDS s"
       [[ -n $defect ]] || ((total < CONTACT_SECONDS)) || return 1
     elif [[ -z $defect ]] && ((steady >= STEADY_SECONDS)); then

@@ -21,9 +21,14 @@ offer() {
   (cd /tmp/next && eval "$2")
   for name in echofield echofield-broker; do
     dpkg-deb --root-owner-group -Znone -b "/tmp/next/$name" "/tmp/next/$name.deb" >/dev/null
-    rm -f "$inbox/$name.signed"
-    { openssl dgst -sha256 -sign /tmp/key "/tmp/next/$name.deb" | base64 -w 0 && echo && cat "/tmp/next/$name.deb"; } >"$inbox/$name.signed"
+    send "$name" "/tmp/next/$name.deb"
   done
+}
+
+# send PACKAGE FILE: signs the file, and puts it into the inbox.
+send() {
+  rm -f "$inbox/$1.signed"
+  { openssl dgst -sha256 -sign /tmp/key "$2" | base64 -w 0 && echo && cat "$2"; } >"$inbox/$1.signed"
 }
 
 # launcher LINE: for a command of "offer". The agent runs this line before it starts.
