@@ -19,14 +19,15 @@ record BrokerInternals(
     ConnectionPersistence connections,
     RetainedMessagePersistence retained,
     ChannelGroup channels) {
-  /** Finds the parts, and makes the queues of clients use {@link QueuedPayloads}. */
+  /** Finds the parts, and makes the queues of clients use {@link QueuedPayloads} if Java allows. */
   static BrokerInternals of(EmbeddedHiveMQ started) throws BrokerException {
     try {
       Injector parts = injector(started);
       Field store = ClientQueueXodusLocalPersistence.class.getDeclaredField("payloadPersistence");
       store.setAccessible(true);
       Object queues = parts.getInstance(ClientQueueLocalPersistence.class);
-      store.set(queues, new QueuedPayloads((PublishPayloadPersistence) store.get(queues)));
+      QueuedPayloads payloads = new QueuedPayloads((PublishPayloadPersistence) store.get(queues));
+      FinalFields.trySet(store, queues, payloads, "messages at QoS 0 are written to disk");
       return new BrokerInternals(
           parts.getInstance(LocalTopicTree.class),
           parts.getInstance(ConnectionPersistence.class),

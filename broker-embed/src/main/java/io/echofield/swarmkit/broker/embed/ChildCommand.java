@@ -28,6 +28,7 @@ final class ChildCommand {
   private static final String BROKER_JARS = String.join(File.separator, "", "lib", "broker", "*");
 
   private static final int UNSAFE_MEMORY_FLAG_SINCE = 24;
+  private static final int FINAL_FIELD_FLAG_SINCE = 26;
   private static final Set<String> ENVIRONMENT_KEPT =
       Set.of("PATH", "LANG", "LC_ALL", "TZ", "HOME", Signals.SUSPEND_VARIABLE);
 
@@ -103,6 +104,9 @@ final class ChildCommand {
     if (!isGone && javaVersion >= UNSAFE_MEMORY_FLAG_SINCE) {
       arguments.add("--enable-native-access=ALL-UNNAMED");
       arguments.add("--sun-misc-unsafe-memory-access=allow");
+    }
+    if (!isGone && javaVersion >= FINAL_FIELD_FLAG_SINCE) {
+      arguments.add("--enable-final-field-mutation=ALL-UNNAMED");
     }
     arguments.addAll(List.of("-cp", classPath, MAIN));
     return arguments;

@@ -40,7 +40,11 @@ final class InheritedKeyContexts extends SslContextFactory {
     InheritedKeyContexts factory = new InheritedKeyContexts(channels);
     try {
       SslContextStore store = BrokerInternals.injector(started).getInstance(SslContextStore.class);
-      field("sslContextFactory").set(store, factory);
+      FinalFields.trySet(
+          field("sslContextFactory"),
+          store,
+          factory,
+          "it needs a restart after each renewal of its certificate");
       @SuppressWarnings("unchecked")
       Map<Tls, SslContext> contexts = (Map<Tls, SslContext>) field("sslContextMap").get(store);
       contexts.replaceAll((tls, earlier) -> factory.createSslContext(tls));

@@ -42,6 +42,14 @@ class ChildCommandTest {
   }
 
   @Test
+  void finalFieldsAreEnabledOnlyOnAJavaThatKnowsTheFlag() {
+    String flag = "--enable-final-field-mutation=ALL-UNNAMED";
+    BrokerFolders folders = BrokerFolders.below(Path.of("/x"));
+    assertThat(ChildCommand.arguments("a", folders, 25)).doesNotContain(flag);
+    assertThat(ChildCommand.arguments("a", folders, 26)).contains(flag);
+  }
+
+  @Test
   void classPathIsOurOwnAndTheDistributionsIfThereIsOne() {
     String own = System.getProperty("java.class.path");
     System.clearProperty("echofield.home");
