@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -17,9 +18,12 @@ import java.util.Optional;
  *
  * <p>Each component is one field, in the same order: {@code leaseUntil} is {@code lease_until}. So
  * renaming or moving a component changes the released JSON. A component is a {@code String}, {@code
- * boolean}, {@code int}, {@code long}, {@code double}, {@code BigDecimal}, a record, {@code Object}
- * (any JSON value), or an {@code Optional}, {@code List} or {@code Map} of those. An empty {@code
- * Optional} is left out.
+ * boolean}, {@code int}, {@code long}, {@code double}, {@code BigDecimal}, an enum, a record,
+ * {@code Object} (any JSON value), or an {@code Optional}, {@code List} or {@code Map} of those. An
+ * empty {@code Optional} is left out.
+ *
+ * <p>An enum constant is written in lower case. Each enum needs a constant {@code UNKNOWN}, which
+ * is read for a missing or unknown word.
  *
  * <p>A component whose name would be a keyword ends with an underscore: {@code default_}.
  *
@@ -40,6 +44,8 @@ public final class JsonRecords {
   }
 
   private record Shape(List<Component> components, Constructor<?> constructor) {}
+
+  private static final String UNKNOWN = "unknown";
 
   private static final ClassValue<Shape> SHAPES =
       new ClassValue<>() {
@@ -79,13 +85,15 @@ public final class JsonRecords {
   private static Object json(Object value) {
     if (value instanceof Record record) {
       return write(record);
+    } else if (value instanceof Enum<?> constant) {
+      return constant.name().toLowerCase(Locale.ROOT);
     } else if (value instanceof List<?> list) {
       List<Object> elements = new ArrayList<>(list.size());
       list.forEach(element -> elements.add(json(element)));
       return elements;
     } else if (value instanceof Map<?, ?> map) {
       Row fields = new Row();
-      map.forEach((name, field) -> fields.put(name.toString(), json(field)));
+      map.forEach((name, field) -> fields.put(json(name).toString(), json(field)));
       return fields;
     }
     return value;
@@ -140,19 +148,34 @@ public final class JsonRecords {
       }
       return elements;
     } else if (raw == Map.class) {
-      Map<String, Object> values = new LinkedHashMap<>();
+      Type key = ((ParameterizedType) type).getActualTypeArguments()[0];
+      Map<Object, Object> values = new LinkedHashMap<>();
       for (Map.Entry<?, ?> field : fields.entrySet()) {
-        values.put(field.getKey().toString(), value(content(type), field.getValue()));
+        values.put(value(key, field.getKey().toString()), value(content(type), field.getValue()));
       }
       return values;
     } else if (raw == BigDecimal.class) {
       return new BigDecimal(number.toString());
     } else if (raw == Object.class) {
       return json;
+    } else if (raw.isEnum()) {
+      return constant(raw, json);
     } else if (raw.isRecord()) {
       return record(raw, fields);
     }
     throw new IllegalStateException("no JSON form for " + type);
+  }
+
+  private static Object constant(Class<?> type, Object word) {
+    for (Object constant : type.getEnumConstants()) {
+      if (json(constant).equals(word)) {
+        return constant;
+      }
+    }
+    if (UNKNOWN.equals(word)) {
+      throw new IllegalStateException(type + " has no constant UNKNOWN");
+    }
+    return constant(type, UNKNOWN);
   }
 
   /** Returns whether a JSON value is one of that type. */
@@ -168,6 +191,8 @@ public final class JsonRecords {
       return false;
     } else if (Number.class.isAssignableFrom(type)) {
       return json instanceof Number;
+    } else if (type.isEnum()) {
+      return json instanceof String;
     }
     return type.isRecord() ? json instanceof Map : type.isInstance(json);
   }

@@ -105,4 +105,28 @@ class JsonRecordsTest {
     assertThat(job.seconds()).contains(7L);
     assertThat(job.share()).isEqualTo(1.0);
   }
+
+  enum Light {
+    RED,
+    DARK_GREEN,
+    UNKNOWN
+  }
+
+  record Signal(Light now, Optional<Light> next, Map<Light, Integer> counts) {}
+
+  @Test
+  void enumsAreWordsInLowerCase() {
+    Signal signal = new Signal(Light.RED, Optional.of(Light.DARK_GREEN), Map.of(Light.RED, 2));
+    Row json = JsonRecords.write(signal);
+    assertThat(json)
+        .isEqualTo(Map.of("now", "red", "next", "dark_green", "counts", Map.of("red", 2)));
+    assertThat(JsonRecords.read(Signal.class, json)).isEqualTo(signal);
+  }
+
+  @Test
+  void missingAndNewerWordsAreUnknown() {
+    assertThat(JsonRecords.read(Signal.class, Map.of("next", "blue")))
+        .isEqualTo(new Signal(Light.UNKNOWN, Optional.of(Light.UNKNOWN), Map.of()));
+    assertThat(JsonRecords.read(Signal.class, Map.of()).next()).isEmpty();
+  }
 }
