@@ -3,6 +3,7 @@ package io.echofield.swarmkit.api.call;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import java.io.IOException;
 import java.util.Map;
@@ -34,6 +35,11 @@ public record Call(
     Map<String, Object> answer(Arguments arguments) throws IOException;
   }
 
+  /** A {@link Handler} whose answer is a record. */
+  public interface RecordHandler {
+    Record answer(Arguments arguments) throws IOException;
+  }
+
   /** Checks as much of a call as can be checked without a change, by making other calls. */
   public interface DryRun {
     ApiAnswer answer(
@@ -51,6 +57,11 @@ public record Call(
             return ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), "");
           }
         });
+  }
+
+  /** Returns a call whose answer has the call's schema and the fields of a record. */
+  public static Call ofRecord(CallSignature signature, RecordHandler handler) {
+    return of(signature, arguments -> Documents.of(signature.name(), handler.answer(arguments)));
   }
 
   /** Returns a call whose handler chooses the exit code. */

@@ -1,11 +1,11 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.api.Documents;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.feature.transfer.FolderContents.Item;
 import io.echofield.swarmkit.machine.ThisUser;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -133,19 +133,18 @@ public final class AcceptedFolders {
    * Describes the files and folders in a folder that a transfer may use, in the order of their
    * names. For {@code /} it names the accepted folders.
    */
-  Row list(String path) throws IOException {
-    Queue<Row> newest =
-        new PriorityQueue<>(Comparator.comparing(row -> (String) row.get("modified")));
+  FolderContents list(String path) throws IOException {
+    Queue<Item> newest =
+        new PriorityQueue<>(Comparator.comparing(item -> item.modified().orElseThrow()));
     long count = 0;
     long unnamed = 0;
     long skipped = 0;
     if (path.equals("/")) {
-      return new Row()
-          .with(
-              "entries",
-              folders.stream()
-                  .map(name -> new Row().with("name", name).with("type", "folder"))
-                  .toList());
+      List<Item> accepted =
+          folders.stream()
+              .map(name -> new Item(name, "folder", Optional.empty(), Optional.empty()))
+              .toList();
+      return new FolderContents(accepted, Optional.empty(), Optional.empty(), Optional.empty());
     }
     try (OpenFolder folder = walk(path + "/", require(path + "/-"), false)) {
       Set<Object> keys = closedKeys();
@@ -160,7 +159,7 @@ public final class AcceptedFolders {
             && (!isPlain("/" + name) || !entry.equals(entry.resolveSibling(name)))) {
           unnamed++;
         } else if (found.isPresent() && !name.startsWith(".")) {
-          newest.add(row(name, found.get()));
+          newest.add(item(name, found.get()));
           if (++count > LISTED_MAX) {
             newest.remove();
           }
@@ -171,23 +170,19 @@ public final class AcceptedFolders {
     } catch (AccessDeniedException e) {
       throw unreadable(path, e);
     }
-    return new Row()
-        .with(
-            "entries",
-            newest.stream()
-                .sorted(Comparator.comparing(row -> (String) row.get("name"), NaturalOrder.NAMES))
-                .toList())
-        .with("left_out", count - newest.size())
-        .with("odd_names", unnamed)
-        .with("skipped", skipped);
+    return new FolderContents(
+        newest.stream().sorted(Comparator.comparing(Item::name, NaturalOrder.NAMES)).toList(),
+        Optional.of(count - newest.size()),
+        Optional.of(unnamed),
+        Optional.of(skipped));
   }
 
-  private static Row row(String name, PosixFileAttributes file) {
-    return new Row()
-        .with("name", name)
-        .with("type", file.isDirectory() ? "folder" : "file")
-        .with("size", Optional.of(file.size()).filter(any -> file.isRegularFile()))
-        .with("modified", Documents.time(file.lastModifiedTime().toMillis()));
+  private static Item item(String name, PosixFileAttributes file) {
+    return new Item(
+        name,
+        file.isDirectory() ? "folder" : "file",
+        file.isRegularFile() ? Optional.of(file.size()) : Optional.empty(),
+        Optional.of(Documents.time(file.lastModifiedTime().toMillis())));
   }
 
   /**

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Lookup;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.ApiServer;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.Body;
@@ -39,7 +40,7 @@ record FileCalls(FeatureContext node, TransferParts parts) {
   private static final int READ_BYTES = 512 * 1_024;
   private static final int ID_DIGITS = 32;
 
-  Row upload(Arguments arguments) throws IOException {
+  FileUpload upload(Arguments arguments) throws IOException {
     if (!arguments.text("id").matches("[0-9a-f-]{8,36}")) {
       throw new IllegalArgumentException("`id` must be a UUID");
     }
@@ -57,20 +58,15 @@ record FileCalls(FeatureContext node, TransferParts parts) {
     if (file.isPresent() || arguments.number("offset", 0, 0, Long.MAX_VALUE) == 0) {
       parts.runner().wake(); // so that the copy is deleted if no task follows
     }
-    return Documents.of("file.upload")
-        .with("file", file.map(Bytes::hex))
-        .with("takes_raw", true)
-        .with("sends_input", true);
+    return new FileUpload(file.map(Bytes::hex), true, true);
   }
 
-  Row read(Arguments arguments) throws IOException {
+  FileRead read(Arguments arguments) throws IOException {
     try (FileChannel file = FileChannel.open(fetched(arguments))) {
       long offset = arguments.number("offset", 0, 0, file.size());
       int length = (int) Math.min(READ_BYTES, file.size() - offset);
       byte[] bytes = Manifest.readable(file).read(offset, length).toArray();
-      return Documents.of("file.read")
-          .with("size", file.size())
-          .with("bytes", Base64.getEncoder().encodeToString(bytes));
+      return new FileRead(file.size(), Base64.getEncoder().encodeToString(bytes));
     }
   }
 
@@ -125,7 +121,7 @@ record FileCalls(FeatureContext node, TransferParts parts) {
   }
 
   /** Answers {@code task.output} with all that this node has. */
-  Row output(Arguments arguments) throws IOException {
+  TaskOutput output(Arguments arguments) throws IOException {
     Optional<Path> file = forgotten(arguments, Spool.FOLDER, Spool.FETCHED);
     Optional<Path> left =
         file.or(() -> forgotten(arguments, TaskOutputs.FOLDER, "[0-9a-f]{32}[0-9-]*\\.txt"));
@@ -134,16 +130,20 @@ record FileCalls(FeatureContext node, TransferParts parts) {
     }
     Optional<String> text =
         parts.texts().stored(left.get().getFileName().toString().replace(".txt", ""));
-    return Documents.of("task.output")
-        .with("id", idOf(left.get()))
-        .with("status", "forgotten")
-        .with("text", text.orElse(""))
-        .with("stored", text.isPresent())
-        .with("more_there", false)
-        .with("has_file", file.isPresent());
+    return new TaskOutput(
+        idOf(left.get()),
+        ReportedStatus.FORGOTTEN,
+        Optional.empty(),
+        text.orElse(""),
+        text.isPresent(),
+        false,
+        file.isPresent(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
-  private Row output(TaskView task) throws IOException {
+  private TaskOutput output(TaskView task) throws IOException {
     if (task.body().action().equals(InternalTasks.GROUP)) {
       throw new CallRefusal(
           Exit.USAGE,
@@ -164,21 +164,17 @@ record FileCalls(FeatureContext node, TransferParts parts) {
     return node.client()
         .ask(
             core ->
-                Documents.of("task.output")
-                    .with("id", task.id().toString())
-                    .with("status", task.status().word())
-                    .with("node", runner.map(core::nameOf))
-                    .with("text", stored.orElse(result))
-                    .with("stored", stored.isPresent())
-                    .with("more_there", hasMore && (stored.isEmpty() || answers(runner, core)))
-                    .with("has_file", hasFile)
-                    .with("modified", transfer.flatMap(Transfer::modified).map(Object::toString))
-                    .with(
-                        "mode",
-                        transfer.flatMap(Transfer::mode).map(bits -> Texts.format("%03o", bits)))
-                    .with(
-                        "transfer",
-                        transfer.map(one -> new TransferList(node, parts).row(one, core))));
+                new TaskOutput(
+                    task.id().toString(),
+                    ReportedStatus.of(task.status()),
+                    runner.map(core::nameOf),
+                    stored.orElse(result),
+                    stored.isPresent(),
+                    hasMore && (stored.isEmpty() || answers(runner, core)),
+                    hasFile,
+                    transfer.flatMap(Transfer::modified).map(Object::toString),
+                    transfer.flatMap(Transfer::mode).map(bits -> Texts.format("%03o", bits)),
+                    transfer.map(one -> new TransferList(node, parts).row(one, core))));
   }
 
   private boolean answers(Optional<Author> machine, SwarmNode core) {

@@ -94,7 +94,8 @@ final class LiveWatches {
             any -> new LiveWatch(self, runner, key.attempt(), router, LinkThread.monoMillis()));
     Optional<NextHop> hop = router.to(runner);
     boolean metered =
-        node.client().ask(core -> TransferCheck.nextHop(runner, core, router)).equals("metered");
+        node.client().ask(core -> TransferCheck.route(runner, core, router))
+            == TransferRoute.METERED;
     watch.route(hop, metered || hop.filter(NextHop::slow).isPresent());
     return Optional.of(watch);
   }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import com.fasterxml.jackson.jr.ob.JSON;
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -59,7 +60,8 @@ final class OutputTexts {
           case LOGS -> log(transfer);
           case OUTPUT -> output(transfer.text(Transfer.TASK));
           case DOCTOR -> doctor();
-          case GET -> JSON.std.asString(folders.list(transfer.text(Transfer.FOLDER)));
+          case GET ->
+              JSON.std.asString(JsonRecords.write(folders.list(transfer.text(Transfer.FOLDER))));
           case PUT -> throw new IllegalStateException("a file is no text");
         };
     ByteArrayOutputStream packed = new ByteArrayOutputStream();

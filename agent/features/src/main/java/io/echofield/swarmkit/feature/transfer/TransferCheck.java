@@ -5,7 +5,6 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
@@ -23,7 +22,7 @@ import java.util.stream.Stream;
 
 /** Answers {@code file.check}: what people should know before they add a transfer. */
 record TransferCheck(FeatureContext node, TransferParts parts) {
-  Row answer(Arguments arguments) {
+  FileCheck answer(Arguments arguments) {
     if (node.swarmTitle().isEmpty()) {
       throw new CallRefusal(
           Exit.DENIED,
@@ -33,7 +32,7 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
     return node.client().ask(core -> answer(arguments, core));
   }
 
-  private Row answer(Arguments arguments, SwarmNode core) {
+  private FileCheck answer(Arguments arguments, SwarmNode core) {
     MachineChoice choice = MachineChoice.of(arguments);
     MachineChoice.Matched matched = choice.among(core);
     SortedMap<String, String> parameters = arguments.texts("params");
@@ -53,7 +52,8 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
           "only operators may ask other machines for logs and files",
           "type it on an operator's machine; echofield swarm members lists them");
     }
-    List<Row> rows = machines.stream().map(machine -> machine(machine, path, core)).toList();
+    List<FileCheck.Machine> rows =
+        machines.stream().map(machine -> machine(machine, path, core)).toList();
     Optional<String> same =
         parts.runner().open().stream()
             .filter(one -> one.task().creator().equals(core.self()))
@@ -63,13 +63,12 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
             .filter(one -> !one.isExpired(System.currentTimeMillis()))
             .map(one -> one.task().id().toString())
             .findFirst();
-    return Documents.of("file.check")
-        .with("machines", rows)
-        .with(
-            "leaves_out_self",
-            machines.size() < matched.machines().size() ? node.name().text() : Optional.empty())
-        .with("same", same)
-        .withNonEmpty("notice", matched.notice().orElse(""));
+    boolean leavesOutSelf = machines.size() < matched.machines().size();
+    return new FileCheck(
+        rows,
+        leavesOutSelf ? Optional.of(node.name().text()) : Optional.empty(),
+        same,
+        matched.notice().flatMap(Documents::unlessEmpty));
   }
 
   /** Returns the folders that a machine has reported, if it is certain that none has this path. */
@@ -83,22 +82,21 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
                 all.stream().noneMatch(one -> path.startsWith(one + "/") || one.endsWith("...")));
   }
 
-  private Row machine(Author machine, String path, SwarmNode core) {
+  private FileCheck.Machine machine(Author machine, String path, SwarmNode core) {
     PeerAbilities peer = new PeerAbilities(core, machine);
     Optional<Boolean> isEarlier =
         Optional.of(peer.isFirstRelease()).filter(any -> !peer.version().isEmpty());
-    return new Row()
-        .with("node", core.nameOf(machine))
-        .with("earlier_release", isEarlier)
-        .withNonEmpty("version", peer.version())
-        .with("accepts_only", otherFolders(machine, path, core))
-        .with("way", nextHop(machine, core, parts.router()));
+    return new FileCheck.Machine(
+        core.nameOf(machine),
+        isEarlier,
+        Documents.unlessEmpty(peer.version()),
+        otherFolders(machine, path, core),
+        route(machine, core, parts.router()));
   }
 
-  /** Returns {@code free}, {@code metered}, {@code narrow} (no broker or HTTP) or {@code away}. */
-  static String nextHop(Author machine, SwarmNode core, TransferRouter router) {
+  static TransferRoute route(Author machine, SwarmNode core, TransferRouter router) {
     if (machine.equals(core.self())) {
-      return "free";
+      return TransferRoute.FREE;
     }
     Optional<PeerView> view = core.board().view(machine, core.now().wallMillis());
     boolean heard =
@@ -106,7 +104,7 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
             || Hops.first(machine, core, member -> core.hopTo(member, any -> true)).isPresent();
     return router
         .hop(machine, core)
-        .map(hop -> hop.cost() == Hop.Cost.MONEY ? "metered" : "free")
-        .orElse(heard ? "narrow" : "away");
+        .map(hop -> hop.cost() == Hop.Cost.MONEY ? TransferRoute.METERED : TransferRoute.FREE)
+        .orElse(heard ? TransferRoute.NARROW : TransferRoute.AWAY);
   }
 }

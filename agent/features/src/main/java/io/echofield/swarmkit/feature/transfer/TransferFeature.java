@@ -3,7 +3,6 @@ package io.echofield.swarmkit.feature.transfer;
 import static io.echofield.swarmkit.api.call.ApiServer.RAW;
 
 import io.echofield.swarmkit.api.DataUseSource;
-import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
@@ -121,21 +120,21 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook 
         CallSignature.of(
             "file.upload", id, size, offset, Argument.file("bytes"), Argument.file(RAW));
     return List.of(
-        Call.of(check.forMachines(), given -> new TransferCheck(node, parts()).answer(given)),
-        Call.of(upload.changing("store the file"), given -> fileCalls().upload(given)),
-        Call.of(CallSignature.of("file.read", id, offset), given -> fileCalls().read(given)),
+        Call.ofRecord(check.forMachines(), given -> new TransferCheck(node, parts()).answer(given)),
+        Call.ofRecord(upload.changing("store the file"), given -> fileCalls().upload(given)),
+        Call.ofRecord(CallSignature.of("file.read", id, offset), given -> fileCalls().read(given)),
         Call.of(
             CallSignature.of("file.forget", id).changing("delete the fetched copy"),
             given -> fileCalls().forget(given)),
-        Call.of(
+        Call.ofRecord(
                 CallSignature.of("task.output", id).forReaders(),
                 given -> fileCalls().output(given))
             .brief(),
-        Call.of(
+        Call.ofRecord(
                 CallSignature.of("task.live", id, Argument.text("watcher"), offset).forReaders(),
-                given -> Documents.of("task.live", parts().watches().poll(given, this::subscribe)))
+                given -> parts().watches().poll(given, this::subscribe))
             .brief(),
-        Call.of(
+        Call.ofRecord(
                 CallSignature.of("file.list").forReaders(),
                 given -> new TransferList(node, parts()).all())
             .brief());

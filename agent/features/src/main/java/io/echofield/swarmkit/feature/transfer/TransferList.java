@@ -2,7 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.transfer.TransferRow.Obstacle;
 import io.echofield.swarmkit.wire.TransferMessage.Refusal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,9 +25,9 @@ record TransferList(FeatureContext node, TransferParts parts) {
   private static final int TASKS_MAX = 250;
 
   /** Answers {@code file.list}. */
-  Row all() {
+  FileList all() {
     NodeClient client = node.client();
-    List<Row> rows = new ArrayList<>();
+    List<TransferRow> rows = new ArrayList<>();
     for (TransferKind kind : TransferKind.values()) {
       TaskFilter filter = TaskFilter.of(kind.action());
       client.inSlices(
@@ -37,12 +38,17 @@ record TransferList(FeatureContext node, TransferParts parts) {
                   .filter(transfer -> transfer.task().counts())
                   .forEach(transfer -> rows.add(row(transfer, core))));
     }
-    rows.sort(Comparator.comparing((Row row) -> row.get("created").toString()).reversed());
-    return Documents.of("file.list").with("transfers", rows);
+    rows.sort(Comparator.comparing(TransferRow::created).reversed());
+    return new FileList(rows);
   }
 
   /** The node's thread. */
-  Row row(Transfer transfer, SwarmNode core) {
+  TransferRow row(Transfer transfer, SwarmNode core) {
+    return row(transfer, core, 1);
+  }
+
+  /** Describes a transfer, with its percentage rounded down to a multiple of {@code step}. */
+  private TransferRow row(Transfer transfer, SwarmNode core, int step) {
     TaskView task = transfer.task();
     boolean expired = !task.settled() && core.isExpired(task, System.currentTimeMillis());
     boolean open = !task.settled() && !expired;
@@ -52,32 +58,42 @@ record TransferList(FeatureContext node, TransferParts parts) {
         transfer.kind() == TransferKind.PUT
             ? Optional.of(transfer.number(Transfer.SIZE, 0, Long.MAX_VALUE))
             : progress.map(ProgressBoard.Progress::size);
-    Row row =
-        new Row()
-            .with("id", task.id().toString())
-            .with("action", transfer.kind().action().text())
-            .with("subject", transfer.subject())
-            .with("file", transfer.file().map(Bytes::hex))
-            .with("node", core.nameOf(transfer.target()))
-            .with("creator", core.nameOf(task.creator()))
-            .with("created", Documents.time(task.create().hlc().wallMillis()))
-            .with("status", expired ? "expired" : task.status().word())
-            .withNonEmpty("reason", task.reason())
-            .with("size", size)
-            .with("bytes", progress.map(ProgressBoard.Progress::bytes))
-            .with("seconds_left", progress.flatMap(ProgressBoard.Progress::secondsLeft))
-            .with("waits", open ? waits(transfer, core) : Optional.empty());
+    ReportedStatus status = expired ? ReportedStatus.EXPIRED : ReportedStatus.of(task.status());
+    Optional<Long> bytes = progress.map(ProgressBoard.Progress::bytes);
+    Optional<Long> secondsLeft = progress.flatMap(ProgressBoard.Progress::secondsLeft);
+    Optional<Obstacle> waits = open ? waits(transfer, core) : Optional.empty();
+    String percent =
+        bytes.isPresent() && size.orElse(0L) > 0
+            ? 100 * bytes.get() / size.get() / step * step + " %"
+            : "";
+    String text = text(status, waits, percent, step == 1 ? secondsLeft : Optional.empty());
     boolean replaced = task.result().orElse("").startsWith(Download.REPLACED);
-    return row.with("text", replaced ? "replaced" : text(row, 1));
+    return new TransferRow(
+        task.id().toString(),
+        transfer.kind().action().text(),
+        transfer.subject(),
+        transfer.file().map(Bytes::hex),
+        core.nameOf(transfer.target()),
+        core.nameOf(task.creator()),
+        Documents.time(task.create().hlc().wallMillis()),
+        status,
+        Documents.unlessEmpty(task.reason()),
+        size,
+        bytes,
+        secondsLeft,
+        waits,
+        replaced ? "replaced" : text);
   }
 
-  /** Returns {@code away}, {@code narrow}, {@code metered} or {@code budget}, if it cannot move. */
-  private Optional<String> waits(Transfer transfer, SwarmNode core) {
+  /** Returns why a transfer cannot move. */
+  private Optional<Obstacle> waits(Transfer transfer, SwarmNode core) {
     Author other =
         transfer.target().equals(core.self()) ? transfer.task().creator() : transfer.target();
-    String nextHop = TransferCheck.nextHop(other, core, parts.router());
-    if (nextHop.equals("away") || nextHop.equals("narrow")) {
-      return Optional.of(nextHop);
+    TransferRoute way = TransferCheck.route(other, core, parts.router());
+    if (way == TransferRoute.AWAY) {
+      return Optional.of(Obstacle.AWAY);
+    } else if (way == TransferRoute.NARROW) {
+      return Optional.of(Obstacle.NARROW);
     }
     // A metered reader says so only once, and this process may be newer than that.
     boolean unpaid =
@@ -88,31 +104,41 @@ record TransferList(FeatureContext node, TransferParts parts) {
         .board()
         .of(transfer.key())
         .flatMap(ProgressBoard.Progress::refusal)
-        .map(why -> why == Refusal.UNREACHABLE ? "narrow" : why.name().toLowerCase(Locale.ROOT))
-        .or(() -> Optional.of(nextHop).filter(word -> unpaid && word.equals("metered")));
+        .map(TransferList::obstacle)
+        .or(
+            () ->
+                unpaid && way == TransferRoute.METERED
+                    ? Optional.of(Obstacle.METERED)
+                    : Optional.empty());
   }
 
-  /** Returns the state in a few words. {@code step}: to which the percentage is rounded down. */
-  private static String text(Row row, int step) {
-    String percent =
-        row.get("bytes") instanceof Long bytes && row.get("size") instanceof Long size && size > 0
-            ? 100 * bytes / size / step * step + " %"
-            : "";
-    if (row.get("waits") instanceof String waits) {
+  private static Obstacle obstacle(Refusal refusal) {
+    return switch (refusal) {
+      case UNREACHABLE -> Obstacle.NARROW;
+      case METERED -> Obstacle.METERED;
+      case BUDGET -> Obstacle.BUDGET;
+      case GONE -> Obstacle.GONE;
+    };
+  }
+
+  /** Returns the state in a few words. */
+  private static String text(
+      ReportedStatus status, Optional<Obstacle> waits, String percent, Optional<Long> secondsLeft) {
+    if (waits.isPresent()) {
       String why =
-          switch (waits) {
-            case "narrow" -> "waits for a broker or HTTP link";
-            case "metered" -> "waits for a link that is not metered";
-            case "budget" -> "waits, because a link's budget is too small";
-            default -> waits;
+          switch (waits.get()) {
+            case NARROW -> "waits for a broker or HTTP link";
+            case METERED -> "waits for a link that is not metered";
+            case BUDGET -> "waits, because a link's budget is too small";
+            case AWAY, GONE, UNKNOWN -> waits.get().name().toLowerCase(Locale.ROOT);
           };
       return percent.isEmpty() ? why : why + " (" + percent + ")";
     } else if (percent.isEmpty()) {
-      return row.get("status").equals("open") ? "waiting" : row.get("status").toString();
+      return status == ReportedStatus.OPEN ? "waiting" : status.word();
     }
-    return row.get("seconds_left") instanceof Long seconds && step == 1
-        ? percent + " (" + Spans.about(1_000 * Math.max(1, seconds)) + " left)"
-        : percent;
+    return secondsLeft
+        .map(seconds -> percent + " (" + Spans.about(1_000 * Math.max(1, seconds)) + " left)")
+        .orElse(percent);
   }
 
   /**
@@ -124,7 +150,7 @@ record TransferList(FeatureContext node, TransferParts parts) {
         .filter(one -> one.runs() && one.task().id().equals(task.id()))
         .filter(one -> !one.isInput() || delaysCommand(one, core))
         .findFirst()
-        .map(transfer -> text(row(transfer, core), 10));
+        .map(transfer -> row(transfer, core, 10).text());
   }
 
   /** Otherwise the state of the command says more than that of its input. */
@@ -132,7 +158,7 @@ record TransferList(FeatureContext node, TransferParts parts) {
     return !input.task().isTaken()
         && !input.isExpired(System.currentTimeMillis())
         && waits(input, core)
-            .map(why -> !why.equals("away"))
+            .map(why -> why != Obstacle.AWAY)
             .orElseGet(
                 () ->
                     parts

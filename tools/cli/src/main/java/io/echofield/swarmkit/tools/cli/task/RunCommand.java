@@ -10,11 +10,12 @@ import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.core.time.WallTime;
+import io.echofield.swarmkit.feature.transfer.FileCheck;
+import io.echofield.swarmkit.feature.transfer.TransferRoute;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DurationArgument;
 import io.echofield.swarmkit.tools.cli.Failure;
-import io.echofield.swarmkit.tools.cli.transfer.FilePutCommand;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Table;
 import io.echofield.swarmkit.tools.show.TaskFormatter;
@@ -119,7 +120,7 @@ public final class RunCommand extends AddingCommand {
       int exit =
           detached
               ? print(answer, (doc, colours, now) -> TaskFormatter.added(doc.as(TaskAdded.class)))
-              : new RunReport(globals, agent, added.text("id")).untilEnd();
+              : new RunReport(globals, agent, added.as(TaskAdded.class).id().orElse("")).untilEnd();
       if (!isInputSettled) {
         boolean unused = RunInput.warnIfIgnored(globals); // a slow program has written since
       }
@@ -133,7 +134,9 @@ public final class RunCommand extends AddingCommand {
   private List<String> metered(AgentCalls agent) {
     AgentRequest check = request("file.check").with("action", RemoteCommands.ACTION.text());
     return machines.hasNames()
-        ? FilePutCommand.named(AnswerFields.of(machines.addTo(check).send(agent)), "metered")
+        ? AnswerFields.of(machines.addTo(check).send(agent))
+            .as(FileCheck.class)
+            .names(TransferRoute.METERED)
         : List.of();
   }
 

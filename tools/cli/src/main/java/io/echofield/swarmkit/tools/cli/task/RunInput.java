@@ -4,19 +4,18 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.order.CommandInput;
+import io.echofield.swarmkit.feature.transfer.FileUpload;
 import io.echofield.swarmkit.feature.transfer.Transfer;
-import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.Terminal;
 import io.echofield.swarmkit.tools.cli.transfer.FilePutCommand;
-import io.echofield.swarmkit.tools.show.AnswerFields;
+import io.echofield.swarmkit.tools.cli.transfer.Uploader;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.util.Base64;
+import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Map;
-import java.util.UUID;
 
 /** Reads the input of {@code echofield run --stdin}, and hands it to the agent. */
 final class RunInput {
@@ -78,21 +77,17 @@ final class RunInput {
     boolean paid =
         bytes.size() > Transfer.UNASKED_BYTES_MAX
             && FilePutCommand.acceptsCost(globals, metered, bytes.size());
-    String id = UUID.randomUUID().toString();
-    for (int offset = 0; ; offset += FilePutCommand.CALL_BYTES) {
-      Bytes piece = bytes.slice(offset, Math.min(bytes.size(), offset + FilePutCommand.CALL_BYTES));
-      String text = Base64.getEncoder().encodeToString(piece.toArray());
-      AnswerFields stored =
-          AnswerPrinter.check(
-              agent.call(
-                  "file.upload",
-                  Map.of("id", id, "size", bytes.size(), "offset", offset, "bytes", text)));
-      if (!stored.flag("sends_input")) {
+    try {
+      FileUpload stored =
+          Uploader.upload(
+              agent, new ByteArrayInputStream(bytes.toArray()), bytes.size(), offset -> {});
+      if (!stored.sendsInput()) {
         throw new Failure(
             Exit.USAGE, "this node runs an earlier release without --stdin", "upgrade it first");
-      } else if (stored.has("file")) {
-        return new CommandInput(Bytes.ofHex(stored.text("file")), bytes.size(), paid).text();
       }
+      return new CommandInput(Bytes.ofHex(stored.file().orElseThrow()), bytes.size(), paid).text();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e); // reading an array cannot fail
     }
   }
 }

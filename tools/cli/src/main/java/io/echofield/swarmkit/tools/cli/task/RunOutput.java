@@ -1,10 +1,16 @@
 package io.echofield.swarmkit.tools.cli.task;
 
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.feature.transfer.FileCheck;
+import io.echofield.swarmkit.feature.transfer.TaskOutput;
 import io.echofield.swarmkit.feature.transfer.TaskOutputs;
 import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.feature.transfer.TransferRoute;
+import io.echofield.swarmkit.feature.transfer.TransferRow;
+import io.echofield.swarmkit.feature.transfer.TransferRow.Obstacle;
 import io.echofield.swarmkit.machine.process.CommandOutput;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.ScriptEnd;
@@ -13,7 +19,6 @@ import io.echofield.swarmkit.remedy.host.OneLine;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Lists;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -35,11 +40,14 @@ final class RunOutput {
   private final TaskWait calls;
   private final TaskRow task;
   private final SilenceReport silence;
-  private AnswerFields known;
+  private TaskOutput known;
   private Optional<String> transfer = Optional.empty();
 
+  /** Whether the machine seemed away when its output was requested. */
+  private boolean wasAway;
+
   /** Why the transfer brings nothing. */
-  private String obstacle = "";
+  private Obstacle obstacle = Obstacle.UNKNOWN;
 
   /** Asks the machine for the output of a task that has ended, if that is needed. */
   RunOutput(Globals globals, TaskWait calls, TaskRow task) {
@@ -51,33 +59,36 @@ final class RunOutput {
       calls.sleep(PAUSE_MILLIS);
       known = output(task.id());
     }
-    if (!known.flag("stored") && known.text("text").startsWith(OneLine.CUT)) {
+    if (!known.stored() && known.text().startsWith(OneLine.CUT)) {
       ask(globals.isYes());
     }
   }
 
   private boolean lacksResult() {
-    return exitCode().isPresent() && known.text("text").isEmpty();
+    return exitCode().isPresent() && known.text().isEmpty();
   }
 
   private void ask(boolean paid) {
     Row fetch =
         new Row()
             .with("action", TransferKind.OUTPUT.action().text())
-            .with("on", known.text("node"))
+            .with("on", known.node().orElse(""))
             .with(
                 "params",
                 new Row()
                     .with(Transfer.TASK, task.id())
                     .withNonEmpty(Transfer.PAID, paid ? "true" : ""));
-    obstacle = calls.ask("file.check", fetch).docs("machines").get(0).text("way");
-    if (!obstacle.equals("narrow")) {
-      transfer = Optional.of(calls.ask("task.add", fetch.with("unchecked", true)).text("id"));
+    TransferRoute way = calls.ask("file.check", fetch).as(FileCheck.class).machines().get(0).way();
+    wasAway = way == TransferRoute.AWAY;
+    if (way == TransferRoute.NARROW) {
+      obstacle = Obstacle.NARROW;
+    } else {
+      transfer = calls.ask("task.add", fetch.with("unchecked", true)).as(TaskAdded.class).id();
     }
   }
 
-  private AnswerFields output(String id) {
-    return calls.ask("task.output", Map.of("id", id));
+  private TaskOutput output(String id) {
+    return calls.ask("task.output", Map.of("id", id)).as(TaskOutput.class);
   }
 
   private Optional<Integer> exitCode() {
@@ -91,49 +102,40 @@ final class RunOutput {
     return transfer.map(this::output).filter(this::moves).isEmpty();
   }
 
-  private boolean moves(AnswerFields fetched) {
-    String waits = fetched.doc("transfer").text("waits");
-    boolean moves = isOpen(fetched) && mayMove(waits);
+  private boolean moves(TaskOutput fetched) {
+    Optional<Obstacle> waits = fetched.transfer().flatMap(TransferRow::waits);
+    boolean isAway = waits.equals(Optional.of(Obstacle.AWAY));
+    boolean mayReturn = isAway && System.nanoTime() - startNanos < RETURN_NANOS_MAX;
+    boolean moves = fetched.isOpenTransfer() && (waits.isEmpty() || mayReturn);
     // A machine that seemed away at first has just returned, and the user was told so.
-    if (!obstacle.equals("away") && (moves || fetched.flag("stored"))) {
-      silence.update(known.text("node"), !waits.equals("away"));
+    if (!wasAway && (moves || fetched.stored())) {
+      silence.update(known.node().orElse(""), !isAway);
     }
     return moves;
   }
 
   /** Waits for the transfer as long as it moves, and cancels it otherwise. */
   private void await(String id) {
-    AnswerFields fetched = output(id);
+    TaskOutput fetched = output(id);
     while (moves(fetched)) {
       calls.sleep(PAUSE_MILLIS);
       fetched = output(id);
     }
-    obstacle = fetched.doc("transfer").text("waits");
-    if (fetched.flag("stored") && !fetched.text("text").startsWith(TaskOutputs.NOT_KEPT)) {
+    obstacle = fetched.transfer().flatMap(TransferRow::waits).orElse(Obstacle.UNKNOWN);
+    if (fetched.stored() && !fetched.text().startsWith(TaskOutputs.NOT_KEPT)) {
       known = fetched;
-    } else if (isOpen(fetched)) {
+    } else if (fetched.isOpenTransfer()) {
       AnswerFields unused =
           calls.ask("task.cancel", Map.of("id", id, "reason", "nobody waits for it"));
     }
   }
 
-  private boolean mayMove(String waits) {
-    return waits.isEmpty()
-        || (waits.equals("away") && System.nanoTime() - startNanos < RETURN_NANOS_MAX);
-  }
-
-  private static boolean isOpen(AnswerFields fetched) {
-    return List.of("open", "running").contains(fetched.doc("transfer").text("status"));
-  }
-
   RunOutcome result() {
     transfer.ifPresent(this::await);
     CommandOutput output =
-        known.flag("stored")
-            ? CommandOutput.read(known.text("text"))
-            : lacksResult()
-                ? CommandOutput.plain("", false)
-                : CommandOrder.ofResult(known.text("text"));
+        known.stored()
+            ? CommandOutput.read(known.text())
+            : lacksResult() ? CommandOutput.plain("", false) : CommandOrder.ofResult(known.text());
     Optional<String> error =
         exitCode().isEmpty()
             ? Optional.of(whyNoExitCode())
@@ -156,13 +158,13 @@ final class RunOutput {
 
   private String whyIncomplete() {
     String fetch = "echofield task output " + Lists.shortId(task.id());
-    return known.flag("stored")
+    return known.stored()
         ? "beyond 1 MB the middle is left out; write it to a file, and use echofield file get"
         : switch (obstacle) {
-          case "narrow" ->
+          case NARROW ->
               "a radio, folder or USB drive carries only its end; over a broker or HTTP link: "
                   + fetch;
-          case "metered" -> "the link is metered; to fetch it anyway: " + fetch + " --yes";
+          case METERED -> "the link is metered; to fetch it anyway: " + fetch + " --yes";
           default -> "the machine has not sent it; try: " + fetch;
         };
   }

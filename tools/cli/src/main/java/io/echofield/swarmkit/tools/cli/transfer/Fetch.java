@@ -2,15 +2,23 @@ package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.TerminalCodes;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
+import io.echofield.swarmkit.feature.transfer.FileCheck;
+import io.echofield.swarmkit.feature.transfer.FileRead;
+import io.echofield.swarmkit.feature.transfer.TaskOutput;
 import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.feature.transfer.TransferRoute;
+import io.echofield.swarmkit.feature.transfer.TransferRow;
+import io.echofield.swarmkit.feature.transfer.TransferRow.Obstacle;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
@@ -52,7 +60,7 @@ final class Fetch implements AutoCloseable {
 
   /** Takes an answer of {@code task.output} for a transfer that is done; returns the exit code. */
   interface Arrival {
-    int take(AnswerFields output);
+    int take(TaskOutput output);
   }
 
   /** Where the command was to save its file. */
@@ -72,12 +80,6 @@ final class Fetch implements AutoCloseable {
     return typed.replaceAll("/(\\.?/)+", "/").replaceFirst("(?<=.)/\\.?$", "");
   }
 
-  /** Whether a transfer fetches a file, and not a text. */
-  static boolean isFile(AnswerFields transfer) {
-    return transfer.text("action").equals(TransferKind.GET.action().text())
-        && transfer.text("subject").startsWith("/");
-  }
-
   AnswerFields call(String name, Map<String, Object> arguments) {
     return AnswerPrinter.check(agent.call(name, arguments));
   }
@@ -87,14 +89,13 @@ final class Fetch implements AutoCloseable {
     if (MachineChoice.isSeveral(node)) {
       throw new Failure(Exit.USAGE, "this fetches from one machine at a time", "name one");
     }
-    AnswerFields checked = check(kind, node, given);
-    AnswerFields machine = checked.docs("machines").get(0);
-    if (given.containsKey(Transfer.FOLDER) && machine.flag("earlier_release")) {
+    FileCheck checked = check(kind, node, given);
+    FileCheck.Machine machine = checked.machines().get(0);
+    if (given.containsKey(Transfer.FOLDER) && machine.earlierRelease().orElse(false)) {
       throw cannotList(node);
     } else if (globals.isDryRun()) {
-      return DryRun.say(
-          globals, "add a task \"" + kind.action() + "\" for " + machine.text("node"));
-    } else if (machine.text("way").equals("metered") && !globals.isYes()) {
+      return DryRun.say(globals, "add a task \"" + kind.action() + "\" for " + machine.node());
+    } else if (machine.way() == TransferRoute.METERED && !globals.isYes()) {
       String most = Texts.size(Transfer.UNASKED_BYTES_MAX);
       hint("The link to " + node + " is metered; without --yes this costs at most " + most + ".");
     }
@@ -102,16 +103,17 @@ final class Fetch implements AutoCloseable {
   }
 
   /** Returns the answer of {@code file.check}. */
-  AnswerFields check(TransferKind kind, String nodes, Map<String, String> given) {
+  FileCheck check(TransferKind kind, String nodes, Map<String, String> given) {
     return call(
-        "file.check",
-        Map.of("action", kind.action().text(), "on", nodes, "params", parameters(given)));
+            "file.check",
+            Map.of("action", kind.action().text(), "on", nodes, "params", parameters(given)))
+        .as(FileCheck.class);
   }
 
   /** Returns the ID of a new task, or of the equal open one that {@link #check} has found. */
-  String add(TransferKind kind, String node, Map<String, String> given, AnswerFields checked) {
-    return checked.has("same") && options.isPlain()
-        ? checked.text("same")
+  String add(TransferKind kind, String node, Map<String, String> given, FileCheck checked) {
+    return checked.same().isPresent() && options.isPlain()
+        ? checked.same().get()
         : call("task.add", options.task(kind, node, parameters(given)))
             .as(TaskAdded.class)
             .id()
@@ -127,15 +129,15 @@ final class Fetch implements AutoCloseable {
   }
 
   /** Deletes the node's copy of a saved file. While the task is open, it would be fetched again. */
-  void forget(AnswerFields output) {
-    if (output.text("status").equals("done")) {
-      AnswerFields unused = call("file.forget", Map.of("id", output.text("id")));
+  void forget(TaskOutput output) {
+    if (output.status() == ReportedStatus.DONE) {
+      AnswerFields unused = call("file.forget", Map.of("id", output.id()));
     }
   }
 
   /** {@code own}: whether this command has asked for it, and so may cancel it. */
   int await(String id, boolean own, Arrival arrival) {
-    AnswerFields output = follow(id);
+    TaskOutput output = follow(id);
     if (own) {
       boolean unused = cancelIfFolder(output);
     }
@@ -143,130 +145,145 @@ final class Fetch implements AutoCloseable {
         ? arrival.take(output)
         : AnswerPrinter.print(
             globals,
-            new ApiAnswer(Exit.DEGRADED, output.fields()),
+            new ApiAnswer(Exit.DEGRADED, Documents.of("task.output", output)),
             "",
             (doc, colours, now) -> List.of());
   }
 
   /** Waits while a transfer is under way, and returns the last answer of {@code task.output}. */
-  AnswerFields follow(String id) {
+  TaskOutput follow(String id) {
     TaskWait task = new TaskWait(globals, agent, id);
-    AnswerFields output = AnswerFields.of(task.ask("task.output"));
+    TaskOutput output = AnswerFields.of(task.ask("task.output")).as(TaskOutput.class);
     try (ProgressLine line = ProgressDisplay.line(globals)) {
       SilenceReport silence = new SilenceReport(globals, line::close);
-      for (int looks = 1; isUnderWay(output.doc("transfer")) && !isHere(output); looks++) {
-        AnswerFields transfer = output.doc("transfer");
-        silence.update(transfer.text("node"), !transfer.text("waits").equals("away"));
-        if (looks == HINT_LOOKS && transfer.number("bytes") == 0) {
+      for (int looks = 1;
+          output.transfer().filter(this::isUnderWay).isPresent() && !isHere(output);
+          looks++) {
+        TransferRow transfer = output.transfer().get();
+        silence.update(transfer.node(), !transfer.isHeldBy(Obstacle.AWAY));
+        if (looks == HINT_LOOKS && transfer.bytes().orElse(0L) == 0) {
           explain(task, transfer, line);
         }
         line.at(
-            transfer.text("node"), transfer.number("bytes"), Math.max(1, transfer.number("size")));
+            transfer.node(), transfer.bytes().orElse(0L), Math.max(1, transfer.size().orElse(0L)));
         task.sleep(Math.min(PAUSE_MILLIS_MAX, looks * PAUSE_MILLIS_MIN));
-        output = AnswerFields.of(task.ask("task.output"));
+        output = AnswerFields.of(task.ask("task.output")).as(TaskOutput.class);
       }
-      if (SilenceReport.hasReported(output.doc("transfer").text("status"))) {
-        silence.update(output.doc("transfer").text("node"), true);
-      }
+      output
+          .transfer()
+          .filter(transfer -> transfer.status().isDoneOrFailed())
+          .ifPresent(transfer -> silence.update(transfer.node(), true));
     }
     return output;
   }
 
   /** Returns whether a fetch has found a folder, which should not stay in lists as a failure. */
-  boolean cancelIfFolder(AnswerFields output) {
+  boolean cancelIfFolder(TaskOutput output) {
     boolean isFolder =
-        isFile(output.doc("transfer"))
-            && AcceptedFolders.isRefusedAsFolder(output.doc("transfer").text("reason"));
+        output
+            .transfer()
+            .filter(TransferRow::fetchesFile)
+            .flatMap(TransferRow::reason)
+            .filter(AcceptedFolders::isRefusedAsFolder)
+            .isPresent();
     if (isFolder) {
-      AnswerFields unused =
-          call("task.cancel", Map.of("id", output.text("id"), "reason", IS_FOLDER));
+      AnswerFields unused = call("task.cancel", Map.of("id", output.id(), "reason", IS_FOLDER));
     }
     return isFolder;
   }
 
   /** Returns false with a hint if the transfer still waits, and throws if it has failed. */
-  boolean hasArrived(AnswerFields output, boolean own) {
-    AnswerFields transfer = output.doc("transfer");
-    return switch (isHere(output) ? "done" : transfer.text("status")) {
-      case "done" -> true;
-      case "open", "running" -> {
-        explainWait(transfer, own);
-        yield false;
-      }
-      default -> throw failure(transfer);
-    };
+  boolean hasArrived(TaskOutput output, boolean own) {
+    if (isHere(output)) {
+      return true;
+    }
+    TransferRow transfer =
+        output
+            .transfer()
+            .orElseThrow(() -> new Failure(Exit.FAILED, "the task is not a transfer", ""));
+    if (transfer.status().isUnfinished()) {
+      explainWait(transfer, own);
+      return false;
+    } else if (transfer.status() != ReportedStatus.DONE) {
+      throw failure(transfer);
+    }
+    return true;
   }
 
   /** Whether all has arrived, although the machine left before it could end the task. */
-  private static boolean isHere(AnswerFields output) {
-    AnswerFields transfer = output.doc("transfer");
-    return (output.flag("has_file") || output.flag("stored"))
-        && (transfer.has("waits")
-            || List.of("failed", "expired").contains(transfer.text("status")));
+  private static boolean isHere(TaskOutput output) {
+    return (output.hasFile() || output.stored())
+        && output.transfer().map(Fetch::hasStalled).orElse(true);
   }
 
-  private void explain(TaskWait task, AnswerFields transfer, ProgressLine line) {
+  private static boolean hasStalled(TransferRow transfer) {
+    return transfer.waits().isPresent()
+        || transfer.status() == ReportedStatus.FAILED
+        || transfer.status() == ReportedStatus.EXPIRED;
+  }
+
+  private void explain(TaskWait task, TransferRow transfer, ProgressLine line) {
     line.close();
     hint(task.show().row().why());
     hint("The task stays if you press Ctrl-C. Later: " + later(transfer));
   }
 
   /** A line that breaks while the bytes flow is usually back soon, so the command stays. */
-  private boolean isUnderWay(AnswerFields transfer) {
-    boolean open = List.of("open", "running").contains(transfer.text("status"));
-    return open
-        && switch (transfer.text("waits")) {
-          case "" -> true;
-          case "metered" -> false;
-          case "budget" -> options.waits();
-          default -> options.waits() || transfer.has("bytes");
-        };
+  private boolean isUnderWay(TransferRow transfer) {
+    if (transfer.waits().isEmpty()) {
+      return transfer.status().isUnfinished();
+    }
+    return switch (transfer.waits().get()) {
+      case METERED -> false;
+      case BUDGET -> options.waits();
+      case AWAY, NARROW, GONE, UNKNOWN -> options.waits() || transfer.bytes().isPresent();
+    };
   }
 
-  private void explainWait(AnswerFields transfer, boolean own) {
-    String node = transfer.text("node");
-    if (transfer.text("waits").equals("metered") && own) {
+  private void explainWait(TransferRow transfer, boolean own) {
+    String node = transfer.node();
+    if (transfer.isHeldBy(Obstacle.METERED) && own) {
       AnswerFields unused =
-          call("task.cancel", Map.of("id", transfer.text("id"), "reason", "the link is metered"));
+          call("task.cancel", Map.of("id", transfer.id(), "reason", "the link is metered"));
       throw new Failure(
           Exit.DENIED,
-          "this costs " + Texts.size(transfer.number("size")) + " on a metered link",
+          "this costs " + Texts.size(transfer.size().orElse(0L)) + " on a metered link",
           "to fetch it anyway, add --yes");
     }
-    if (listsForFiles && !isFile(transfer)) {
-      hint(node + " has not listed " + transfer.text("subject") + " yet.");
+    if (listsForFiles && !transfer.fetchesFile()) {
+      hint(node + " has not listed " + transfer.subject() + " yet.");
       return;
     }
     hint(
-        switch (transfer.text("waits")) {
-          case "away" -> node + " is away; it sends this when it returns.";
-          case "narrow" ->
+        switch (transfer.waits().orElse(Obstacle.UNKNOWN)) {
+          case AWAY -> node + " is away; it sends this when it returns.";
+          case NARROW ->
               "Only a radio, folder or USB drive leads to "
                   + node
                   + ", and these carry no logs or files. The task waits for a broker or HTTP link.";
-          default -> "The transfer " + transfer.text("text") + ".";
+          default -> "The transfer " + transfer.text() + ".";
         });
     hint("Later: " + later(transfer));
-    if (own && isFile(transfer) && transfer.number("size") == 0) {
+    if (own && transfer.fetchesFile() && transfer.size().orElse(0L) == 0) {
       hint("If it is a folder, repeat this command instead, or add --wait.");
     }
   }
 
-  private String later(AnswerFields transfer) {
+  private String later(TransferRow transfer) {
     return "echofield task output "
-        + transfer.text("id").substring(0, READ_ID_DIGITS)
-        + (isFile(transfer)
+        + transfer.id().substring(0, READ_ID_DIGITS)
+        + (transfer.fetchesFile()
             ? " --to "
                 + ShellWord.of(
-                    destination.orElse("./" + AcceptedFolders.nameOf(transfer.text("subject"))))
+                    destination.orElse("./" + AcceptedFolders.nameOf(transfer.subject())))
             : "");
   }
 
-  private static Failure failure(AnswerFields transfer) {
-    String node = transfer.text("node");
-    String reason = transfer.has("reason") ? transfer.text("reason") : transfer.text("status");
+  private static Failure failure(TransferRow transfer) {
+    String node = transfer.node();
+    String reason = transfer.reason().orElse(transfer.status().word());
     // Release 3775dedd misses the path of a file in the request for a listing.
-    if (!isFile(transfer) && reason.startsWith("a path begins with /")) {
+    if (!transfer.fetchesFile() && reason.startsWith("a path begins with /")) {
       return cannotList(node);
     } else if (AcceptedFolders.isRefusedAsFolder(reason) || reason.equals(IS_FOLDER)) {
       return new Failure(
@@ -275,7 +292,7 @@ final class Fetch implements AutoCloseable {
           "to fetch the folder: echofield file get "
               + ShellWord.of(node)
               + " "
-              + ShellWord.of(transfer.text("subject") + "/"));
+              + ShellWord.of(transfer.subject() + "/"));
     }
     return reason.equals(ActionCatalog.UNSUPPORTED)
         ? new Failure(Exit.FAILED, node + " has a version without transfers", "upgrade it first")
@@ -294,22 +311,22 @@ final class Fetch implements AutoCloseable {
   /**
    * Prints the text of an answer of {@code task.output}. Only a terminal gets it without its codes.
    */
-  int print(AnswerFields output) {
-    if (output.has("transfer") && !output.flag("stored")) {
+  int print(TaskOutput output) {
+    if (output.transfer().isPresent() && !output.stored()) {
       throw new Failure(
           Exit.FAILED,
           "this node does not have that text; it went to "
-              + output.doc("transfer").text("creator")
+              + output.transfer().get().creator()
               + ", or was deleted since",
           "fetch it again");
-    } else if (output.text("text").isEmpty()) {
+    } else if (output.text().isEmpty()) {
       hint("(no output)");
     }
     return AnswerPrinter.print(
         globals,
-        new ApiAnswer(Exit.OK, output.fields()),
+        new ApiAnswer(Exit.OK, Documents.of("task.output", output)),
         "",
-        (doc, colours, now) -> lines(doc.text("text")));
+        (doc, colours, now) -> lines(output.text()));
   }
 
   private List<String> lines(String text) {
@@ -321,11 +338,11 @@ final class Fetch implements AutoCloseable {
   long copy(String id, OutputStream out) throws IOException {
     long offset = 0;
     while (true) {
-      AnswerFields piece = call("file.read", Map.of("id", id, "offset", offset));
-      byte[] bytes = Base64.getDecoder().decode(piece.text("bytes"));
+      FileRead piece = call("file.read", Map.of("id", id, "offset", offset)).as(FileRead.class);
+      byte[] bytes = Base64.getDecoder().decode(piece.bytes());
       out.write(bytes);
       offset += bytes.length;
-      if (offset >= piece.number("size")) {
+      if (offset >= piece.size()) {
         out.flush();
         return offset;
       }

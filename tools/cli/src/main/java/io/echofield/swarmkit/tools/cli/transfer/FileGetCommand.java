@@ -4,10 +4,10 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MachineChoice;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
+import io.echofield.swarmkit.feature.transfer.TaskOutput;
 import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Subcommand;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.Optional;
@@ -92,7 +92,7 @@ public final class FileGetCommand extends Subcommand {
     }
   }
 
-  private static int save(Fetch fetch, AnswerFields output, LocalFile file) {
+  private static int save(Fetch fetch, TaskOutput output, LocalFile file) {
     int exit = file.save(fetch, output);
     fetch.forget(output);
     return exit;

@@ -3,17 +3,22 @@ package io.echofield.swarmkit.tools.cli.transfer;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
+import io.echofield.swarmkit.feature.transfer.FileList;
+import io.echofield.swarmkit.feature.transfer.FolderContents;
+import io.echofield.swarmkit.feature.transfer.TaskOutput;
 import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.feature.transfer.TransferRow;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.Subcommand;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Colours;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import io.echofield.swarmkit.tools.show.Table;
@@ -70,7 +75,8 @@ public final class FileListCommand extends Subcommand {
   @Override
   public Integer call() {
     if (node == null) {
-      return request("file.list").print("transfers", (doc, colours, now) -> lines(doc, colours));
+      return request("file.list")
+          .print("transfers", (doc, colours, now) -> lines(doc.as(FileList.class), colours));
     }
     String folder = Fetch.plainPath(path);
     if (!folder.equals("/") && !AcceptedFolders.isPlain(folder + "/-")) {
@@ -87,52 +93,52 @@ public final class FileListCommand extends Subcommand {
   }
 
   /** Prints the listing in an answer of {@code task.output}. */
-  static int printFolder(Globals globals, AnswerFields output) {
-    Row document = Documents.of("file.folder").with("node", output.text("node"));
-    listing(output).fields().forEach(document::putIfAbsent);
+  static int printFolder(Globals globals, TaskOutput output) {
+    FolderContents listing = listing(output);
+    Row document = Documents.of("file.folder").with("node", output.node()).with(listing);
     return AnswerPrinter.print(
-        globals, document.ok(), "entries", (doc, colours, now) -> folder(doc, colours));
+        globals, document.ok(), "entries", (doc, colours, now) -> folder(listing, colours));
   }
 
   /** Reads the listing in an answer of {@code task.output}. */
-  static AnswerFields listing(AnswerFields output) {
+  static FolderContents listing(TaskOutput output) {
     try {
-      return new AnswerFields(JSON.std.mapFrom(output.text("text")));
+      return JsonRecords.read(FolderContents.class, JSON.std.mapFrom(output.text()));
     } catch (IOException e) {
       throw new Failure(Exit.FAILED, "the listing is damaged", "ask again", e);
     }
   }
 
-  private static List<String> folder(AnswerFields listing, Colours colours) {
+  private static List<String> folder(FolderContents listing, Colours colours) {
     Table table = new Table(colours, "MODIFIED", ">SIZE", "NAME");
-    for (AnswerFields one : listing.docs("entries")) {
+    for (FolderContents.Item one : listing.entries()) {
       table.row(
-          one.has("modified")
-              ? MODIFIED.format(Instant.parse(one.text("modified")).atZone(ZoneId.systemDefault()))
-              : "-",
-          one.has("size") ? Texts.size(one.number("size")) : "-",
-          one.text("name") + (one.has("size") ? "" : "/"));
+          one.modified()
+              .map(time -> MODIFIED.format(Instant.parse(time).atZone(ZoneId.systemDefault())))
+              .orElse("-"),
+          one.size().map(Texts::size).orElse("-"),
+          one.name() + (one.size().isPresent() ? "" : "/"));
     }
     List<String> lines = new ArrayList<>(table.linesOr("no files"));
-    if (listing.number("left_out") > 0) {
-      lines.add("Older entries left out: " + listing.number("left_out"));
+    if (listing.leftOut().orElse(0L) > 0) {
+      lines.add("Older entries left out: " + listing.leftOut().orElse(0L));
     }
-    if (listing.number("odd_names") > 0) {
-      lines.add("Left out, because a transfer cannot name them: " + listing.number("odd_names"));
+    if (listing.oddNames().orElse(0L) > 0) {
+      lines.add("Left out, because a transfer cannot name them: " + listing.oddNames().orElse(0L));
     }
     return lines;
   }
 
-  private static List<String> lines(AnswerFields answer, Colours colours) {
+  private static List<String> lines(FileList answer, Colours colours) {
     // For each file, the newest task of each machine.
-    Map<List<String>, SortedMap<String, AnswerFields>> files = new LinkedHashMap<>();
-    for (AnswerFields one : answer.docs("transfers")) {
-      if (one.text("subject").startsWith("/") || isOpen(one)) {
+    Map<List<String>, SortedMap<String, TransferRow>> files = new LinkedHashMap<>();
+    for (TransferRow one : answer.transfers()) {
+      if (one.subject().startsWith("/") || isOpen(one)) {
         files
             .computeIfAbsent(
-                List.of(one.text("action"), one.text("subject"), one.text("file")),
+                List.of(one.action(), one.subject(), one.file().orElse("")),
                 any -> new TreeMap<>(NaturalOrder.NAMES))
-            .putIfAbsent(one.text("node"), one);
+            .putIfAbsent(one.node(), one);
       }
     }
     Table table = new Table(colours, "FILE", "SIZE", "", "MACHINES");
@@ -143,15 +149,15 @@ public final class FileListCommand extends Subcommand {
         .limit(FILES_MAX)
         .forEach(
             tasks -> {
-              AnswerFields first = tasks.iterator().next();
-              String name = AcceptedFolders.nameOf(first.text("subject"));
+              TransferRow first = tasks.iterator().next();
+              String name = AcceptedFolders.nameOf(first.subject());
               table.row(
                   name,
-                  first.has("size") ? Texts.size(first.number("size")) : "-",
-                  first.has("file") ? "to" : "from",
+                  first.size().map(Texts::size).orElse("-"),
+                  first.file().isPresent() ? "to" : "from",
                   states(tasks));
               tasks.stream()
-                  .filter(one -> one.text("status").equals("failed"))
+                  .filter(one -> one.status() == ReportedStatus.FAILED)
                   .limit(1)
                   .forEach(one -> failures.addAll(failure(name, one)));
             });
@@ -159,22 +165,21 @@ public final class FileListCommand extends Subcommand {
     return Stream.concat(rows.stream(), failures.stream()).toList();
   }
 
-  private static List<String> failure(String name, AnswerFields task) {
+  private static List<String> failure(String name, TransferRow task) {
     String line =
         "%s on %s (%s): %s"
-            .formatted(
-                name, task.text("node"), task.text("id").substring(0, 8), task.text("reason"));
+            .formatted(name, task.node(), task.id().substring(0, 8), task.reason().orElse(""));
     return Stream.concat(Stream.of(""), Paragraph.lines(line).stream()).toList();
   }
 
-  private static boolean isOpen(AnswerFields transfer) {
-    return List.of("open", "running").contains(transfer.text("status"));
+  private static boolean isOpen(TransferRow transfer) {
+    return transfer.status().isUnfinished();
   }
 
-  private static String states(Collection<AnswerFields> tasks) {
+  private static String states(Collection<TransferRow> tasks) {
     if (tasks.size() <= NAMES_MAX) {
       return tasks.stream()
-          .map(one -> one.text("node") + " " + one.text("text"))
+          .map(one -> one.node() + " " + one.text())
           .collect(Collectors.joining(", "));
     }
     Map<String, Long> counts =
@@ -182,9 +187,9 @@ public final class FileListCommand extends Subcommand {
             .collect(
                 Collectors.groupingBy(
                     one ->
-                        one.has("bytes") && !one.has("waits")
+                        one.bytes().isPresent() && one.waits().isEmpty()
                             ? "running"
-                            : one.text("text").replaceFirst(" \\(.*", ""),
+                            : one.text().replaceFirst(" \\(.*", ""),
                     TreeMap::new,
                     Collectors.counting()));
     return counts.entrySet().stream()

@@ -1,14 +1,12 @@
 package io.echofield.swarmkit.tools.cli.transfer;
 
-import static io.echofield.swarmkit.api.call.ApiServer.RAW;
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.alert.Acknowledgement;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -19,7 +17,10 @@ import io.echofield.swarmkit.core.text.PastedText;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.FileAccess;
+import io.echofield.swarmkit.feature.transfer.FileCheck;
+import io.echofield.swarmkit.feature.transfer.FileUpload;
 import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.feature.transfer.TransferRoute;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
@@ -44,15 +45,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.UUID;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -84,8 +82,10 @@ public final class FilePutCommand extends Subcommand {
   public static final AgentRequirement EFFORT =
       new AgentRequirement(Duration.ofMinutes(2), false, true);
 
-  /** Larger calls overflow the agent's young generation, and then cause full collections. */
-  public static final int CALL_BYTES = 64 * 1_024;
+  /** The JSON that the command prints without {@code --wait}. */
+  private record Report(List<Put> files, List<String> nodes) {}
+
+  private record Put(String id, String path) {}
 
   @Parameters(paramLabel = "FILE", arity = "1..*", description = "a file on this machine")
   private List<String> typedFiles;
@@ -125,9 +125,10 @@ public final class FilePutCommand extends Subcommand {
       throw new Failure(Exit.USAGE, "two files would get the same name", "put them one by one");
     }
     try (AgentCalls agent = globals.agent(EFFORT)) {
-      AnswerFields checked =
-          check(globals, agent, machines.addTo(request("file.check")), pathOf(files.get(0)));
-      List<String> names = checked.docs("machines").stream().map(one -> one.text("node")).toList();
+      FileCheck checked =
+          check(globals, agent, machines.addTo(request("file.check")), pathOf(files.get(0)))
+              .as(FileCheck.class);
+      List<String> names = checked.names();
       warnOfEarlierReleases(checked);
       warnOfMissingConsent(checked);
       explainTarget(checked);
@@ -135,14 +136,14 @@ public final class FilePutCommand extends Subcommand {
         return DryRun.say(
             globals, "send " + Texts.size(bytes) + " to each of " + DryRun.counted(names), names);
       }
-      boolean paid = acceptsCost(globals, named(checked, "metered"), bytes);
-      List<String> narrow = named(checked, "narrow");
+      boolean paid = acceptsCost(globals, checked.names(TransferRoute.METERED), bytes);
+      List<String> narrow = checked.names(TransferRoute.NARROW);
       if (!narrow.isEmpty()) {
         hint(
             "Only a radio, folder or USB drive leads to %s, and these carry no files. The file waits for a broker or HTTP link."
                 .formatted(MessageCatalog.names(narrow)));
       }
-      List<ApiAnswer> added = files.stream().map(file -> add(agent, checked, file, paid)).toList();
+      List<Put> added = files.stream().map(file -> add(agent, checked, file, paid)).toList();
       return options.waits() ? await(agent, added) : print(added, names);
     }
   }
@@ -207,16 +208,16 @@ public final class FilePutCommand extends Subcommand {
   }
 
   /** Says what happens to a --to that looks like a file. */
-  private void explainTarget(AnswerFields checked) {
+  private void explainTarget(FileCheck checked) {
     String last = AcceptedFolders.nameOf(folder);
     boolean hasOwnName = last.equals(String.valueOf(files.get(0).getFileName()));
     if (!mayNameFile() || !(hasOwnName || last.contains("."))) {
       return;
     }
     List<String> earlier =
-        checked.docs("machines").stream()
-            .filter(one -> one.text("version").matches("0\\.[12]\\..*"))
-            .map(one -> one.text("node"))
+        checked.machines().stream()
+            .filter(one -> one.version().orElse("").matches("0\\.[12]\\..*"))
+            .map(FileCheck.Machine::node)
             .toList();
     if (!earlier.isEmpty()) {
       hint(
@@ -230,13 +231,12 @@ public final class FilePutCommand extends Subcommand {
     }
   }
 
-  private void warnOfEarlierReleases(AnswerFields checked) {
+  private void warnOfEarlierReleases(FileCheck checked) {
     boolean isPrivate = files.stream().anyMatch(file -> (modeOf(file) & 04) == 0);
     List<String> names =
-        checked.docs("machines").stream()
-            .filter(
-                one -> one.flag("earlier_release") || (isPrivate && !one.has("earlier_release")))
-            .map(one -> one.text("node") + (one.has("earlier_release") ? "" : " (version unknown)"))
+        checked.machines().stream()
+            .filter(one -> one.earlierRelease().orElse(isPrivate))
+            .map(one -> one.node() + (one.earlierRelease().isPresent() ? "" : " (version unknown)"))
             .toList();
     if (!names.isEmpty()) {
       hint(
@@ -246,13 +246,16 @@ public final class FilePutCommand extends Subcommand {
   }
 
   /** Only warns, because the owner may accept the folder before the file arrives. */
-  private void warnOfMissingConsent(AnswerFields checked) {
-    List<AnswerFields> lacking =
-        checked.docs("machines").stream().filter(one -> one.has("accepts_only")).toList();
+  private void warnOfMissingConsent(FileCheck checked) {
+    List<FileCheck.Machine> lacking =
+        checked.machines().stream().filter(one -> one.acceptsOnly().isPresent()).toList();
     if (!lacking.isEmpty()) {
-      String names = MessageCatalog.names(lacking.stream().map(one -> one.text("node")).toList());
+      String names = MessageCatalog.names(lacking.stream().map(FileCheck.Machine::node).toList());
       List<String> others =
-          lacking.stream().flatMap(one -> one.texts("accepts_only").stream()).distinct().toList();
+          lacking.stream()
+              .flatMap(one -> one.acceptsOnly().orElseThrow().stream())
+              .distinct()
+              .toList();
       hint(
           "As last reported, the folder is not accepted on "
               + names
@@ -269,14 +272,6 @@ public final class FilePutCommand extends Subcommand {
     } catch (IOException e) {
       return FileAccess.PRIVATE; // reading it will fail with the reason
     }
-  }
-
-  /** Returns the machines with this way in an answer of {@code file.check}. */
-  public static List<String> named(AnswerFields checked, String way) {
-    return checked.docs("machines").stream()
-        .filter(machine -> machine.text("way").equals(way))
-        .map(machine -> machine.text("node"))
-        .toList();
   }
 
   /** Returns whether the transfer may use metered links; throws if it needs them and may not. */
@@ -300,61 +295,42 @@ public final class FilePutCommand extends Subcommand {
     throw new Failure(Exit.DENIED, "this costs " + cost, "to send it anyway, add --yes");
   }
 
-  private ApiAnswer add(AgentCalls agent, AnswerFields checked, Path file, boolean paid) {
+  private Put add(AgentCalls agent, FileCheck checked, Path file, boolean paid) {
     Map<String, String> parameters = upload(globals, agent, file, pathOf(file), paid);
     parameters.put(Transfer.MODIFIED, Long.toString(file.toFile().lastModified()));
     if (mayNameFile()) {
       parameters.put(Transfer.OR_FILE, "true");
     }
-    String on =
-        machines.names()
-            + (checked.has("leaves_out_self") ? ",!" + checked.text("leaves_out_self") : "");
+    String on = machines.names() + checked.leavesOutSelf().map(",!"::concat).orElse("");
     Map<String, Object> task = new LinkedHashMap<>(options.task(TransferKind.PUT, on, parameters));
     if (machines.isSeveral() && !machines.labels().isEmpty()) {
       task.put("labels", machines.labels());
     }
-    ApiAnswer answer = agent.call("task.add", task);
-    AnswerFields unused = AnswerPrinter.check(answer);
-    return answer;
+    TaskAdded added = AnswerPrinter.check(agent.call("task.add", task)).as(TaskAdded.class);
+    return new Put(added.id().orElseThrow(), pathOf(file));
   }
 
   /** Gives the node its copy, and returns the parameters of the task. */
   public static Map<String, String> upload(
       Globals globals, AgentCalls agent, Path file, String path, boolean paid) {
-    String id = UUID.randomUUID().toString();
     try (FileChannel channel = FileChannel.open(file);
         ProgressLine line = ProgressDisplay.line(globals)) {
       InputStream in = Channels.newInputStream(channel);
       long size = channel.size();
       String mode = Texts.format("%03o", modeOf(file));
-      String form = "bytes"; // earlier releases take only Base64
-      for (long offset = 0; ; offset += CALL_BYTES) {
-        byte[] bytes = new byte[(int) Math.min(CALL_BYTES, size - offset)];
-        if (in.readNBytes(bytes, 0, bytes.length) < bytes.length) {
-          throw new IOException("it changed while it was read");
-        }
-        String text =
-            new String(form.equals(RAW) ? bytes : Base64.getEncoder().encode(bytes), ISO_8859_1);
-        AnswerFields stored =
-            AnswerPrinter.check(
-                agent.call(
-                    "file.upload", Map.of("id", id, "size", size, "offset", offset, form, text)));
-        form = stored.has("takes_raw") ? RAW : form;
-        line.at("copying", offset, size);
-        if (stored.has("file")) {
-          Map<String, String> put = new TreeMap<>(paid ? Map.of(Transfer.PAID, "true") : Map.of());
-          put.putAll(Map.of(Transfer.PATH, path, Transfer.FILE, stored.text("file")));
-          put.putAll(Map.of(Transfer.MODE, mode, Transfer.SIZE, "" + size));
-          return put;
-        }
-      }
+      FileUpload stored =
+          Uploader.upload(agent, in, size, offset -> line.at("copying", offset, size));
+      Map<String, String> put = new TreeMap<>(paid ? Map.of(Transfer.PAID, "true") : Map.of());
+      put.putAll(Map.of(Transfer.PATH, path, Transfer.FILE, stored.file().orElseThrow()));
+      put.putAll(Map.of(Transfer.MODE, mode, Transfer.SIZE, "" + size));
+      return put;
     } catch (IOException e) {
       throw Failure.cannotRead(Exit.FAILED, file, e, "");
     }
   }
 
-  private int await(AgentCalls agent, List<ApiAnswer> added) {
-    List<Integer> exits = added.stream().map(one -> await(agent, one.text("id"))).toList();
+  private int await(AgentCalls agent, List<Put> added) {
+    List<Integer> exits = added.stream().map(one -> await(agent, one.id())).toList();
     return exits.contains(Exit.FAILED) ? Exit.FAILED : Collections.max(exits);
   }
 
@@ -385,26 +361,15 @@ public final class FilePutCommand extends Subcommand {
     ApiAnswer unused = agent.call("ack", ack); // if that fails, there is an alert
   }
 
-  private int print(List<ApiAnswer> added, List<String> names) {
-    List<Row> rows =
-        IntStream.range(0, files.size())
-            .mapToObj(
-                i ->
-                    new Row()
-                        .with("id", added.get(i).text("id"))
-                        .with("path", pathOf(files.get(i))))
-            .toList();
-    Row document = Documents.of("file.put").with("files", rows).with("nodes", names);
+  private int print(List<Put> added, List<String> names) {
+    Row document = Documents.of("file.put", new Report(added, names));
     int exit =
         print(
             document.ok(),
             "files",
             (doc, colours, now) ->
-                doc.docs("files").stream()
-                    .map(
-                        one ->
-                            Table.printable(
-                                one.text("id").substring(0, 8) + "  " + one.text("path")))
+                added.stream()
+                    .map(one -> Table.printable(one.id().substring(0, 8) + "  " + one.path()))
                     .toList());
     hint("Sending to " + MessageCatalog.names(names) + ". See the progress: echofield file list");
     return exit;

@@ -2,9 +2,11 @@ package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.JsonRecords.Inlined;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.FileAccess;
+import io.echofield.swarmkit.feature.transfer.TaskOutput;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -12,7 +14,6 @@ import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.PathArgument;
 import io.echofield.swarmkit.tools.cli.RemoteStream;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Table;
 import java.io.File;
 import java.io.IOException;
@@ -26,6 +27,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.UserPrincipal;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The place on this machine where a fetched file is saved. Its name means what it means to cp. */
@@ -107,33 +109,27 @@ public record LocalFile(Globals globals, Path file) {
   }
 
   /** Saves the file of an answer of {@code task.output}, and returns the exit code. */
-  int save(Fetch fetch, AnswerFields output) {
-    Row saved = store(fetch, output, output.text("modified"));
+  int save(Fetch fetch, TaskOutput output) {
+    Saved saved = store(fetch, output, output.modified().orElse(""));
     if (file.equals(OUTPUT)) {
       return Exit.OK;
     }
-    Row document = Documents.of("file.get");
-    document.putAll(saved);
+    Row document = Documents.of("file.get", saved);
     return AnswerPrinter.print(
-        globals, document.ok(), "", (doc, colours, now) -> List.of(line(doc)));
+        globals, document.ok(), "", (doc, colours, now) -> List.of(saved.line()));
   }
 
-  /** Describes a result of {@link #store}. */
-  static String line(AnswerFields saved) {
-    String notice = saved.has("notice") ? "; " + saved.text("notice") : "";
-    return Table.printable(
-        "Saved "
-            + saved.text("file")
-            + " ("
-            + Texts.size(saved.number("size"))
-            + ")"
-            + notice
-            + ".");
+  /** A saved file, and the ID of the task that fetched it. */
+  record Saved(String id, String file, long size, Optional<String> notice) implements Inlined {
+    String line() {
+      String remark = notice.map("; "::concat).orElse("");
+      return Table.printable("Saved " + file + " (" + Texts.size(size) + ")" + remark + ".");
+    }
   }
 
   /** Saves it without printing. {@code modified}: the time of its source; empty if unknown. */
-  Row store(Fetch fetch, AnswerFields output, String modified) {
-    String id = output.text("id");
+  Saved store(Fetch fetch, TaskOutput output, String modified) {
+    String id = output.id();
     long[] size = {0};
     String remark;
     try {
@@ -143,7 +139,7 @@ public record LocalFile(Globals globals, Path file) {
           FileAccess.setModified(
               Files.getFileAttributeView(file, BasicFileAttributeView.class),
               FileTime.from(Instant.parse(modified)));
-        } else if (output.has("mode")) {
+        } else if (output.mode().isPresent()) {
           remark += "; version 0.2.0 does not keep its modification time";
         }
       }
@@ -153,14 +149,11 @@ public record LocalFile(Globals globals, Path file) {
           e,
           "the node still has it: echofield task output " + id.substring(0, 8) + " --to FILE");
     }
-    return new Row()
-        .with("id", id)
-        .with("file", file.toString())
-        .with("size", size[0])
-        .withNonEmpty("notice", remark.replaceFirst("^; ", ""));
+    return new Saved(
+        id, file.toString(), size[0], Documents.unlessEmpty(remark.replaceFirst("^; ", "")));
   }
 
-  private String write(AnswerFields output, FileAccess.Writer content) throws IOException {
+  private String write(TaskOutput output, FileAccess.Writer content) throws IOException {
     if (file.equals(OUTPUT)) {
       try (OutputStream out = RemoteStream.toOut(globals.terminal(), "")) {
         content.to(out);
@@ -177,10 +170,12 @@ public record LocalFile(Globals globals, Path file) {
     } else if (Files.isRegularFile(file)) {
       return FileAccess.save(file.toRealPath(), FileAccess.PRIVATE, content);
     }
-    int mode = output.has("mode") ? Integer.parseInt(output.text("mode"), 8) : FileAccess.PRIVATE;
+    int mode = output.mode().map(octal -> Integer.parseInt(octal, 8)).orElse(FileAccess.PRIVATE);
     String remark = FileAccess.save(file, mode, content);
     giveToSudoUser(file);
-    return output.has("mode") ? remark : "; it is private, because its mode there is unknown";
+    return output.mode().isPresent()
+        ? remark
+        : "; it is private, because its mode there is unknown";
   }
 
   /** Creates a folder and those above it. */

@@ -8,6 +8,8 @@ import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.core.health.ReadingText;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.time.HybridClock;
+import io.echofield.swarmkit.feature.transfer.TaskOutput;
+import io.echofield.swarmkit.feature.transfer.TransferRow;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Globals;
@@ -37,16 +39,17 @@ public final class RemoteDoctor {
     }
   }
 
-  static int print(Globals globals, AnswerFields output) {
+  static int print(Globals globals, TaskOutput output) {
+    String node = output.node().orElse("");
     AnswerFields report;
     try {
-      report = new AnswerFields(JSON.std.mapFrom(output.text("text")));
+      report = new AnswerFields(JSON.std.mapFrom(output.text()));
     } catch (IOException e) {
-      throw new Failure(Exit.FAILED, "the report of " + output.text("node") + " is damaged", "", e);
+      throw new Failure(Exit.FAILED, "the report of " + node + " is damaged", "", e);
     }
     Map<String, AnswerFields> answers = new TreeMap<>();
     report.fields().keySet().forEach(call -> answers.put(call, report.doc(call)));
-    Instant asked = TimeText.parse(output.doc("transfer").text("created"));
+    Instant asked = TimeText.parse(output.transfer().map(TransferRow::created).orElse(""));
     long askedMillis = asked == null ? 0 : asked.toEpochMilli();
     List<Diagnosis> exams =
         RootCauses.first(
@@ -56,10 +59,9 @@ public final class RemoteDoctor {
                         compared(
                             exam, report.number("time"), askedMillis, System.currentTimeMillis()))
                 .toList());
-    Row document = Documents.of("doctor").with("node", output.text("node")).with("running", true);
+    Row document = Documents.of("doctor").with("node", node).with("running", true);
     if (exams.stream().anyMatch(exam -> !exam.command().isEmpty())) {
-      HintPrinter.print(
-          globals, List.of("The commands below are for " + output.text("node") + "."));
+      HintPrinter.print(globals, List.of("The commands below are for " + node + "."));
     }
     ApiAnswer answer = Diagnosis.answer(document, exams);
     return AnswerPrinter.print(globals, answer, "exams", DoctorFormatter::lines);

@@ -1,17 +1,17 @@
 package io.echofield.swarmkit.tools.cli.transfer;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
+import io.echofield.swarmkit.feature.transfer.TaskOutput;
 import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.feature.transfer.TransferRow;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.cli.task.MachineOutput;
 import io.echofield.swarmkit.tools.cli.task.RunReport;
-import io.echofield.swarmkit.tools.show.AnswerFields;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -53,54 +53,52 @@ public final class TaskOutputCommand extends Subcommand {
       if (ofCommand.isPresent()) {
         return ofCommand.get();
       }
-      AnswerFields output = fetch.call("task.output", Map.of("id", id));
-      String action = output.doc("transfer").text("action");
-      boolean isForgottenFile = output.flag("has_file") && !output.has("transfer");
-      if (isForgottenFile || Fetch.isFile(output.doc("transfer"))) {
+      TaskOutput output = fetch.call("task.output", Map.of("id", id)).as(TaskOutput.class);
+      boolean isForgottenFile = output.hasFile() && output.transfer().isEmpty();
+      if (isForgottenFile || output.transfer().filter(TransferRow::fetchesFile).isPresent()) {
         Fetch.Arrival save = done -> place(done).save(fetch, done);
-        return isForgottenFile ? save.take(output) : fetch.await(output.text("id"), false, save);
+        return isForgottenFile ? save.take(output) : fetch.await(output.id(), false, save);
       } else if (to != null) {
         throw new Failure(Exit.USAGE, "this task has fetched no file", "leave out --to");
-      } else if (output.has("transfer") && !action.equals(TransferKind.PUT.action().text())) {
-        return fetch.await(output.text("id"), false, done -> collect(fetch, action, done));
-      } else if (output.flag("more_there")) {
-        Map<String, String> parameters = Map.of(Transfer.TASK, output.text("id"));
-        return fetch.run(TransferKind.OUTPUT, output.text("node"), parameters, fetch::print);
-      } else if (List.of("open", "claimed", "running").contains(output.text("status"))) {
-        if (output.text("status").equals("running")
-            && !output.has("transfer")
+      } else if (output.transfer().isPresent() && !output.transfer().get().is(TransferKind.PUT)) {
+        return fetch.await(
+            output.id(), false, done -> collect(fetch, output.transfer().get(), done));
+      } else if (output.moreThere()) {
+        Map<String, String> parameters = Map.of(Transfer.TASK, output.id());
+        return fetch.run(TransferKind.OUTPUT, output.node().orElse(""), parameters, fetch::print);
+      } else if (output.status().isUnfinished()) {
+        if (output.status() == ReportedStatus.RUNNING
+            && output.transfer().isEmpty()
             && globals.format() == Format.TABLE
             && !globals.isDryRun()) {
-          MachineOutput.printSoFar(globals, fetch.agent, output.text("id"));
+          MachineOutput.printSoFar(globals, fetch.agent, output.id());
         }
         throw new Failure(
             Exit.FAILED,
             "the task has not ended, so its output is incomplete",
             "wait for it: echofield task show " + id + " --wait");
       }
-      Map<String, Object> plain = new LinkedHashMap<>(output.fields());
-      plain.remove("transfer");
-      return fetch.print(new AnswerFields(plain));
+      return fetch.print(output.withoutTransfer());
     }
   }
 
-  private int collect(Fetch fetch, String action, AnswerFields output) {
-    if (action.equals(TransferKind.DOCTOR.action().text()) && output.flag("stored")) {
+  private int collect(Fetch fetch, TransferRow transfer, TaskOutput output) {
+    if (transfer.is(TransferKind.DOCTOR) && output.stored()) {
       return RemoteDoctor.print(globals, output);
     }
-    return action.equals(TransferKind.GET.action().text()) && output.flag("stored")
+    return transfer.is(TransferKind.GET) && output.stored()
         ? FileListCommand.printFolder(globals, output)
         : fetch.print(output);
   }
 
-  private LocalFile place(AnswerFields output) {
+  private LocalFile place(TaskOutput output) {
     if (to == null && (globals.terminal().outIsTerminal() || globals.format() != Format.TABLE)) {
       throw new Failure(
           Exit.USAGE,
           "this task has fetched a file",
           "save it: echofield task output " + id + " --to FILE");
     }
-    String name = AcceptedFolders.nameOf(output.doc("transfer").text("subject"));
+    String name = AcceptedFolders.nameOf(output.transfer().map(TransferRow::subject).orElse(""));
     return LocalFile.of(globals, to == null ? "-" : to, name.isEmpty() ? id : name);
   }
 }

@@ -9,14 +9,17 @@ import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
+import io.echofield.swarmkit.feature.transfer.FileCheck;
+import io.echofield.swarmkit.feature.transfer.FolderContents;
+import io.echofield.swarmkit.feature.transfer.TaskOutput;
 import io.echofield.swarmkit.feature.transfer.Transfer;
+import io.echofield.swarmkit.feature.transfer.TransferRoute;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Format;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.Paragraph;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -57,6 +60,20 @@ final class TreeFetch {
 
   private record Started(Item item, String task) {}
 
+  /** The JSON that the command prints. */
+  private record Report(
+      List<Fetched> files,
+      int unchanged,
+      long skipped,
+      List<Waiting> waiting,
+      List<Failed> errors) {}
+
+  private record Fetched(LocalFile.Saved file, String node, String path) {}
+
+  private record Waiting(String node, String path, String id) {}
+
+  private record Failed(String node, String path, String error) {}
+
   private final Globals globals;
   private final Fetch fetch;
   private final String to;
@@ -69,9 +86,9 @@ final class TreeFetch {
   /** The machines on which the pattern has not matched yet. */
   private final List<String> unmatched = new ArrayList<>();
 
-  private final List<Row> saved = new ArrayList<>();
-  private final List<Row> errors = new ArrayList<>();
-  private final List<Row> waiting = new ArrayList<>();
+  private final List<Fetched> saved = new ArrayList<>();
+  private final List<Failed> errors = new ArrayList<>();
+  private final List<Waiting> waiting = new ArrayList<>();
   private int unchanged;
   private long skipped;
 
@@ -96,12 +113,12 @@ final class TreeFetch {
     }
     fetch.listsForFiles = true;
     // This machine is left out unless it accepts the path, which may be an accepted folder itself.
-    AnswerFields checked = fetch.check(TransferKind.GET, nodes, Map.of(Transfer.PATH, path + "/-"));
-    List<String> names = checked.docs("machines").stream().map(one -> one.text("node")).toList();
+    FileCheck checked = fetch.check(TransferKind.GET, nodes, Map.of(Transfer.PATH, path + "/-"));
+    List<String> names = checked.names();
     if (globals.isDryRun()) {
       return DryRun.say(globals, "fetch " + path + " from " + DryRun.counted(names), names);
     }
-    FilePutCommand.named(checked, "metered").forEach(node -> meteredBytes.put(node, 0L));
+    checked.names(TransferRoute.METERED).forEach(node -> meteredBytes.put(node, 0L));
     names.forEach(node -> wanted.add(first(node, path, isFolder, MachineChoice.isSeveral(nodes))));
     if (isPattern(path)) {
       unmatched.addAll(names);
@@ -156,7 +173,7 @@ final class TreeFetch {
     }
     Map<String, String> given =
         Map.of(item.patterns().isPresent() ? Transfer.FOLDER : Transfer.PATH, item.path());
-    AnswerFields checked = fetch.check(TransferKind.GET, item.node(), given);
+    FileCheck checked = fetch.check(TransferKind.GET, item.node(), given);
     started.add(new Started(item, fetch.add(TransferKind.GET, item.node(), given, checked)));
   }
 
@@ -168,41 +185,37 @@ final class TreeFetch {
 
   private void finish(Item item, String task) {
     fetch.destination = Optional.of(item.local().toString());
-    AnswerFields output = fetch.follow(task);
+    TaskOutput output = fetch.follow(task);
     if (fetch.cancelIfFolder(output)) {
       wanted.add(Item.folder(item.node(), item.path(), item.local(), EVERYTHING));
     } else if (!fetch.hasArrived(output, true)) {
       LocalFile.createFolders(item.local().resolveSibling("")); // for the command in the hint
       unmatched.remove(item.node());
-      waiting.add(new Row().with("node", item.node()).with("path", item.path()).with("id", task));
+      waiting.add(new Waiting(item.node(), item.path(), task));
     } else if (item.patterns().isPresent()) {
       expand(item, FileListCommand.listing(output));
     } else {
-      Row file =
-          place(item)
-              .store(
-                  fetch,
-                  output,
-                  output.has("modified") ? output.text("modified") : item.modified());
+      LocalFile.Saved file =
+          place(item).store(fetch, output, output.modified().orElse(item.modified()));
       fetch.forget(output);
-      saved.add(file.with("node", item.node()).with("path", item.path()));
+      saved.add(new Fetched(file, item.node(), item.path()));
       if (globals.format() == Format.TABLE) {
-        globals.terminal().out().println(LocalFile.line(new AnswerFields(file)));
+        globals.terminal().out().println(file.line());
       }
     }
   }
 
-  private void expand(Item folder, AnswerFields listing) {
+  private void expand(Item folder, FolderContents listing) {
     List<String> patterns = folder.patterns().orElseThrow();
     List<String> below = patterns.stream().skip(1).toList();
     if (patterns.isEmpty()) {
       LocalFile.createFolders(folder.local());
-      skipped += listing.number("skipped");
+      skipped += listing.skipped().orElse(0L);
     }
     List<Item> found = new ArrayList<>();
     long bytes = 0;
-    for (AnswerFields entry : listing.docs("entries")) {
-      String name = entry.text("name");
+    for (FolderContents.Item entry : listing.entries()) {
+      String name = entry.name();
       // The other machine must not choose where this one writes.
       if (name.contains("/") || name.startsWith(".") || !AcceptedFolders.isPlain("/" + name)) {
         throw new Failure(Exit.FAILED, folder.node() + ": the listing is damaged", "ask again");
@@ -214,18 +227,19 @@ final class TreeFetch {
       if (below.isEmpty()) {
         unmatched.remove(folder.node());
       }
-      if (!entry.has("size")) {
+      if (entry.size().isEmpty()) {
         found.add(Item.folder(folder.node(), path, local, below));
       } else if (below.isEmpty() && isSame(local, entry)) {
         unchanged++;
       } else if (below.isEmpty()) {
-        found.add(new Item(folder.node(), path, local, Optional.empty(), entry.text("modified")));
-        bytes += entry.number("size");
+        found.add(
+            new Item(folder.node(), path, local, Optional.empty(), entry.modified().orElse("")));
+        bytes += entry.size().orElseThrow();
       }
     }
     checkCost(folder.node(), bytes);
     wanted.addAll(found);
-    long missing = listing.number("left_out") + listing.number("odd_names");
+    long missing = listing.leftOut().orElse(0L) + listing.oddNames().orElse(0L);
     if (missing > 0) {
       throw new Failure(
           Exit.FAILED,
@@ -234,7 +248,7 @@ final class TreeFetch {
               folder.node(),
               folder.path(),
               missing,
-              listing.number("left_out") > 0
+              listing.leftOut().orElse(0L) > 0
                   ? "it has too many"
                   : "their names have control characters or are not UTF-8"),
           "pack the folder with tar there");
@@ -250,10 +264,11 @@ final class TreeFetch {
     }
   }
 
-  private static boolean isSame(Path local, AnswerFields entry) {
+  private static boolean isSame(Path local, FolderContents.Item entry) {
     return Files.isRegularFile(local)
-        && local.toFile().length() == entry.number("size")
-        && local.toFile().lastModified() == Instant.parse(entry.text("modified")).toEpochMilli();
+        && local.toFile().length() == entry.size().orElseThrow()
+        && local.toFile().lastModified()
+            == Instant.parse(entry.modified().orElse("")).toEpochMilli();
   }
 
   private void checkCost(String node, long bytes) {
@@ -270,7 +285,7 @@ final class TreeFetch {
   private void report(String node, String path, Failure failure) {
     String text = failure.what() + (failure.next().isEmpty() ? "" : "; " + failure.next());
     unmatched.remove(node);
-    errors.add(new Row().with("node", node).with("path", path).with("error", text));
+    errors.add(new Failed(node, path, text));
     AnswerPrinter.complain(globals, text, failure);
   }
 
@@ -287,13 +302,7 @@ final class TreeFetch {
               "To fetch the rest, repeat this command" + how + ", later or with --wait."));
     }
     int exit = !errors.isEmpty() ? Exit.FAILED : waiting.isEmpty() ? Exit.OK : Exit.DEGRADED;
-    Row document =
-        Documents.of("file.get")
-            .with("files", saved)
-            .with("unchanged", unchanged)
-            .with("skipped", skipped)
-            .with("waiting", waiting)
-            .with("errors", errors);
+    Row document = Documents.of("file.get", new Report(saved, unchanged, skipped, waiting, errors));
     String summary =
         Texts.format(
             "%d saved, %d unchanged, %d waiting, %d failed.",

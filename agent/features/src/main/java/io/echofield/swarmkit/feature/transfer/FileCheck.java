@@ -1,0 +1,39 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The answer of {@code file.check}: the machines that a transfer would involve.
+ *
+ * @param leavesOutSelf this node's name, if it matches but does not accept the path
+ * @param same the ID of an equal transfer that is still open
+ */
+public record FileCheck(
+    List<Machine> machines,
+    Optional<String> leavesOutSelf,
+    Optional<String> same,
+    Optional<String> notice) {
+  /**
+   * One machine of the transfer.
+   *
+   * @param earlierRelease whether it runs the first release; empty if its version is unknown
+   * @param acceptsOnly the folders that it accepts, if none of them has the path
+   */
+  public record Machine(
+      String node,
+      Optional<Boolean> earlierRelease,
+      Optional<String> version,
+      Optional<List<String>> acceptsOnly,
+      TransferRoute way) {}
+
+  /** Returns the names of all machines. */
+  public List<String> names() {
+    return machines.stream().map(Machine::node).toList();
+  }
+
+  /** Returns the names of the machines that are reached in this way. */
+  public List<String> names(TransferRoute way) {
+    return machines.stream().filter(machine -> machine.way() == way).map(Machine::node).toList();
+  }
+}

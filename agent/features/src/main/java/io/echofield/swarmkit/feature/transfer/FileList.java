@@ -1,0 +1,6 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import java.util.List;
+
+/** The answer of {@code file.list}, with the newest transfer first. */
+public record FileList(List<TransferRow> transfers) {}
