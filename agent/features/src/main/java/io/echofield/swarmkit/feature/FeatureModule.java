@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * The Guice module of one feature. It contributes a {@link Feature} by a method with {@code
  * ProvidesIntoSet}, whose parameters may be the {@link FeatureContext} and ports of the feature's
- * own. It may also contribute an {@link ExecutionHook}, {@code AfterCommitHook} or {@code
- * FrameInterceptor}.
+ * own. It may also contribute an {@link ExecutionHook}, {@link GroupHook}, {@code AfterCommitHook}
+ * or {@code FrameInterceptor}.
  *
  * <p>An agent has one instance of each module for all its nodes.
  */

@@ -3,7 +3,6 @@ package io.echofield.swarmkit.core.node;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Author;
-import io.echofield.swarmkit.core.order.Upgrades;
 import java.util.Optional;
 
 /**
@@ -35,12 +34,5 @@ public record PeerAbilities(SwarmNode node, Author machine) {
         .filter(one -> one.name().equals(action))
         .findFirst()
         .map(one -> one.parameters().stream().anyMatch(its -> its.name().equals(parameter)));
-  }
-
-  /** Whether its action {@code upgrade} is a script of its owner. */
-  public boolean hasOwnUpgrade() {
-    return node.profile(machine).stream()
-        .flatMap(profile -> profile.actions().stream())
-        .anyMatch(one -> one.name().equals(Upgrades.ACTION) && Upgrades.isOwnersScript(one.help()));
   }
 }

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.core.order;
 
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
@@ -50,5 +51,12 @@ public enum TransferKind {
       }
     }
     return Optional.empty();
+  }
+
+  /** Whether a task puts a file into a folder of a machine. */
+  public static boolean putsInto(TaskView task, Author machine, String folder) {
+    return task.target().equals(Optional.of(machine))
+        && task.body().action().equals(PUT.action())
+        && task.spec().parameters().getOrDefault("path", "").startsWith(folder + "/");
   }
 }

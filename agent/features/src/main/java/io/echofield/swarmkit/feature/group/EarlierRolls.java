@@ -16,7 +16,8 @@ import java.util.Set;
  * Compares a new roll with this node's unfinished ones of the same order. Any thread but the node's
  * own.
  */
-record EarlierRolls(FeatureContext context, NodeClient client, GroupRunner runner) {
+record EarlierRolls(
+    FeatureContext context, NodeClient client, GroupHooks hooks, GroupRunner runner) {
   /**
    * Returns the rolls that wait only for absent machines of a new one. Otherwise a nightly roll
    * would pile up for as long as a machine is away.
@@ -37,7 +38,7 @@ record EarlierRolls(FeatureContext context, NodeClient client, GroupRunner runne
     Set<Author> machines = Set.copyOf(plan.machines());
     List<GroupReader> replaced = new ArrayList<>();
     for (TaskKey key : runner.unfinished()) {
-      GroupReader other = GroupReader.of(client, key).orElseThrow();
+      GroupReader other = GroupReader.of(client, hooks, key).orElseThrow();
       if (isSameOrder(other.plan(), plan)
           && other.notes().cancel().isEmpty()
           && !Collections.disjoint(machines, other.plan().machines())) {

@@ -57,7 +57,7 @@ final class GroupChanges {
     int changed =
         writer.retry(group, roll.in(GroupMember.State.FAILED))
             + writer.retry(group, roll.in(GroupMember.State.CANCELLED)); // on their replacements
-    Optional<GroupReader> puts = group.earlier().filter(any -> group.plan().isUpgrade());
+    Optional<GroupReader> puts = group.needsInput() ? group.earlier() : Optional.empty();
     if (puts.filter(one -> one.plan().action().equals(TransferKind.PUT.action())).isPresent()) {
       changed += writer.retry(puts.get(), puts.get().read().in(GroupMember.State.FAILED));
     }

@@ -19,7 +19,6 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
 import io.echofield.swarmkit.remedy.Orders;
@@ -47,14 +46,16 @@ final class GroupCreation {
 
   private final FeatureContext context;
   private final NodeClient client;
+  private final GroupHooks hooks;
   private final GroupRunner runner;
   private final EarlierRolls rolls;
 
-  GroupCreation(FeatureContext context, NodeClient client, GroupRunner runner) {
+  GroupCreation(FeatureContext context, NodeClient client, GroupHooks hooks, GroupRunner runner) {
     this.context = context;
     this.client = client;
+    this.hooks = hooks;
     this.runner = runner;
-    this.rolls = new EarlierRolls(context, client, runner);
+    this.rolls = new EarlierRolls(context, client, hooks, runner);
   }
 
   /** Checks the order, and returns the machines in the order in which they would get it. */
@@ -101,7 +102,7 @@ final class GroupCreation {
               () -> new GroupChanges(client, roll).cancel("replaced by " + head.brief()));
       notices.add(replaces(roll));
     }
-    return GroupReader.of(client, head).orElseThrow();
+    return GroupReader.of(client, hooks, head).orElseThrow();
   }
 
   private static String replaces(GroupReader roll) {
@@ -123,7 +124,7 @@ final class GroupCreation {
                                   head.body().spec().parameters().get(GroupPlan.REQUEST)))
                   .findFirst();
             })
-        .flatMap(head -> GroupReader.of(client, head.id().key()));
+        .flatMap(head -> GroupReader.of(client, hooks, head.id().key()));
   }
 
   private TaskAdded.OfGroup answer(
@@ -158,7 +159,7 @@ final class GroupCreation {
     boolean isReboot = task.action().text().equals(Orders.REBOOT);
     List<Author> chosen =
         task.after()
-            .flatMap(id -> GroupReader.of(client, id.key()))
+            .flatMap(id -> GroupReader.of(client, hooks, id.key()))
             .map(earlier -> within(earlier, choice, matched.machines(), notices))
             .orElse(matched.machines());
     List<Author> machines =
@@ -272,11 +273,11 @@ final class GroupCreation {
             slice.forEach(
                 machine -> found.put(machine, context.api().tasks().check(task, machine, node))));
     Author self = client.ask(SwarmNode::self);
-    boolean isUpgrade = task.action().equals(Upgrades.ACTION);
+    boolean advises = hooks.of(task.action(), task.spec(), strict).isForAllMachines();
     boolean isNamed = choice.names().contains(context.name().text());
     if (found.size() > 1 && found.containsKey(self) && found.get(self).bad() && !isNamed) {
       Found own = found.remove(self);
-      notices.add("left out: " + own.fault() + (isUpgrade ? "; " + own.next() : ""));
+      notices.add("left out: " + own.fault() + (advises ? "; " + own.next() : ""));
     }
     List<Author> unable =
         found.keySet().stream().filter(machine -> found.get(machine).bad()).toList();
@@ -288,7 +289,7 @@ final class GroupCreation {
       throw new CallRefusal(
           first.exit(),
           first.fault() + ", so the roll would stop there",
-          (isUpgrade ? first.next() + "; " : "") + leaveOut(unable));
+          (advises ? first.next() + "; " : "") + leaveOut(unable));
     }
     unable.forEach(machine -> notices.add(found.get(machine).fault() + ", so its task may fail"));
     found.values().stream()

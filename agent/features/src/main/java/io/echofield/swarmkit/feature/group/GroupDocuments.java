@@ -20,9 +20,9 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.Cancelling;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.time.WallTime;
+import io.echofield.swarmkit.feature.GroupHook;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
 import io.echofield.swarmkit.feature.group.GroupMember.State;
 import io.echofield.swarmkit.remedy.Orders;
@@ -48,9 +48,6 @@ final class GroupDocuments {
 
   /** A machine that was reachable when the order came may be restarting its agent for so long. */
   private static final long RESTART_MILLIS = 120_000;
-
-  /** A machine does not reboot this soon after its start. */
-  private static final long REBOOT_AFTER_SECONDS = 600;
 
   private final NodeClient client;
   private final TaskCalls tasks;
@@ -105,7 +102,7 @@ final class GroupDocuments {
     } else if (group.notes().cancel().isPresent() && !roll.isDone()) {
       return "cancelled";
     } else if (group.notes().stop().isPresent()
-        || !roll.in(State.FAILED, State.EXPIRED, State.BLOCKED, State.OTHER_BUILD).isEmpty()) {
+        || !roll.in(State.FAILED, State.EXPIRED, State.BLOCKED, State.CONTRADICTED).isEmpty()) {
       return "failed";
     } else if (!roll.open().isEmpty()) {
       return "open";
@@ -211,11 +208,12 @@ final class GroupDocuments {
 
   TaskShow show() {
     List<Machine> machines = new ArrayList<>();
+    GroupHook.Describer describer = group.hook().describer();
     client.inSlices(
         roll.members(),
         (node, slice) -> {
           TaskDocuments documents = tasks.documentsOf(node);
-          slice.forEach(one -> machines.add(machine(node, documents, one)));
+          slice.forEach(one -> machines.add(machine(node, documents, describer, one)));
         });
     machines.sort(Comparator.comparing(Machine::node, NaturalOrder.NAMES));
     Optional<String> next = Documents.unlessEmpty(next(machines));
@@ -254,7 +252,8 @@ final class GroupDocuments {
     } else if (group.plan().isExpired() && status().equals("failed")) {
       return "echofield task cancel " + id + ", and add it again: it has expired";
     } else if (group.notes().stop().isPresent()) {
-      String wait = group.mayRollBack() ? "first wait 20 minutes for a rollback; " : "";
+      String wait =
+          group.rollbackWait().map(time -> "first wait " + time + " for a rollback; ").orElse("");
       return wait + "echofield task retry " + id + ", to continue; " + giveUp;
     } else if (!roll.in(State.FAILED).isEmpty()) {
       return "echofield task retry " + id + ", to run the failed ones again";
@@ -271,7 +270,8 @@ final class GroupDocuments {
     return asks ? "echofield task approve " + id + ", to let it run on all machines" : "";
   }
 
-  private Machine machine(SwarmNode node, TaskDocuments documents, GroupMember one) {
+  private Machine machine(
+      SwarmNode node, TaskDocuments documents, GroupHook.Describer describer, GroupMember one) {
     Optional<TaskView> task = group.task(node, one.index());
     Optional<TaskRow> brief =
         task.filter(any -> one.state() == State.WAITING || cancelling.contains(one))
@@ -290,27 +290,34 @@ final class GroupDocuments {
             : Optional.empty();
     Optional<String> progress =
         put.isPresent()
-            ? put.flatMap(documents::progress).map("package: "::concat)
+            ? put.flatMap(documents::progress).map(text -> inputName() + ": " + text)
             : task.flatMap(documents::progress);
+    Optional<String> described =
+        stage(one).flatMap(stage -> task.flatMap(found -> describer.describe(node, found, stage)));
     String text =
         switch (one.state()) {
-          case DONE -> group.plan().awaitsBoot() ? "back after the reboot" : last;
+          case DONE -> described.orElse(last);
           case FAILED -> failure(task.orElseThrow().reason(), last);
           case CANCELLED ->
               brief.map(TaskRow::why).or(() -> task.map(TaskView::reason)).orElse("not started");
           case EXPIRED -> "";
           case BLOCKED, BEHIND -> behind(node, one);
           case REMOVED -> "no longer a member";
-          case UNCONFIRMED, OTHER_BUILD ->
+          case UNCONFIRMED, CONTRADICTED ->
               group
-                  .otherBuild(node, one.index())
-                  .orElse(group.plan().awaitsBoot() ? "rebooting" : "done, but not verified yet");
-          case RUNNING ->
-              one.isReachable() ? phase(task.orElseThrow()) : "silent" + since(node, one);
+                  .objection(node, one.index())
+                  .or(() -> described)
+                  .orElse("done, but not verified yet");
+          case RUNNING -> one.isReachable() ? described.orElse("") : "silent" + since(node, one);
           case RECEIVING ->
-              put.map(open -> "for its package; see: echofield why task " + open.id().key().brief())
-                  .orElseGet(() -> waits(node, one, brief));
-          case WAITING -> waits(node, one, brief);
+              put.map(
+                      open ->
+                          "for its "
+                              + inputName()
+                              + "; see: echofield why task "
+                              + open.id().key().brief())
+                  .orElseGet(() -> waits(node, one, brief, described));
+          case WAITING -> waits(node, one, brief, described);
         };
     return new Machine(
         node.nameOf(one.machine()),
@@ -325,8 +332,18 @@ final class GroupDocuments {
         result);
   }
 
-  private String phase(TaskView task) {
-    return !group.plan().isUpgrade() ? "" : Upgrades.isOnTrial(task) ? "on trial" : "installing";
+  private static Optional<GroupHook.Stage> stage(GroupMember one) {
+    return switch (one.state()) {
+      case WAITING -> Optional.of(GroupHook.Stage.NOT_STARTED);
+      case RUNNING -> Optional.of(GroupHook.Stage.RUNNING);
+      case UNCONFIRMED -> Optional.of(GroupHook.Stage.UNCONFIRMED);
+      case DONE -> Optional.of(GroupHook.Stage.CONFIRMED);
+      default -> Optional.empty();
+    };
+  }
+
+  private String inputName() {
+    return group.hook().inputName().orElseThrow();
   }
 
   private String behind(SwarmNode node, GroupMember one) {
@@ -335,16 +352,16 @@ final class GroupDocuments {
     return group
         .after(node, one.index())
         .flatMap(id -> node.ledger().task(id.key()))
-        .filter(put -> group.isPackage(put, one.index()))
-        .map(put -> "its package did not arrive: " + put.reason())
+        .filter(put -> group.isInput(put, one.index()))
+        .map(put -> "its " + inputName() + " did not arrive: " + put.reason())
         .orElse(first);
   }
 
   private String failure(String reason, String output) {
     Optional<String> exit = ScriptEnd.exitCode(reason);
     String cause = exit.map("exit "::concat).orElse(reason);
-    // After a rollback the reason says all, and the output is the new version's log.
-    boolean isLog = group.plan().isUpgrade() && exit.isEmpty();
+    // After a rollback the reason says all, and the output is only a log.
+    boolean isLog = group.hook().rollbackTime().isPresent() && exit.isEmpty();
     return output.isEmpty() || output.equals(reason) || isLog ? cause : cause + ": " + output;
   }
 
@@ -361,7 +378,8 @@ final class GroupDocuments {
         .findFirst();
   }
 
-  private String waits(SwarmNode node, GroupMember one, Optional<TaskRow> brief) {
+  private String waits(
+      SwarmNode node, GroupMember one, Optional<TaskRow> brief, Optional<String> described) {
     if (!one.hasTask() && isHalted) {
       return "not started";
     } else if (one.contact() == Contact.INDIRECT) {
@@ -384,22 +402,15 @@ final class GroupDocuments {
                 !usual.contains(row.code())
                     || (!isHalted && row.findings().orElseThrow().fields().containsKey("job")))
         .map(TaskRow::why)
-        .orElseGet(() -> notStarted(node, one));
+        .orElseGet(() -> notStarted(described));
   }
 
   /** Returns what people should know of a reachable machine that has its task. */
-  private String notStarted(SwarmNode node, GroupMember one) {
+  private String notStarted(Optional<String> described) {
     if (isHalted && group.notes().cancel().isEmpty()) {
       return "has its task, and still runs it";
     }
-    // Only the machine knows why it waits, but an agent that is young has mostly just booted.
-    boolean isYoung =
-        node.board()
-            .peer(one.machine())
-            .flatMap(Peer::report)
-            .filter(report -> report.uptimeSeconds() < REBOOT_AFTER_SECONDS)
-            .isPresent();
-    return group.plan().awaitsBoot() && isYoung ? "reboots only 10 min after its start" : "";
+    return described.orElse("");
   }
 
   private String since(SwarmNode node, GroupMember one) {
@@ -428,7 +439,7 @@ final class GroupDocuments {
     long end =
         one.state().isOpen()
             ? nowMillis
-            : RebootReport.back(task).map(Entry::hlc).orElse(task.updated()).wallMillis();
+            : group.hook().report(task).map(Entry::hlc).orElse(task.updated()).wallMillis();
     return group.entries().history(node, task.id().key(), 0, HISTORY_MAX).stream()
         .map(StoredEntry::entry)
         .filter(entry -> entry.body().equals(running))

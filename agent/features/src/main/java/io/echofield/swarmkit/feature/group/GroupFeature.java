@@ -28,18 +28,20 @@ import java.util.Optional;
 final class GroupFeature implements Feature, TaskGroups {
   private final FeatureContext node;
   private final NodeClient client;
+  private final GroupHooks hooks;
   private final RollTexts texts;
   private final GroupRunner runner;
   private final GroupCreation creation;
   private final RebootReport reboot;
   private final OnDemandTimer rebootTimer;
 
-  GroupFeature(FeatureContext node, IncidentSettings incidents, RollTexts texts) {
+  GroupFeature(FeatureContext node, IncidentSettings incidents, RollTexts texts, GroupHooks hooks) {
     this.node = node;
     this.client = node.client();
+    this.hooks = hooks;
     this.texts = texts;
-    this.runner = new GroupRunner(node, client, texts, incidents.silentAfterMillis());
-    this.creation = new GroupCreation(node, client, runner);
+    this.runner = new GroupRunner(node, client, hooks, texts, incidents.silentAfterMillis());
+    this.creation = new GroupCreation(node, client, hooks, runner);
     this.reboot = new RebootReport(node);
     this.rebootTimer = new OnDemandTimer("reboot-report", reboot::report);
   }
@@ -59,7 +61,7 @@ final class GroupFeature implements Feature, TaskGroups {
     if (!isHead(head) || !head.counts()) {
       return Optional.empty();
     }
-    Optional<GroupReader> group = GroupReader.of(client, head.id().key());
+    Optional<GroupReader> group = GroupReader.of(client, hooks, head.id().key());
     return found(
         group,
         "this node does not have all of that group yet",
@@ -74,10 +76,11 @@ final class GroupFeature implements Feature, TaskGroups {
     TaskKey key = head.id().key();
     // Only the head can tell which further tasks must be read.
     Optional<GroupReader> group =
-        GroupReader.of(client, key, new TaskEntries(archive.withParts(List.of(key))))
+        GroupReader.of(client, hooks, key, new TaskEntries(archive.withParts(List.of(key))))
             .flatMap(
                 bare ->
-                    GroupReader.of(client, key, new TaskEntries(archive.withParts(bare.tasks()))));
+                    GroupReader.of(
+                        client, hooks, key, new TaskEntries(archive.withParts(bare.tasks()))));
     return found(
         group,
         "the archive lacks a part of that group",
@@ -95,7 +98,7 @@ final class GroupFeature implements Feature, TaskGroups {
 
   @Override
   public ListPage<TaskRow> page(Optional<TaskSortKey> after, int limit) {
-    return new GroupList(client, node.api().tasks()).page(after, limit, runner.unfinished());
+    return new GroupList(client, hooks, node.api().tasks()).page(after, limit, runner.unfinished());
   }
 
   @Override

@@ -28,6 +28,7 @@ final class GroupList {
   private static final TaskFilter FILTER = TaskFilter.ALL.withoutInternal();
 
   private final NodeClient client;
+  private final GroupHooks hooks;
   private final TaskCalls tasks;
   private final List<TaskRow> rows = new ArrayList<>();
   private final Set<TaskKey> heads = new TreeSet<>();
@@ -35,8 +36,9 @@ final class GroupList {
   /** The tasks of the groups that have a row. */
   private final Set<TaskKey> folded = new TreeSet<>();
 
-  GroupList(NodeClient client, TaskCalls tasks) {
+  GroupList(NodeClient client, GroupHooks hooks, TaskCalls tasks) {
     this.client = client;
+    this.hooks = hooks;
     this.tasks = tasks;
   }
 
@@ -103,7 +105,7 @@ final class GroupList {
 
   private void addGroup(TaskKey head) {
     heads.add(head);
-    GroupReader.of(client, head)
+    GroupReader.of(client, hooks, head)
         .ifPresent(
             group -> {
               rows.add(new GroupDocuments(client, tasks, group).row());

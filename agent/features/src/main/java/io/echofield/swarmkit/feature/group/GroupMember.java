@@ -22,16 +22,14 @@ record GroupMember(int index, Author machine, State state, boolean hasTask, Cont
     /** The task that must be done first never will be. */
     BLOCKED,
     REMOVED,
-    /** It installed an upgrade but runs another build, and the roll has stopped waiting for it. */
-    OTHER_BUILD,
+    /** The group's hook objects to its result, and the roll has stopped waiting for it. */
+    CONTRADICTED,
     RUNNING,
-    /**
-     * It reported that it is done, but that is not verified, or its reboot or build is not seen.
-     */
+    /** It reported that it is done, but the proof that the roll needs is missing. */
     UNCONFIRMED,
     /** It must follow its task of an earlier roll, which it does not have yet. */
     BEHIND,
-    /** It gets its upgrade once its packages have arrived. */
+    /** It gets its task once its input has arrived. */
     RECEIVING,
     WAITING;
 
@@ -49,7 +47,7 @@ record GroupMember(int index, Author machine, State state, boolean hasTask, Cont
           switch (this) {
             case UNCONFIRMED -> RUNNING;
             case BEHIND, RECEIVING -> WAITING;
-            case OTHER_BUILD -> FAILED;
+            case CONTRADICTED -> FAILED;
             default -> this;
           };
       return shown.name().toLowerCase(Locale.ROOT);

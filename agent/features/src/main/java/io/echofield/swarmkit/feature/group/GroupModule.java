@@ -7,14 +7,17 @@ import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.feature.GroupHook;
 import io.echofield.swarmkit.feature.Groups;
 import io.echofield.swarmkit.feature.ScriptTexts;
+import java.util.Set;
 
 /** Tasks for several machines, rolls, and the report after a reboot. */
 public final class GroupModule extends FeatureModule {
   @ProvidesIntoSet
-  Feature feature(FeatureContext node, IncidentSettings incidents, ScriptTexts scripts) {
-    return new GroupFeature(node, incidents, new RollTexts(node, scripts));
+  Feature feature(
+      FeatureContext node, IncidentSettings incidents, ScriptTexts scripts, Set<GroupHook> hooks) {
+    return new GroupFeature(node, incidents, new RollTexts(node, scripts), new GroupHooks(hooks));
   }
 
   @Provides
@@ -30,5 +33,10 @@ public final class GroupModule extends FeatureModule {
   @ProvidesIntoSet
   ExecutionHook reportReboots(FeatureContext node) {
     return new RebootReport(node);
+  }
+
+  @ProvidesIntoSet
+  GroupHook awaitReboots() {
+    return new RebootRolls();
   }
 }

@@ -84,7 +84,7 @@ final class GroupNotes {
         .collect(Collectors.joining(" ", "added ", ""));
   }
 
-  /** Returns the note that a machine was seen running the build that it installed. */
+  /** Returns the note that nothing contradicted a machine's result. */
   static String runs(int index) {
     return RUNS + index;
   }
@@ -228,8 +228,8 @@ final class GroupNotes {
     return skippedAt.getOrDefault(index, 0L) > addedAt.getOrDefault(index, 0L);
   }
 
-  /** Whether the leader has seen a machine run the build that it installed. */
-  boolean hasRun(int index) {
+  /** Whether the leader has checked a machine's result and had no objection. */
+  boolean isChecked(int index) {
     return runs.contains(runs(index));
   }
 

@@ -13,8 +13,6 @@ import io.echofield.swarmkit.core.ledger.Spec;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.order.GroupTasks;
-import io.echofield.swarmkit.core.order.Upgrades;
-import io.echofield.swarmkit.remedy.Orders;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
@@ -76,15 +74,9 @@ record GroupPlan(
     return batch > 0;
   }
 
-  boolean isUpgrade() {
-    return action.equals(Upgrades.ACTION);
-  }
-
   /** Whether a machine is done only when it has reported that it is back. */
   boolean awaitsBoot() {
-    return isRoll()
-        && action.text().equals(Orders.REBOOT)
-        && RebootReport.isWanted(spec.parameters());
+    return isRoll() && RebootReport.isWanted(action, spec.parameters());
   }
 
   /** Returns the task of one machine, which waits for {@code earlier}. */

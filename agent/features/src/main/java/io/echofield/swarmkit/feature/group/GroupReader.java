@@ -11,11 +11,10 @@ import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.OrphanedTasks;
-import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.order.GroupTasks;
 import io.echofield.swarmkit.core.order.RollStop;
-import io.echofield.swarmkit.core.order.Upgrades;
+import io.echofield.swarmkit.feature.GroupHook;
 import io.echofield.swarmkit.feature.Groups;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
 import io.echofield.swarmkit.feature.group.GroupMember.State;
@@ -38,19 +37,24 @@ final class GroupReader {
   private static final int HISTORY_MAX = 1_024;
 
   private final NodeClient client;
+  private final GroupHooks hooks;
   private final TaskEntries entries;
   private final TaskView head;
   private final GroupPlan plan;
+  private final GroupHook hook;
   private final GroupNotes notes;
   private final Map<Author, Integer> indexes = new HashMap<>();
   private List<GroupMember> members = List.of();
   private Optional<GroupReader> earlier = Optional.empty();
 
-  private GroupReader(NodeClient client, TaskEntries entries, TaskView head, GroupPlan plan) {
+  private GroupReader(
+      NodeClient client, GroupHooks hooks, TaskEntries entries, TaskView head, GroupPlan plan) {
     this.client = client;
+    this.hooks = hooks;
     this.entries = entries;
     this.head = head;
     this.plan = plan;
+    this.hook = hooks.of(plan.action(), plan.spec(), plan.isRoll());
     this.notes = new GroupNotes(head, plan.machines().size());
     for (int index = 0; index < plan.machines().size(); index++) {
       indexes.put(plan.machines().get(index), index);
@@ -60,11 +64,12 @@ final class GroupReader {
   /**
    * Returns a reader that has read the notes; empty if this is not the head of a complete group.
    */
-  static Optional<GroupReader> of(NodeClient client, TaskKey key) {
-    return of(client, key, new TaskEntries(Map.of()));
+  static Optional<GroupReader> of(NodeClient client, GroupHooks hooks, TaskKey key) {
+    return of(client, hooks, key, new TaskEntries(Map.of()));
   }
 
-  static Optional<GroupReader> of(NodeClient client, TaskKey key, TaskEntries entries) {
+  static Optional<GroupReader> of(
+      NodeClient client, GroupHooks hooks, TaskKey key, TaskEntries entries) {
     Optional<GroupReader> reader =
         client.ask(
             node ->
@@ -73,7 +78,7 @@ final class GroupReader {
                     .flatMap(
                         head ->
                             GroupPlan.of(head, part -> entries.task(node, part))
-                                .map(plan -> new GroupReader(client, entries, head, plan))));
+                                .map(plan -> new GroupReader(client, hooks, entries, head, plan))));
     reader.ifPresent(GroupReader::readNotes);
     return reader;
   }
@@ -92,6 +97,10 @@ final class GroupReader {
 
   GroupPlan plan() {
     return plan;
+  }
+
+  GroupHook hook() {
+    return hook;
   }
 
   GroupNotes notes() {
@@ -151,7 +160,7 @@ final class GroupReader {
 
   /** Returns the group that this one follows. */
   Optional<GroupReader> earlier() {
-    earlier = earlier.or(() -> plan.after().flatMap(id -> of(client, id.key())));
+    earlier = earlier.or(() -> plan.after().flatMap(id -> of(client, hooks, id.key())));
     return earlier;
   }
 
@@ -186,13 +195,12 @@ final class GroupReader {
       return notes.cancel().isPresent() ? State.CANCELLED : waiting(node, index);
     }
     TaskView task = found.get();
-    Optional<Entry> back = plan.awaitsBoot() ? RebootReport.back(task) : Optional.empty();
-    if (back.isPresent()) {
-      // The reboot may have ended the process that was to record it as done.
-      return node.ledger().isVerified(back.get()) ? State.DONE : State.UNCONFIRMED;
+    Optional<Entry> report = hook.report(task);
+    if (report.isPresent()) {
+      return node.ledger().isVerified(report.get()) ? State.DONE : State.UNCONFIRMED;
     }
     return switch (task.status()) {
-      case DONE -> isConfirmed(node, task) ? built(node, index) : State.UNCONFIRMED;
+      case DONE -> isConfirmed(node, task) ? checked(node, index) : State.UNCONFIRMED;
       case CANCELLED -> cancelled(task.reason());
       case RUNNING -> State.RUNNING;
       case FAILED -> task.settled() ? State.FAILED : waiting(node, index);
@@ -200,47 +208,53 @@ final class GroupReader {
     };
   }
 
-  private State built(SwarmNode node, int index) {
-    if (otherBuild(node, index).isEmpty()) {
+  private State checked(SwarmNode node, int index) {
+    if (objection(node, index).isEmpty()) {
       return State.DONE;
     }
     boolean isGivenUp =
         notes.stop().isPresent() || notes.cancel().isPresent() || notes.isSkipped(index);
-    return isGivenUp ? State.OTHER_BUILD : notes.isEnded() ? State.DONE : State.UNCONFIRMED;
+    if (isGivenUp) {
+      return State.CONTRADICTED;
+    }
+    return notes.isEnded() ? State.DONE : State.UNCONFIRMED;
   }
 
-  /**
-   * Says how a machine's build differs from the one that its task installed. Only the script of
-   * release 3775dedd needs this check: it succeeds as soon as apt does. On the node's thread.
-   */
-  Optional<String> otherBuild(SwarmNode node, int index) {
-    PeerAbilities machine = new PeerAbilities(node, plan.machines().get(index));
-    if (!plan.isUpgrade() || !plan.isRoll() || notes.hasRun(index) || machine.hasOwnUpgrade()) {
+  /** Whether this is a roll whose hook may object to results. */
+  boolean checksResults() {
+    return plan.isRoll() && hook.proof() == GroupHook.Proof.CHECKED_RESULT;
+  }
+
+  /** Returns what contradicts a machine's result. On the node's thread. */
+  Optional<String> objection(SwarmNode node, int index) {
+    if (!checksResults() || notes.isChecked(index)) {
       return Optional.empty();
     }
     return task(node, index)
         .flatMap(GroupDocuments::result)
-        .flatMap(Upgrades::uncheckedVersion)
-        .filter(installed -> Upgrades.isOtherBuild(machine.version(), installed))
-        .map(installed -> "installed " + installed + ", but runs " + machine.version());
+        .flatMap(result -> hook.objection(node, plan.machines().get(index), result));
   }
 
-  boolean isPackage(TaskView task, int index) {
-    return plan.isUpgrade() && Upgrades.bringsPackage(task, plan.machines().get(index));
+  boolean needsInput() {
+    return hook.inputName().isPresent();
   }
 
-  /** Returns a put by which this node still sends a package to a machine. On the node's thread. */
+  boolean isInput(TaskView task, int index) {
+    return hook.isInput(task, plan.machines().get(index));
+  }
+
+  /** Returns a put by which this node still sends input to a machine. On the node's thread. */
   Optional<TaskView> arriving(SwarmNode node, int index) {
-    return !plan.isUpgrade() || notes.task(index).isPresent()
+    return !needsInput() || notes.task(index).isPresent()
         ? Optional.empty()
         : node.transfers().stream()
-            .filter(put -> isPackage(put, index))
+            .filter(put -> isInput(put, index))
             .filter(put -> put.body().after().isEmpty() || put.status() == TaskStatus.RUNNING)
             .min(Comparator.comparing((TaskView put) -> put.create().hlc()));
   }
 
   private boolean isConfirmed(SwarmNode node, TaskView task) {
-    if (!plan.isRoll() || plan.awaitsBoot()) {
+    if (!plan.isRoll() || hook.proof() == GroupHook.Proof.REPORT) {
       return !plan.isRoll();
     }
     // Not the live entries: there a forged DONE may displace the true one.
@@ -281,14 +295,16 @@ final class GroupReader {
     return node.ledger()
         .task(after.get().key())
         .filter(first -> first.settled() && first.status() != TaskStatus.DONE)
-        // A failed package stops the roll, which only a task can do.
-        .filter(first -> notes.task(index).isPresent() || !isPackage(first, index))
+        // A failed input stops the roll, which only a task can do.
+        .filter(first -> notes.task(index).isPresent() || !isInput(first, index))
         .map(first -> State.BLOCKED)
         .orElse(State.WAITING);
   }
 
-  /** Whether an upgrade stopped at a silent machine, which may be going back to its old version. */
-  boolean mayRollBack() {
-    return plan().isUpgrade() && notes().stop().filter(RollStop.Cause.SILENT::is).isPresent();
+  /** Returns how long to wait if the roll stopped at a silent machine that may be rolling back. */
+  Optional<String> rollbackWait() {
+    return notes.stop().filter(RollStop.Cause.SILENT::is).isPresent()
+        ? hook.rollbackTime().map(time -> time.toMinutes() + " minutes")
+        : Optional.empty();
   }
 }

@@ -35,8 +35,8 @@ final class GroupRunner implements AutoCloseable {
   private static final long PAUSE_MILLIS_MIN = 200;
   private static final long PAUSE_MILLIS_MAX = 5_000;
 
-  /** A new agent's first beacons, which name its build, may follow the result of its upgrade. */
-  private static final long BUILD_MILLIS_MAX = 60_000;
+  /** Longest wait for an objection to end: beacons that support a result may arrive after it. */
+  private static final long OBJECTION_MILLIS_MAX = 60_000;
 
   /** An unfinished group. */
   private static final class Watched {
@@ -55,6 +55,7 @@ final class GroupRunner implements AutoCloseable {
   // fixed
   private final FeatureContext context;
   private final NodeClient client;
+  private final GroupHooks hooks;
   private final GroupWriter writer;
   private final RollTexts texts;
   private final long silentAfterMillis;
@@ -67,9 +68,15 @@ final class GroupRunner implements AutoCloseable {
   private long pauseMillis = PAUSE_MILLIS_MIN;
 
   /** {@code silentAfterMillis}: a machine that is missing for so long stops a roll. */
-  GroupRunner(FeatureContext context, NodeClient client, RollTexts texts, long silentAfterMillis) {
+  GroupRunner(
+      FeatureContext context,
+      NodeClient client,
+      GroupHooks hooks,
+      RollTexts texts,
+      long silentAfterMillis) {
     this.context = context;
     this.client = client;
+    this.hooks = hooks;
     this.writer = new GroupWriter(client);
     this.texts = texts;
     this.silentAfterMillis = silentAfterMillis;
@@ -120,7 +127,7 @@ final class GroupRunner implements AutoCloseable {
   }
 
   private synchronized void recover(TaskKey key) {
-    GroupReader.of(client, key)
+    GroupReader.of(client, hooks, key)
         .filter(group -> !group.isOver())
         .ifPresentOrElse(
             group -> unfinished.putIfAbsent(key, new Watched(group)), () -> forget(key));
@@ -163,7 +170,7 @@ final class GroupRunner implements AutoCloseable {
                     .with("group", group.key().brief())
                     .with("retry", group.plan().isExpired() ? "" : group.key().brief())
                     .with("action", group.plan().action().text())
-                    .with("upgrade", group.mayRollBack() ? "upgrade" : "")
+                    .with("duration", group.rollbackWait().orElse(""))
                     .with("cause", cause));
   }
 
@@ -183,18 +190,11 @@ final class GroupRunner implements AutoCloseable {
     Roll roll = group.read();
     if (!watched.last.equals(Optional.of(roll))) {
       pauseMillis = PAUSE_MILLIS_MIN;
-      // The wait for a machine's build begins with its result, however long its restart took.
-      watched.last.filter(any -> group.plan().isUpgrade()).stream()
-          .flatMap(last -> last.in(GroupMember.State.RUNNING).stream())
-          .filter(one -> roll.members().get(one.index()).state() != one.state())
-          .forEach(one -> watched.missing.remove(one.machine()));
+    }
+    if (group.checksResults()) {
+      followResults(watched, roll);
     }
     watched.last = Optional.of(roll);
-    // The machine may get further builds while this roll waits for others.
-    roll.in(GroupMember.State.DONE).stream()
-        .filter(any -> group.plan().isUpgrade() && group.plan().isRoll())
-        .filter(one -> !notes.isPending() && !notes.hasRun(one.index()))
-        .forEach(one -> writer.note(group, GroupNotes.runs(one.index())));
     Optional<String> cause =
         roll.isDone()
             ? Optional.empty()
@@ -218,6 +218,19 @@ final class GroupRunner implements AutoCloseable {
       writer.add(group, roll.next());
     }
     group.readNotes();
+  }
+
+  /** Restarts the timeout of each new result, and records the results that passed their check. */
+  private void followResults(Watched watched, Roll roll) {
+    watched.last.stream()
+        .flatMap(last -> last.in(GroupMember.State.RUNNING).stream())
+        .filter(one -> roll.members().get(one.index()).state() != one.state())
+        .forEach(one -> watched.missing.remove(one.machine()));
+    // A machine may change again while this roll waits for others.
+    GroupNotes notes = watched.group.notes();
+    roll.in(GroupMember.State.DONE).stream()
+        .filter(one -> !notes.isPending() && !notes.isChecked(one.index()))
+        .forEach(one -> writer.note(watched.group, GroupNotes.runs(one.index())));
   }
 
   /** Whether a stop needs no new look. A failure replaces a silence, which it often explains. */
@@ -260,8 +273,8 @@ final class GroupRunner implements AutoCloseable {
 
   /** By radio, a head signature may take long. */
   private long patienceMillis(SwarmNode node, GroupReader group, GroupMember one) {
-    if (one.isReachable() && group.otherBuild(node, one.index()).isPresent()) {
-      return Math.min(silentAfterMillis, BUILD_MILLIS_MAX);
+    if (one.isReachable() && group.objection(node, one.index()).isPresent()) {
+      return Math.min(silentAfterMillis, OBJECTION_MILLIS_MAX);
     }
     return node.links().stream()
         .filter(link -> one.isReachable())
@@ -274,8 +287,8 @@ final class GroupRunner implements AutoCloseable {
     String name = node.nameOf(one.machine());
     return switch (one.state()) {
       case FAILED -> RollStop.Cause.FAILED.of(name);
-      case OTHER_BUILD, UNCONFIRMED ->
-          name + " " + group.otherBuild(node, one.index()).orElse("ran another build");
+      case CONTRADICTED, UNCONFIRMED ->
+          name + " " + group.objection(node, one.index()).orElse(group.hook().missingProof());
       case REMOVED -> name + " was removed";
       case EXPIRED ->
           one.hasTask() ? "the task of " + name + " expired" : RollStop.Cause.EXPIRED.of(name);
@@ -292,14 +305,10 @@ final class GroupRunner implements AutoCloseable {
         MessageCatalog.names(overdue.stream().map(one -> node.nameOf(one.machine())).toList());
     if (overdue.stream().noneMatch(GroupMember::isReachable)) {
       return Optional.of(RollStop.Cause.SILENT.of(names));
-    } else if (group.otherBuild(node, overdue.get(0).index()).isPresent()) {
+    } else if (group.objection(node, overdue.get(0).index()).isPresent()) {
       return Optional.of(failure(node, group, overdue.get(0)));
     }
-    return Optional.of(
-        names
-            + (group.plan().awaitsBoot()
-                ? " did not report a reboot"
-                : " sent no verified result"));
+    return Optional.of(names + " " + group.hook().missingProof());
   }
 
   private void stop(GroupReader group, Roll roll, String cause) {

@@ -34,7 +34,11 @@ record RebootReport(FeatureContext context) implements ExecutionHook {
   private static final String BACK = "back after the reboot, attempt ";
   private static final int FILE_BYTES_MAX = 256;
 
-  static boolean isWanted(Map<String, String> parameters) {
+  static boolean isWanted(ActionName action, Map<String, String> parameters) {
+    return action.text().equals(Orders.REBOOT) && isWanted(parameters);
+  }
+
+  private static boolean isWanted(Map<String, String> parameters) {
     return "true".equals(parameters.get(Orders.CONFIRM));
   }
 

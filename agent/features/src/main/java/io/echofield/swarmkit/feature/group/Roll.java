@@ -83,14 +83,12 @@ record Roll(int batch, int present, List<GroupMember> members, Set<Integer> skip
     return reachable.stream().allMatch(GroupMember::isDue) ? reachable : List.of();
   }
 
-  /**
-   * Whether a batch waits for a machine's packages. Else the leader, which has them, came first.
-   */
+  /** Whether a batch waits for a machine's input. Else the leader, which has it, came first. */
   private boolean keepsTurn(GroupMember one) {
     return one.state() == State.RECEIVING && one.index() < present;
   }
 
-  /** Whether a machine is receiving its packages now. */
+  /** Whether a machine is receiving its input now. */
   boolean receives() {
     return in(State.RECEIVING).stream().anyMatch(GroupMember::isReachable);
   }

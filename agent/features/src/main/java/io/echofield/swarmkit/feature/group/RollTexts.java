@@ -86,7 +86,7 @@ record RollTexts(FeatureContext context, ScriptTexts scripts) implements Executi
                     .task(key)
                     .filter(task -> task.gen() == 0 && task.specEntry().equals(task.create()))
                     .flatMap(task -> GroupTasks.head(task, node.ledger()::task)))
-        .flatMap(head -> GroupReader.of(client, head.id().key()))
+        .flatMap(head -> GroupReader.of(client, GroupHooks.NONE, head.id().key()))
         .map(group -> group.notes().mayAccept(text))
         .orElse(true);
   }

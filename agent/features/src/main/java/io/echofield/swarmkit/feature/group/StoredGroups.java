@@ -32,6 +32,6 @@ record StoredGroups(FeatureContext node) implements Groups {
   private static Stream<GroupReader> readers(NodeClient client) {
     List<TaskKey> heads = new ArrayList<>();
     client.eachTask(InternalTasks.GROUP, (core, head) -> heads.add(head.id().key()));
-    return heads.stream().flatMap(head -> GroupReader.of(client, head).stream());
+    return heads.stream().flatMap(head -> GroupReader.of(client, GroupHooks.NONE, head).stream());
   }
 }

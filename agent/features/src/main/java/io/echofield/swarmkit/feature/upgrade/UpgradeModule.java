@@ -4,6 +4,7 @@ import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.feature.GroupHook;
 import io.echofield.swarmkit.machine.ThisUser;
 
 /** Upgrades of EchoField by signed packages. */
@@ -12,5 +13,10 @@ public final class UpgradeModule extends FeatureModule {
   Feature report(FeatureContext node, UpgradeHost host) {
     boolean isService = node.isLive() && ThisUser.name().equals(ThisUser.OF_SERVICE);
     return isService ? new UpgradeReport(node, host) : new Feature() {};
+  }
+
+  @ProvidesIntoSet
+  GroupHook rolls() {
+    return new UpgradeRolls();
   }
 }

@@ -1,0 +1,80 @@
+package io.echofield.swarmkit.feature.upgrade;
+
+import com.google.inject.Stage;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.PeerAbilities;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.core.order.Upgrades;
+import io.echofield.swarmkit.feature.GroupHook;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+
+/** Makes a group of upgrades wait for each machine's packages (G-7) and its new build (G-8). */
+final class UpgradeRolls implements GroupHook {
+  private static final Duration ROLLBACK_TIME = Duration.ofMinutes(20);
+
+  @Override
+  public boolean handles(ActionName action, Map<String, String> parameters, boolean isRoll) {
+    return action.equals(Upgrades.ACTION);
+  }
+
+  @Override
+  public boolean isInput(TaskView transfer, Author machine) {
+    return TransferKind.putsInto(transfer, machine, Upgrades.FOLDER);
+  }
+
+  @Override
+  public Optional<String> inputName() {
+    return Optional.of("package");
+  }
+
+  @Override
+  public boolean isForAllMachines() {
+    return true;
+  }
+
+  @Override
+  public Proof proof() {
+    return Proof.CHECKED_RESULT;
+  }
+
+  /**
+   * Compares the running build with the installed one. Only the script of release 3775dedd needs
+   * this check: it succeeds as soon as apt does.
+   */
+  @Override
+  public Optional<String> objection(SwarmNode core, Author machine, String result) {
+    if (hasOwnersScript(core, machine)) {
+      return Optional.empty();
+    }
+    String running = new PeerAbilities(core, machine).version();
+    return Upgrades.uncheckedVersion(result)
+        .filter(installed -> Upgrades.isOtherBuild(running, installed))
+        .map(installed -> "installed " + installed + ", but runs " + running);
+  }
+
+  private static boolean hasOwnersScript(SwarmNode core, Author machine) {
+    return core.profile(machine).stream()
+        .flatMap(profile -> profile.actions().stream())
+        .anyMatch(one -> one.name().equals(Upgrades.ACTION) && Upgrades.isOwnersScript(one.help()));
+  }
+
+  @Override
+  public Optional<Duration> rollbackTime() {
+    return Optional.of(ROLLBACK_TIME);
+  }
+
+  @Override
+  public Describer describer() {
+    return (core, task, stage) -> {
+      if (stage != Stage.RUNNING) {
+        return Optional.empty();
+      }
+      return Optional.of(Upgrades.isOnTrial(task) ? "on trial" : "installing");
+    };
+  }
+}
