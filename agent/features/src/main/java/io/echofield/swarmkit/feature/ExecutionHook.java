@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature;
 
 import io.echofield.swarmkit.check.HealthCheck;
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Job;
@@ -41,6 +42,11 @@ public interface ExecutionHook {
 
   /** Returns why a command cannot start with its input; empty if it can. The node's thread. */
   default Optional<ExecutionGate.Verdict> inputMissing(TaskView command) {
+    return Optional.empty();
+  }
+
+  /** See {@link ExecutionGate#inputFolder}. The node's thread. */
+  default Optional<String> inputFolder(ActionName action) {
     return Optional.empty();
   }
 

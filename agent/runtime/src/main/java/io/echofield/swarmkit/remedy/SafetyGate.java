@@ -113,10 +113,15 @@ public final class SafetyGate implements ExecutionGate {
     Optional<String> awaited(TaskView task, Optional<Action> order);
   }
 
-  /** Knows whether the input of a command is here; must not block. */
+  /** Knows the input that tasks need; must not block. */
   public interface InputSource {
     /** Returns why a command cannot start with its input; empty if it can, or needs none. */
     Optional<Verdict> missing(TaskView command);
+
+    /** See {@link ExecutionGate#inputFolder}. */
+    default Optional<String> folder(ActionName action) {
+      return Optional.empty();
+    }
   }
 
   /** Checked before a disruptive action; must not block. */
@@ -207,6 +212,11 @@ public final class SafetyGate implements ExecutionGate {
   @Override
   public boolean isOrder(TaskView task) {
     return order(task).isPresent();
+  }
+
+  @Override
+  public Optional<String> inputFolder(ActionName action) {
+    return inputs.folder(action);
   }
 
   @Override

@@ -16,6 +16,7 @@ import io.echofield.swarmkit.app.settings.explain.DryRunSettings;
 import io.echofield.swarmkit.check.CheckException;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Reading;
+import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Job;
@@ -159,7 +160,21 @@ final class RemedyModule extends AbstractModule {
         new DryRunSettings(settings),
         () -> situation(hooks),
         (task, order) -> scriptAwaited(task, order, hooks),
-        command -> hooks.stream().flatMap(hook -> hook.inputMissing(command).stream()).findFirst());
+        inputs(hooks));
+  }
+
+  private static SafetyGate.InputSource inputs(Set<ExecutionHook> hooks) {
+    return new SafetyGate.InputSource() {
+      @Override
+      public Optional<ExecutionGate.Verdict> missing(TaskView command) {
+        return hooks.stream().flatMap(hook -> hook.inputMissing(command).stream()).findFirst();
+      }
+
+      @Override
+      public Optional<String> folder(ActionName action) {
+        return hooks.stream().flatMap(hook -> hook.inputFolder(action).stream()).findFirst();
+      }
+    };
   }
 
   private Optional<String> scriptAwaited(

@@ -17,7 +17,6 @@ import io.echofield.swarmkit.core.node.event.ReadOnly;
 import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.core.order.TransferKind;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.Optional;
@@ -103,7 +102,7 @@ final class NextSteps {
         return new NextStep.Rests();
       }
     }
-    Optional<TaskId> earlier = undone(task).or(() -> arrivingPackage(task));
+    Optional<TaskId> earlier = undone(task).or(() -> arrivingInput(task));
 
     if (earlier.isPresent() && !task.isTaken()) {
       return new NextStep.Behind(behind(earlier.get()), earlier.get());
@@ -153,12 +152,14 @@ final class NextSteps {
         .filter(id -> other(id).filter(t -> t.status() == TaskStatus.DONE).isEmpty());
   }
 
-  /** Returns a put that an upgrade waits for, so that other orders can run meanwhile (G-7). */
-  private Optional<TaskId> arrivingPackage(TaskView task) {
-    return !task.body().action().equals(Upgrades.ACTION)
+  /** Returns a put that a task waits for, so that other orders can run meanwhile (G-7). */
+  private Optional<TaskId> arrivingInput(TaskView task) {
+    Optional<String> folder = node.parts.gate().inputFolder(task.body().action());
+    return folder.isEmpty()
         ? Optional.empty()
         : transfers.list().stream()
-            .filter(put -> Upgrades.bringsPackage(put, node.self) && undone(put).isEmpty())
+            .filter(
+                put -> TransferKind.putsInto(put, node.self, folder.get()) && undone(put).isEmpty())
             .map(TaskView::id)
             .filter(id -> other(id).filter(put -> !put.settled()).isPresent())
             .findFirst();

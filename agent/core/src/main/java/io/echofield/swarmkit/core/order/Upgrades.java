@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.core.order;
 
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import java.util.Arrays;
@@ -34,13 +33,6 @@ public final class Upgrades {
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}(?:\\.[0-9]{1,9}){2}");
 
   private Upgrades() {}
-
-  /** Whether a task is a put that brings a package to a machine. */
-  public static boolean bringsPackage(TaskView task, Author machine) {
-    return task.target().equals(Optional.of(machine))
-        && task.body().action().equals(TransferKind.PUT.action())
-        && task.spec().parameters().getOrDefault("path", "").startsWith(FOLDER + "/");
-  }
 
   /** Returns the order's help on a machine with these packages. */
   public static String help(List<String> packages) {

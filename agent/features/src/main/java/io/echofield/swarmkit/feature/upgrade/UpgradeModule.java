@@ -1,11 +1,15 @@
 package io.echofield.swarmkit.feature.upgrade;
 
 import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.order.Upgrades;
+import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.GroupHook;
 import io.echofield.swarmkit.machine.ThisUser;
+import java.util.Optional;
 
 /** Upgrades of EchoField by signed packages. */
 public final class UpgradeModule extends FeatureModule {
@@ -18,5 +22,15 @@ public final class UpgradeModule extends FeatureModule {
   @ProvidesIntoSet
   GroupHook rolls() {
     return new UpgradeRolls();
+  }
+
+  @ProvidesIntoSet
+  ExecutionHook awaitPackages() {
+    return new ExecutionHook() {
+      @Override
+      public Optional<String> inputFolder(ActionName action) {
+        return action.equals(Upgrades.ACTION) ? Optional.of(Upgrades.FOLDER) : Optional.empty();
+      }
+    };
   }
 }

@@ -128,4 +128,9 @@ public interface ExecutionGate {
   default boolean isEndless(TaskView task) {
     return false;
   }
+
+  /** Returns the folder from which an action reads files, so that it waits for puts into it. */
+  default Optional<String> inputFolder(ActionName action) {
+    return Optional.empty();
+  }
 }
