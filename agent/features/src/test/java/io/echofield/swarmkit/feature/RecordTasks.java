@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Entry;
 import io.echofield.swarmkit.core.ledger.Phase;
@@ -15,13 +16,14 @@ import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Makes the task of a record, without a ledger. */
 public final class RecordTasks {
   private RecordTasks() {}
 
-  /** Returns a verified, finished task. */
-  public static TaskView of(ActionName action, Map<String, String> parameters) {
+  /** Returns a verified, finished task, with these notes of its creator. */
+  public static TaskView of(ActionName action, Map<String, String> parameters, String... notes) {
     Spec spec = Spec.of(parameters);
     Author author = new Author(Bytes.ofHex("0a0b0c0d0e0f"));
     Optional<Author> self = Optional.of(author);
@@ -52,8 +54,21 @@ public final class RecordTasks {
         false,
         false,
         "",
-        List.of(),
+        Stream.of(notes).map(text -> note(create, text)).toList(),
         create.hlc(),
         Phase.DONE);
+  }
+
+  private static Entry note(Entry create, String text) {
+    return new Entry(
+        create.id(),
+        create.log(),
+        2,
+        0,
+        Bytes.copyOf(new byte[TaskKey.BYTES]),
+        create.hlc(),
+        new Body.Note(text),
+        Bytes.EMPTY,
+        true);
   }
 }

@@ -6,7 +6,6 @@ import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.ActionHelp;
@@ -22,7 +21,7 @@ import java.util.regex.Pattern;
  * Answers {@code task.actions}: what a node can do, with an example to copy for each action. Called
  * on the node's thread.
  */
-record ActionDocuments(SwarmNode node, KnownActions own) {
+record ActionDocuments(SwarmNode node, KnownActions own, OrderCommands commands) {
   /** Text that needs no quotes in a shell. */
   private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:@%+=,-]+");
 
@@ -55,7 +54,7 @@ record ActionDocuments(SwarmNode node, KnownActions own) {
         actions);
   }
 
-  private static ActionList.ActionRow row(Action action, boolean order, String on) {
+  private ActionList.ActionRow row(Action action, boolean order, String on) {
     List<ActionList.ParameterRow> parameters = new ArrayList<>();
     StringBuilder example = new StringBuilder("echofield task add " + action.name() + on);
     for (Parameter parameter : action.variable()) {
@@ -70,9 +69,8 @@ record ActionDocuments(SwarmNode node, KnownActions own) {
       example.append(" --param ").append(parameter.name()).append('=').append(sample(parameter));
     }
     String help = ActionHelp.of(action);
-    // The order alone would find no package there.
-    boolean needsPackage = help.startsWith(Upgrades.HELP) && !on.isEmpty();
-    String command = needsPackage ? "echofield upgrade FILE.signed" + on : example.toString();
+    Optional<String> special = on.isEmpty() ? Optional.empty() : commands.example(action);
+    String command = special.map(line -> line + on).orElseGet(example::toString);
     return new ActionList.ActionRow(
         action.name().text(), help, action.risk().needsOperator(), order, parameters, command);
   }

@@ -190,7 +190,9 @@ public final class TaskCalls {
 
   private ActionList actions(Arguments arguments) {
     return client.ask(
-        node -> new ActionDocuments(node, actions).of(named(arguments.optionalText("node"), node)));
+        node ->
+            new ActionDocuments(node, actions, sources.commands())
+                .of(named(arguments.optionalText("node"), node)));
   }
 
   private Author named(Optional<String> name, SwarmNode node) {

@@ -14,6 +14,8 @@ public interface TaskSources {
 
   TransferProgress transfers();
 
+  OrderCommands commands();
+
   /** Returns the types of records, which say what internal tasks mean. */
   RecordTypes records();
 

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.app.node;
 
 import io.echofield.swarmkit.api.record.RecordTypes;
+import io.echofield.swarmkit.api.task.OrderCommands;
 import io.echofield.swarmkit.api.task.TaskArchive;
 import io.echofield.swarmkit.api.task.TaskGroups;
 import io.echofield.swarmkit.api.task.TaskSources;
@@ -25,6 +26,11 @@ record NodeTaskSources(AgentNode node) implements TaskSources {
   @Override
   public TransferProgress transfers() {
     return node.features().only(TransferProgress.class);
+  }
+
+  @Override
+  public OrderCommands commands() {
+    return node.features().only(OrderCommands.class);
   }
 
   @Override

@@ -8,15 +8,13 @@ import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.GroupHook;
-import io.echofield.swarmkit.machine.ThisUser;
 import java.util.Optional;
 
 /** Upgrades of EchoField by signed packages. */
 public final class UpgradeModule extends FeatureModule {
   @ProvidesIntoSet
-  Feature report(FeatureContext node, UpgradeHost host) {
-    boolean isService = node.isLive() && ThisUser.name().equals(ThisUser.OF_SERVICE);
-    return isService ? new UpgradeReport(node, host) : new Feature() {};
+  Feature feature(FeatureContext node, UpgradeHost host) {
+    return new UpgradeFeature(node, host);
   }
 
   @ProvidesIntoSet

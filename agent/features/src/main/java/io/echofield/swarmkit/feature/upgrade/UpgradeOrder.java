@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 public final class UpgradeOrder {
   private static final String NAME = Upgrades.ACTION.text();
 
-  public static final String FOLDER = Upgrades.FOLDER;
+  /** The main package; the names of add-ons begin with it. */
+  public static final String PACKAGE = "echofield";
 
   private static final String SCRIPT = "/usr/share/echofield/upgrade";
 
@@ -37,17 +38,15 @@ public final class UpgradeOrder {
 
   public static Action of(List<String> keys) {
     return ScriptHandler.ofPackage(NAME, SCRIPT, String.join(",", keys), TIMEOUT)
-        .withHelp(Upgrades.help(packages()));
+        .withHelp(UpgradeTexts.help(packages()));
   }
 
-  /** Tells operators which packages this machine needs. */
-  private static List<String> packages() {
+  /** Returns the packages of EchoField that are installed on this machine. */
+  static List<String> packages() {
     Stream<String> addOns =
         Stream.of("broker", "lab")
             .filter(name -> Files.isDirectory(Path.of("/usr/lib/echofield/lib", name)));
-    return Stream.concat(
-            Stream.of(Upgrades.PACKAGE), addOns.map(name -> Upgrades.PACKAGE + "-" + name))
-        .toList();
+    return Stream.concat(Stream.of(PACKAGE), addOns.map(name -> PACKAGE + "-" + name)).toList();
   }
 
   /** Returns the keys of this order, if it is among these. */

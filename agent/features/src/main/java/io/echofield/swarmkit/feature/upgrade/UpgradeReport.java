@@ -9,7 +9,6 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.driver.NodeDriver;
-import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.remedy.RemedyException;
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>The guard belongs to the old version, so later ones must keep all lines of the report.
  */
-final class UpgradeReport implements Feature {
+final class UpgradeReport {
   private static final Path FILE = Path.of("/run/echofield/upgrade-report");
   private static final long LOOK_MILLIS = 500;
   private static final int ENTRIES_MAX = 4_096;
@@ -55,8 +54,7 @@ final class UpgradeReport implements Feature {
     this.client = node.client();
   }
 
-  @Override
-  public void start() {
+  void start() {
     driver.addHook(
         (any, node, now) -> {
           upgrade(node).ifPresent(task -> timer.plan(LOOK_MILLIS));
@@ -100,7 +98,7 @@ final class UpgradeReport implements Feature {
 
   /** Writes an entry, sees whether a peer has confirmed it, and calls root's process. */
   private void prove(TaskKey task) {
-    String text = Upgrades.trialNote(client.ask(SwarmNode::version));
+    String text = UpgradeTexts.trialNote(client.ask(SwarmNode::version));
     if (note.isEmpty() && !client.command(new Command.AddNote(task, text), "upgrade").isError()) {
       note =
           client.ask(
@@ -137,8 +135,7 @@ final class UpgradeReport implements Feature {
     return name + (holds ? "=yes" : "=no");
   }
 
-  @Override
-  public void stop() {
+  void stop() {
     timer.close();
   }
 }

@@ -52,15 +52,16 @@ final class UpgradeRolls implements GroupHook {
       return Optional.empty();
     }
     String running = new PeerAbilities(core, machine).version();
-    return Upgrades.uncheckedVersion(result)
-        .filter(installed -> Upgrades.isOtherBuild(running, installed))
+    return UpgradeTexts.uncheckedVersion(result)
+        .filter(installed -> PackageVersions.isOtherBuild(running, installed))
         .map(installed -> "installed " + installed + ", but runs " + running);
   }
 
   private static boolean hasOwnersScript(SwarmNode core, Author machine) {
     return core.profile(machine).stream()
         .flatMap(profile -> profile.actions().stream())
-        .anyMatch(one -> one.name().equals(Upgrades.ACTION) && Upgrades.isOwnersScript(one.help()));
+        .anyMatch(
+            one -> one.name().equals(Upgrades.ACTION) && UpgradeTexts.isOwnersScript(one.help()));
   }
 
   @Override
@@ -74,7 +75,7 @@ final class UpgradeRolls implements GroupHook {
       if (stage != Stage.RUNNING) {
         return Optional.empty();
       }
-      return Optional.of(Upgrades.isOnTrial(task) ? "on trial" : "installing");
+      return Optional.of(UpgradeTexts.isOnTrial(task) ? "on trial" : "installing");
     };
   }
 }

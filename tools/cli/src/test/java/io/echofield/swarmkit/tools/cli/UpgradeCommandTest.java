@@ -22,15 +22,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What {@code upgrade} sends to which machine, and what it prints. */
 class UpgradeCommandTest {
+  private static final String HELP = "installs the signed packages ";
   private static final String VERSION = "0.3.0~20270101000000.cccccccccccc";
   private static final String NEW = "0.3.0-dev+cccccccc";
   private static final String OLD = "0.2.0+aaaaaaaa";
   private static final String ID = "7c1e04b2".repeat(4);
   private static final Map<String, String> HELPS =
       Map.of(
-          "van-1", Upgrades.HELP + "echofield",
-          "van-2", Upgrades.HELP + "in " + Upgrades.FOLDER,
-          "base", Upgrades.HELP + "echofield, echofield-broker");
+          "van-1", HELP + "echofield",
+          "van-2", HELP + "in " + Upgrades.FOLDER,
+          "base", HELP + "echofield, echofield-broker");
 
   @TempDir private Path folder;
   private String main;

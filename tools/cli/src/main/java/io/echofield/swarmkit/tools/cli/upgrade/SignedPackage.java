@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli.upgrade;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.core.order.Upgrades;
+import io.echofield.swarmkit.feature.upgrade.UpgradeOrder;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.transfer.LocalFile;
 import java.io.IOException;
@@ -33,8 +34,8 @@ record SignedPackage(Path file, long bytes, String name, String version) {
     if (versions.size() > 1) {
       String fault = "these files have different versions: " + MessageCatalog.names(versions);
       throw new Failure(Exit.USAGE, fault, "name the files of one build");
-    } else if (!all.get(0).name().equals(Upgrades.PACKAGE)) {
-      throw all.get(0).lacks(Upgrades.PACKAGE, "an add-on needs its main package");
+    } else if (!all.get(0).name().equals(UpgradeOrder.PACKAGE)) {
+      throw all.get(0).lacks(UpgradeOrder.PACKAGE, "an add-on needs its main package");
     }
     return all;
   }

@@ -13,6 +13,8 @@ import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.order.Upgrades;
+import io.echofield.swarmkit.feature.upgrade.PackageVersions;
+import io.echofield.swarmkit.feature.upgrade.UpgradeTexts;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -136,7 +138,7 @@ public final class UpgradeCommand extends Subcommand {
       ways.put(found.text("leaves_out_self"), "free"); // the check of the order says why
     }
     before = builds(agent);
-    Optional<String> build = Upgrades.programVersion(packages.get(0).version());
+    Optional<String> build = PackageVersions.programVersion(packages.get(0).version());
     current =
         named(name -> !unchecked && build.filter(it -> it.equals(before.get(name))).isPresent());
     List<String> narrow =
@@ -163,7 +165,7 @@ public final class UpgradeCommand extends Subcommand {
     List<String> unknown = new ArrayList<>();
     Table table = new Table(globals.errorPaint(), "NODE", "RUNS", "GETS");
     for (String name : names) {
-      if (!unchecked && Upgrades.isOlder(packages.get(0).version(), before.get(name))) {
+      if (!unchecked && PackageVersions.isOlder(packages.get(0).version(), before.get(name))) {
         String fault = name + " runs " + before.get(name) + ", which is newer than these files";
         throw new Failure(Exit.USAGE, fault, "name newer ones, or add --on '!" + name + "'");
       }
@@ -194,11 +196,11 @@ public final class UpgradeCommand extends Subcommand {
     ApiAnswer answer = agent.call("task.actions", Map.of("node", name));
     for (ActionList.ActionRow action : AnswerFields.of(answer).as(ActionList.class).actions()) {
       String help = action.action().equals(Upgrades.ACTION.text()) ? action.help() : "";
-      if (Upgrades.isOwnersScript(help)) {
+      if (UpgradeTexts.isOwnersScript(help)) {
         String next = "to leave it out, add --on '!" + name + "'";
         throw new Failure(Exit.USAGE, name + " has a script of its own named upgrade", next);
-      } else if (!Upgrades.packages(help).isEmpty()) {
-        return Upgrades.packages(help);
+      } else if (!UpgradeTexts.packages(help).isEmpty()) {
+        return UpgradeTexts.packages(help);
       }
     }
     return List.of();

@@ -30,8 +30,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Needs.Time
 class UpgradeRollIT {
+  private static final String HELP = "installs the signed packages ";
   private static final String ORDERED = "9.0.0+20270101000000.cccccccccccc";
-  private static final String RELEASED_HELP = Upgrades.HELP + "in " + Upgrades.FOLDER;
+  private static final String RELEASED_HELP = HELP + "in " + Upgrades.FOLDER;
 
   @TempDir Path folder;
   private OrderedFleet fleet;
@@ -65,7 +66,7 @@ class UpgradeRollIT {
   void aMachineThatRunsAnotherBuildStopsTheRoll() throws Exception {
     join("van-1", "", "upgrades from our repository", ORDERED + " is installed");
     join("van-2", "", RELEASED_HELP, ORDERED + " is installed");
-    join("van-3", "", Upgrades.HELP + "echofield", ORDERED + " is installed and runs");
+    join("van-3", "", HELP + "echofield", ORDERED + " is installed and runs");
     // Only a process of the distribution knows its version.
     fleet.scrap("van-2");
     String config = fleet.file("van-2", "config.yaml").toString();
@@ -128,8 +129,8 @@ class UpgradeRollIT {
 
   @Test
   void aMachineThatFallsSilentGetsTimeToRollBack() throws Exception {
-    join("van-1", "remediation: {mode: approve}\n", Upgrades.HELP + "echofield", "99 is installed");
-    join("van-2", "", Upgrades.HELP + "echofield", "99 is installed"); // keeps the base's link up
+    join("van-1", "remediation: {mode: approve}\n", HELP + "echofield", "99 is installed");
+    join("van-2", "", HELP + "echofield", "99 is installed"); // keeps the base's link up
     fleet.awaitAll();
     assertThat(fleet.type("task actions van-1").out())
         .contains("echofield upgrade FILE.signed --on van-1");
@@ -148,8 +149,8 @@ class UpgradeRollIT {
 
   @Test
   void theCommandChecksFirstAndAPackageThatDoesNotArriveStopsTheRoll() throws Exception {
-    join("van-1", "", Upgrades.HELP + "echofield", "99 is installed");
-    join("van-2", "", Upgrades.HELP + "echofield, echofield-broker", "99 is installed");
+    join("van-1", "", HELP + "echofield", "99 is installed");
+    join("van-2", "", HELP + "echofield, echofield-broker", "99 is installed");
     fleet.join("van-3", "");
     fleet.awaitAll();
     String main = "upgrade " + signed("echofield");

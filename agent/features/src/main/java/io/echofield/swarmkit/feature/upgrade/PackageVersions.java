@@ -1,0 +1,51 @@
+package io.echofield.swarmkit.feature.upgrade;
+
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Compares the versions of Debian packages with those that programs report. */
+public final class PackageVersions {
+  /** The time and the commit at the end of a package's version. */
+  private static final Pattern BUILD = Pattern.compile("[~+][0-9]{14}\\.(\\w{7,8})");
+
+  private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}(?:\\.[0-9]{1,9}){2}");
+
+  private PackageVersions() {}
+
+  /** Returns the version that a program of this package reports; empty unless a commit has it. */
+  public static Optional<String> programVersion(String packageVersion) {
+    Matcher build = BUILD.matcher(packageVersion);
+    return build.find() && !packageVersion.endsWith(".changed")
+        ? Optional.of(
+            packageVersion.substring(0, build.start())
+                + (build.group().startsWith("~") ? "-dev+" : "+")
+                + build.group(1))
+        : Optional.empty();
+  }
+
+  /** Whether a package has a lower release number than a program. Commits have no order. */
+  public static boolean isOlder(String packageVersion, String programVersion) {
+    Matcher one = NUMBER.matcher(packageVersion);
+    Matcher other = NUMBER.matcher(programVersion);
+    return one.lookingAt() && other.lookingAt() && Arrays.compare(parts(one), parts(other)) < 0;
+  }
+
+  private static int[] parts(Matcher number) {
+    return Stream.of(number.group().split("\\.", -1)).mapToInt(Integer::parseInt).toArray();
+  }
+
+  /** Whether a program's version shows that it is not from this package; false if it is empty. */
+  static boolean isOtherBuild(String programVersion, String packageVersion) {
+    Matcher build = BUILD.matcher(packageVersion);
+    if (programVersion.isEmpty() || !build.find()) {
+      return false;
+    }
+    // Builds up to 3775dedd report no commit.
+    return programVersion.contains("+")
+        ? !programVersion.contains("+" + build.group(1))
+        : !packageVersion.startsWith(programVersion.replace("-dev", ""));
+  }
+}

@@ -1,0 +1,64 @@
+package io.echofield.swarmkit.feature.upgrade;
+
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Writes and reads the sentences in which releases up to 0.2.0 exchange facts about upgrades (G-7,
+ * G-8). Their words must not change.
+ */
+public final class UpgradeTexts {
+  /** Begins the order's help. The installed packages follow; in release 3775dedd, the folder. */
+  private static final String HELP = "installs the signed packages ";
+
+  private static final String ON_TRIAL = " has started and is on trial";
+
+  /** The result of the script of release 3775dedd, which succeeds as soon as apt does. */
+  private static final Pattern INSTALLED = Pattern.compile("EchoField (\\S+) is installed\\s*\\z");
+
+  private UpgradeTexts() {}
+
+  /** Returns the order's help on a machine with these packages. */
+  public static String help(List<String> packages) {
+    return HELP + String.join(", ", packages);
+  }
+
+  /** Returns the packages in {@link #help}; none if it names none. */
+  public static List<String> packages(String help) {
+    return help.startsWith(HELP + UpgradeOrder.PACKAGE)
+        ? List.of(help.substring(HELP.length()).split(", ", -1))
+        : List.of();
+  }
+
+  /** Returns the note by which a new version says that its trial has begun. */
+  static String trialNote(String version) {
+    return version + ON_TRIAL;
+  }
+
+  /** Whether a task has a {@link #trialNote}. */
+  static boolean isOnTrial(TaskView task) {
+    return task.remarks().stream()
+        .anyMatch(one -> one.body() instanceof Body.Note note && note.text().endsWith(ON_TRIAL));
+  }
+
+  /** Returns the package's version in a result, unless the machine has checked that it runs. */
+  static Optional<String> uncheckedVersion(String result) {
+    return Optional.of(INSTALLED.matcher(result))
+        .filter(Matcher::find)
+        .map(found -> found.group(1));
+  }
+
+  /** Whether the help of an action {@code upgrade} shows that it is a script of the owner. */
+  public static boolean isOwnersScript(String help) {
+    return !help.isEmpty() && !isOrdersHelp(help); // a full profile drops the help
+  }
+
+  /** Whether this is the help of the order that the package provides. */
+  static boolean isOrdersHelp(String help) {
+    return help.startsWith(HELP);
+  }
+}

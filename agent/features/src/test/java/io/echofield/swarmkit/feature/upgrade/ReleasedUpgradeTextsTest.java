@@ -1,0 +1,41 @@
+package io.echofield.swarmkit.feature.upgrade;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.core.order.Upgrades;
+import io.echofield.swarmkit.feature.RecordTasks;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Released nodes write and parse these exact words. Never change the expected values. */
+class ReleasedUpgradeTextsTest {
+  @Test
+  void theHelpNamesTheInstalledPackages() {
+    List<String> both = List.of("echofield", "echofield-broker");
+    String help = "installs the signed packages echofield, echofield-broker";
+    String oldest = "installs the signed packages in /var/lib/echofield/upgrades";
+
+    assertThat(UpgradeTexts.help(both)).isEqualTo(help);
+    assertThat(UpgradeTexts.packages(help)).isEqualTo(both);
+    assertThat(UpgradeTexts.packages(oldest)).isEmpty();
+    assertThat(List.of(help, oldest, "")).noneMatch(UpgradeTexts::isOwnersScript);
+    assertThat(UpgradeTexts.isOwnersScript("runs a script")).isTrue();
+  }
+
+  @Test
+  void aNoteBeginsTheTrial() {
+    String note = "0.2.0 has started and is on trial";
+
+    assertThat(UpgradeTexts.trialNote("0.2.0")).isEqualTo(note);
+    assertThat(UpgradeTexts.isOnTrial(RecordTasks.of(Upgrades.ACTION, Map.of(), note))).isTrue();
+    assertThat(UpgradeTexts.isOnTrial(RecordTasks.of(Upgrades.ACTION, Map.of()))).isFalse();
+  }
+
+  @Test
+  void theResultSaysWhetherTheMachineCheckedItsBuild() {
+    assertThat(UpgradeTexts.uncheckedVersion("done\nEchoField 0.2.0 is installed\n"))
+        .contains("0.2.0");
+    assertThat(UpgradeTexts.uncheckedVersion("EchoField 0.2.0 is installed and runs")).isEmpty();
+  }
+}
