@@ -4,7 +4,6 @@ import io.echofield.swarmkit.api.problem.MissingConsent;
 import io.echofield.swarmkit.api.task.TaskCheck.Found;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.node.event.Command;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.core.text.DidYouMean;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.machine.service.ManagedUnits;
@@ -12,6 +11,7 @@ import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.KnownActions;
 import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import java.util.List;
 import java.util.Optional;
 
@@ -112,7 +112,7 @@ final class OrderAdvice {
                       ? ", or write accept: {orders: true} into its configuration"
                       : "")));
     }
-    if (task.action().equals(Upgrades.ACTION) && known.isEmpty()) {
+    if (task.action().equals(UpgradeConsent.ACTION) && known.isEmpty()) {
       return Optional.of(
           Found.wrong(
               name + " does not accept upgrades",

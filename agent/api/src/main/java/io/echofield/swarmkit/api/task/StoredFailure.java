@@ -2,13 +2,13 @@ package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.order.RemoteCommands;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.FromMembers;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.SafetyGate;
 import io.echofield.swarmkit.remedy.ScriptEnd;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -68,7 +68,7 @@ enum StoredFailure implements Reason.Code {
           ? FAILED_NO_COMMANDS.reason()
           : kind.is(FAILED_SCRIPT_LATE) ? FAILED_COMMAND_LATE.reason() : kind;
     }
-    return kind.is(FAILED_UNSUPPORTED) && action.equals(Upgrades.ACTION)
+    return kind.is(FAILED_UNSUPPORTED) && action.equals(UpgradeConsent.ACTION)
         ? FAILED_NO_UPGRADES.reason()
         : kind;
   }

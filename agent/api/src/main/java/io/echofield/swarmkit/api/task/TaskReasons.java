@@ -22,7 +22,6 @@ import io.echofield.swarmkit.core.node.claim.LeaseView;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.core.order.TransferKind;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.core.sync.LinkView;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.ShellWord;
@@ -30,6 +29,7 @@ import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemedyMode;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -215,7 +215,7 @@ final class TaskReasons {
   private String addAgain(TaskView task, String refused) {
     if (TransferKind.of(task).isPresent()
         || CommandInput.of(task).isPresent()
-        || task.body().action().equals(Upgrades.ACTION)) {
+        || task.body().action().equals(UpgradeConsent.ACTION)) {
       return "the same command again"; // the task does not name the local file
     }
     String labels =

@@ -8,10 +8,10 @@ import io.echofield.swarmkit.check.host.LocalService;
 import io.echofield.swarmkit.core.health.NodeProfile;
 import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.Decoding;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.feature.transfer.AcceptedFolders;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.feature.upgrade.UpgradeOrder;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import io.echofield.swarmkit.setting.Setting;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.Collection;
@@ -117,7 +117,7 @@ public record Consent(SortedSet<String> grants) {
               case LOGS -> settings.features().get(TransferModule.LOGS);
               case FILES ->
                   settings.features().get(TransferModule.FILES).stream()
-                      .filter(folder -> !folder.equals(Upgrades.FOLDER))
+                      .filter(folder -> !folder.equals(UpgradeConsent.FOLDER))
                       .toList();
               case UPGRADES -> UpgradeOrder.keys(own.orders().actions());
             });

@@ -26,12 +26,12 @@ import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.context.NodeSettings;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.transfer.TransferModule;
 import io.echofield.swarmkit.notice.Destination;
 import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.AlertTopic;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import io.echofield.swarmkit.setting.Setting;
 import io.echofield.swarmkit.setting.SettingValues;
 import io.echofield.swarmkit.setting.Wording;
@@ -153,7 +153,7 @@ public final class SettingsResolver {
     List<String> logs = from.names(SettingKey.ACCEPT_LOGS);
     List<String> folders = new ArrayList<>(from.names(SettingKey.ACCEPT_FILES));
     if (!from.names(SettingKey.ACCEPT_UPGRADES).isEmpty()) {
-      folders.add(Upgrades.FOLDER);
+      folders.add(UpgradeConsent.FOLDER);
     }
     boolean needed = !logs.isEmpty() || !folders.isEmpty();
     return values

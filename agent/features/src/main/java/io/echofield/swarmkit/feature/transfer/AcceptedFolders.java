@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.api.Documents;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.transfer.FolderContents.Item;
 import io.echofield.swarmkit.machine.ThisUser;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -249,7 +249,7 @@ public final class AcceptedFolders {
     // Nobody is advised to open the whole machine or its settings.
     String folder = folderOf(path);
     boolean isSystem = folder.equals("/") || SYSTEM.stream().anyMatch(Path.of(folder)::startsWith);
-    String word = folder.equals(Upgrades.FOLDER) ? "upgrades=KEY" : "files=" + folder;
+    String word = folder.equals(UpgradeConsent.FOLDER) ? "upgrades=KEY" : "files=" + folder;
     return accepted(path)
         .orElseThrow(
             () ->

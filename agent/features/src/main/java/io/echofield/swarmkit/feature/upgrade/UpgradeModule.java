@@ -2,12 +2,12 @@ package io.echofield.swarmkit.feature.upgrade;
 
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.GroupHook;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import java.util.Optional;
 
 /** Upgrades of EchoField by signed packages. */
@@ -27,7 +27,9 @@ public final class UpgradeModule extends FeatureModule {
     return new ExecutionHook() {
       @Override
       public Optional<String> inputFolder(ActionName action) {
-        return action.equals(Upgrades.ACTION) ? Optional.of(Upgrades.FOLDER) : Optional.empty();
+        return action.equals(UpgradeConsent.ACTION)
+            ? Optional.of(UpgradeConsent.FOLDER)
+            : Optional.empty();
       }
     };
   }

@@ -1,8 +1,8 @@
 package io.echofield.swarmkit.feature.upgrade;
 
 import io.echofield.swarmkit.core.id.Decoded;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import io.echofield.swarmkit.remedy.host.ScriptHandler;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The order that installs signed packages, on a machine whose owner has named their keys. */
 public final class UpgradeOrder {
-  private static final String NAME = Upgrades.ACTION.text();
+  private static final String NAME = UpgradeConsent.ACTION.text();
 
   /** The main package; the names of add-ons begin with it. */
   public static final String PACKAGE = "echofield";

@@ -7,11 +7,11 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -64,7 +64,7 @@ final class UpgradeReport {
 
   private Optional<TaskKey> upgrade(SwarmNode node) {
     return host.scripts().stream()
-        .filter(job -> job.action().equals(Upgrades.ACTION) && node.runs(job.task()))
+        .filter(job -> job.action().equals(UpgradeConsent.ACTION) && node.runs(job.task()))
         .map(job -> job.task().key())
         .findFirst();
   }

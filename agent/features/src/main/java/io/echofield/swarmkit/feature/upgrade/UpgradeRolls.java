@@ -7,8 +7,8 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.PeerAbilities;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.order.TransferKind;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.feature.GroupHook;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -19,12 +19,12 @@ final class UpgradeRolls implements GroupHook {
 
   @Override
   public boolean handles(ActionName action, Map<String, String> parameters, boolean isRoll) {
-    return action.equals(Upgrades.ACTION);
+    return action.equals(UpgradeConsent.ACTION);
   }
 
   @Override
   public boolean isInput(TaskView transfer, Author machine) {
-    return TransferKind.putsInto(transfer, machine, Upgrades.FOLDER);
+    return TransferKind.putsInto(transfer, machine, UpgradeConsent.FOLDER);
   }
 
   @Override
@@ -61,7 +61,9 @@ final class UpgradeRolls implements GroupHook {
     return core.profile(machine).stream()
         .flatMap(profile -> profile.actions().stream())
         .anyMatch(
-            one -> one.name().equals(Upgrades.ACTION) && UpgradeTexts.isOwnersScript(one.help()));
+            one ->
+                one.name().equals(UpgradeConsent.ACTION)
+                    && UpgradeTexts.isOwnersScript(one.help()));
   }
 
   @Override

@@ -2,8 +2,8 @@ package io.echofield.swarmkit.feature.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.feature.RecordTasks;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -28,8 +28,9 @@ class ReleasedUpgradeTextsTest {
     String note = "0.2.0 has started and is on trial";
 
     assertThat(UpgradeTexts.trialNote("0.2.0")).isEqualTo(note);
-    assertThat(UpgradeTexts.isOnTrial(RecordTasks.of(Upgrades.ACTION, Map.of(), note))).isTrue();
-    assertThat(UpgradeTexts.isOnTrial(RecordTasks.of(Upgrades.ACTION, Map.of()))).isFalse();
+    assertThat(UpgradeTexts.isOnTrial(RecordTasks.of(UpgradeConsent.ACTION, Map.of(), note)))
+        .isTrue();
+    assertThat(UpgradeTexts.isOnTrial(RecordTasks.of(UpgradeConsent.ACTION, Map.of()))).isFalse();
   }
 
   @Test

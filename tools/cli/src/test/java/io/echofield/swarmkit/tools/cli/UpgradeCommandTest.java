@@ -6,7 +6,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
-import io.echofield.swarmkit.core.order.Upgrades;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ class UpgradeCommandTest {
   private static final Map<String, String> HELPS =
       Map.of(
           "van-1", HELP + "echofield",
-          "van-2", HELP + "in " + Upgrades.FOLDER,
+          "van-2", HELP + "in " + UpgradeConsent.FOLDER,
           "base", HELP + "echofield, echofield-broker");
 
   @TempDir private Path folder;
@@ -116,7 +116,8 @@ class UpgradeCommandTest {
     assertThat(added)
         .extracting(task -> task.get("action") + " " + task.get("on"))
         .containsExactly("file-put *,!van-3", "file-put *,!van-1,!van-3", "upgrade *,!van-3");
-    assertThat(added.get(1).toString()).contains(Upgrades.FOLDER + "/echofield-broker.signed");
+    assertThat(added.get(1).toString())
+        .contains(UpgradeConsent.FOLDER + "/echofield-broker.signed");
     assertThat(added.get(2)).containsEntry("batch", 1).containsEntry("after", ID);
     assertThat(agent.err())
         .containsPattern("van-1 +0.2.0.aaaaaaaa +echofield\n")

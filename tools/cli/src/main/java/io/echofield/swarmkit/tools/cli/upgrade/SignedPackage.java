@@ -2,8 +2,8 @@ package io.echofield.swarmkit.tools.cli.upgrade;
 
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.feature.upgrade.UpgradeOrder;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.transfer.LocalFile;
 import java.io.IOException;
@@ -63,6 +63,6 @@ record SignedPackage(Path file, long bytes, String name, String version) {
 
   /** Returns its place on the machines. It has no version, so a later put replaces an earlier. */
   String path() {
-    return Upgrades.FOLDER + "/" + name + ".signed";
+    return UpgradeConsent.FOLDER + "/" + name + ".signed";
   }
 }

@@ -12,9 +12,9 @@ import io.echofield.swarmkit.api.task.ActionList;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.order.TransferKind;
-import io.echofield.swarmkit.core.order.Upgrades;
 import io.echofield.swarmkit.feature.upgrade.PackageVersions;
 import io.echofield.swarmkit.feature.upgrade.UpgradeTexts;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -195,7 +195,7 @@ public final class UpgradeCommand extends Subcommand {
   private static List<String> installed(AgentCalls agent, String name) {
     ApiAnswer answer = agent.call("task.actions", Map.of("node", name));
     for (ActionList.ActionRow action : AnswerFields.of(answer).as(ActionList.class).actions()) {
-      String help = action.action().equals(Upgrades.ACTION.text()) ? action.help() : "";
+      String help = action.action().equals(UpgradeConsent.ACTION.text()) ? action.help() : "";
       if (UpgradeTexts.isOwnersScript(help)) {
         String next = "to leave it out, add --on '!" + name + "'";
         throw new Failure(Exit.USAGE, name + " has a script of its own named upgrade", next);
@@ -240,7 +240,7 @@ public final class UpgradeCommand extends Subcommand {
 
   /** The order has the machines and the expiry of the puts. */
   private Row order(List<String> names) {
-    Row order = task(names, Map.of()).with("action", Upgrades.ACTION.text());
+    Row order = task(names, Map.of()).with("action", UpgradeConsent.ACTION.text());
     return order.with("batch", batch).with("unchecked", unchecked);
   }
 

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.node.RuleNotification;
-import io.echofield.swarmkit.core.order.Upgrades;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.tools.it.harness.Lab;
@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class UpgradeRollIT {
   private static final String HELP = "installs the signed packages ";
   private static final String ORDERED = "9.0.0+20270101000000.cccccccccccc";
-  private static final String RELEASED_HELP = HELP + "in " + Upgrades.FOLDER;
+  private static final String RELEASED_HELP = HELP + "in " + UpgradeConsent.FOLDER;
 
   @TempDir Path folder;
   private OrderedFleet fleet;
@@ -105,7 +105,7 @@ class UpgradeRollIT {
     // It stays open, because nobody approves it.
     String put =
         fleet
-            .type("file put " + file + " --on van-1 --to " + Upgrades.FOLDER)
+            .type("file put " + file + " --on van-1 --to " + UpgradeConsent.FOLDER)
             .out()
             .substring(0, 8);
 

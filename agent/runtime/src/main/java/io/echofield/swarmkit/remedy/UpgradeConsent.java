@@ -1,9 +1,9 @@
-package io.echofield.swarmkit.core.order;
+package io.echofield.swarmkit.remedy;
 
 import io.echofield.swarmkit.core.id.ActionName;
 
 /** What the consent {@code upgrades} allows: one order, and puts into one folder (G-7). */
-public final class Upgrades {
+public final class UpgradeConsent {
   public static final ActionName ACTION = new ActionName("upgrade");
 
   /** Where operators put the packages. */
@@ -12,5 +12,5 @@ public final class Upgrades {
   /** The consent as advice writes it after {@code config accept}. */
   public static final String WORD = "upgrades=KEY";
 
-  private Upgrades() {}
+  private UpgradeConsent() {}
 }
