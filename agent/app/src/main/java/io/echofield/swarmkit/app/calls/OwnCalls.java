@@ -7,6 +7,7 @@ import static io.echofield.swarmkit.api.call.CallSignature.Argument.number;
 import static io.echofield.swarmkit.api.call.CallSignature.Argument.text;
 
 import io.echofield.swarmkit.api.Arguments;
+import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
@@ -33,15 +34,18 @@ final class OwnCalls {
   private static final Argument NAME = text("name");
 
   /** As {@link Call.Handler}, for code that reports errors as the agent does. */
-  interface Handler {
-    Map<String, Object> answer(Arguments arguments)
-        throws AgentException, KeyException, IOException;
+  interface Handler<T> {
+    T answer(Arguments arguments) throws AgentException, KeyException, IOException;
   }
 
   private OwnCalls() {}
 
-  static Call of(CallSignature signature, Handler handler) {
+  static Call of(CallSignature signature, Handler<Map<String, Object>> handler) {
     return Call.of(signature, arguments -> RefusalMapper.inCall(() -> handler.answer(arguments)));
+  }
+
+  private static Call ofRecord(CallSignature signature, Handler<Record> handler) {
+    return of(signature, arguments -> Documents.of(signature.name(), handler.answer(arguments)));
   }
 
   /** Returns the calls with which a machine creates, joins or leaves a swarm. */
@@ -49,7 +53,7 @@ final class OwnCalls {
     SwarmJoin join = new SwarmJoin(agent);
     MembershipFile roster = new MembershipFile(agent);
     return List.of(
-        of(
+        ofRecord(
                 CallSignature.of(
                         "swarm.create",
                         text("title"),
@@ -62,7 +66,7 @@ final class OwnCalls {
                     .changing("close the swarm"),
                 new SwarmCreation(agent)::create)
             .withDryRun("dry_run"),
-        of(
+        ofRecord(
             CallSignature.of(
                     "join",
                     text("code").upTo(CallSignature.LONG_CHARACTERS_MAX),
@@ -73,12 +77,12 @@ final class OwnCalls {
                     flag("rename").onlyWith("membership"))
                 .changing("join the swarm of the invitation"),
             join::join),
-        of(CallSignature.of("join.progress"), join::progress),
-        of(CallSignature.of("roster.read", number("after")), roster::readPage),
-        of(
+        ofRecord(CallSignature.of("join.progress"), join::progress),
+        ofRecord(CallSignature.of("roster.read", number("after")), roster::readPage),
+        ofRecord(
             CallSignature.of("roster.take", file("page")).changingRepeatably("store the roster"),
             roster::takePage),
-        of(
+        ofRecord(
                 CallSignature.of("swarm.leave").changing("leave the swarm"),
                 new SwarmLeave(agent)::leave)
             .withDryRun("dry_run"));
@@ -89,29 +93,30 @@ final class OwnCalls {
     SwarmMembership members = new SwarmMembership(agent);
     SwarmRecovery recovery = new SwarmRecovery(agent);
     return List.of(
-        of(CallSignature.of("swarm.members"), members::members),
-        of(
+        ofRecord(CallSignature.of("swarm.members"), members::members),
+        ofRecord(
             CallSignature.of("swarm.invite", NODE, number("uses"), flag("offline"))
                 .changing("invite a machine"),
             invite::invite),
-        of(
+        ofRecord(
             CallSignature.of("swarm.withdraw", text("which")).changing("withdraw invitations"),
             invite::withdraw),
-        of(
+        ofRecord(
             CallSignature.of("swarm.remove", NODE, flag("stolen")).changing("remove the member"),
             members::remove),
-        of(
+        ofRecord(
             CallSignature.of("swarm.replace", text("old"), text("new"))
                 .changing("replace the member"),
             members::replace),
-        of(
+        ofRecord(
             CallSignature.of("swarm.operator", NODE).changing("make the member an operator"),
             members::operator),
-        of(CallSignature.of("swarm.rotate").changing("change the swarm's key"), members::rotate),
-        of(
+        ofRecord(
+            CallSignature.of("swarm.rotate").changing("change the swarm's key"), members::rotate),
+        ofRecord(
             CallSignature.of("swarm.backup", flag("written")).changing("make a recovery file"),
             recovery::backup),
-        of(
+        ofRecord(
             CallSignature.of(
                     "swarm.recover",
                     text("text").upTo(CallSignature.LONG_CHARACTERS_MAX),

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.DataUseSource;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.Call;
@@ -26,8 +27,8 @@ import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.Feature;
-import io.echofield.swarmkit.feature.MemberRows;
 import io.echofield.swarmkit.feature.OnDemandTimer;
+import io.echofield.swarmkit.feature.PolledMember;
 import io.echofield.swarmkit.security.BrokerCertificate;
 import java.util.List;
 import java.util.Map;
@@ -268,11 +269,11 @@ public final class SharedLinksFeature implements Feature {
                             url ->
                                 known.removedOwner(new StoredLink(url), node.roster()).isPresent())
                         .toList())
-                .with("keeping_earlier", MemberRows.of(node, keepingEarlier(node, given)))
+                .with("keeping_earlier", rows(node, keepingEarlier(node, given)))
                 .with("replace", given.filter(one -> one.value().replace()).isPresent())
-                .with("applied", MemberRows.of(node, members(node, given, State.APPLIED)))
-                .with("refused", MemberRows.of(node, members(node, given, State.REFUSED)))
-                .with("waiting_for", MemberRows.of(node, members(node, given, State.WAITING))));
+                .with("applied", rows(node, members(node, given, State.APPLIED)))
+                .with("refused", rows(node, members(node, given, State.REFUSED)))
+                .with("waiting_for", rows(node, members(node, given, State.WAITING))));
   }
 
   @Override
@@ -283,5 +284,9 @@ public final class SharedLinksFeature implements Feature {
   @Override
   public void stop() {
     timer.close();
+  }
+
+  private static List<Row> rows(SwarmNode node, List<Author> members) {
+    return PolledMember.of(node, members).stream().map(JsonRecords::write).toList();
   }
 }

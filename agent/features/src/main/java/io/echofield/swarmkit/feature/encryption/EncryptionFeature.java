@@ -1,11 +1,9 @@
 package io.echofield.swarmkit.feature.encryption;
 
 import io.echofield.swarmkit.api.CallRefusal;
-import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.node.LinkDetails;
@@ -18,11 +16,10 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
-import io.echofield.swarmkit.feature.MemberRows;
 import io.echofield.swarmkit.feature.OnDemandTimer;
+import io.echofield.swarmkit.feature.PolledMember;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -67,13 +64,13 @@ final class EncryptionFeature implements Feature {
   public List<Call> calls() {
     CallSignature encrypt = CallSignature.of(CALL, CallSignature.Argument.flag("check"));
     return List.of(
-        Call.of(
+        Call.ofRecord(
             encrypt.changing("encrypt the swarm once all members can read it"),
             given -> encrypt(given.flag("check"))));
   }
 
   /** Asks the members, and switches it on if all have answered. {@code check}: changes nothing. */
-  private Map<String, Object> encrypt(boolean check) {
+  private EncryptionState encrypt(boolean check) {
     if (node.swarmTitle().isEmpty()) {
       throw new CallRefusal(
           Exit.DENIED,
@@ -102,9 +99,8 @@ final class EncryptionFeature implements Feature {
     }
   }
 
-  private Row state(boolean on, List<Author> missing) {
-    List<Row> rows = client.ask(core -> MemberRows.of(core, missing));
-    return Documents.of(CALL).with("encrypted", on).with("waiting_for", rows);
+  private EncryptionState state(boolean on, List<Author> missing) {
+    return new EncryptionState(on, client.ask(core -> PolledMember.of(core, missing)));
   }
 
   @Override

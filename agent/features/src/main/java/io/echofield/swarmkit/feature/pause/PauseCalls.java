@@ -32,7 +32,7 @@ record PauseCalls(FeatureContext node, PauseTargets targets, Pauses pauses) {
   /**
    * Pauses or resumes the swarm by a signed roster entry, which reaches all members over any link.
    */
-  Map<String, Object> ofSwarm(String call, boolean paused, Arguments arguments) throws IOException {
+  SwarmPaused ofSwarm(boolean paused, Arguments arguments) throws IOException {
     if (node.swarmTitle().isEmpty()) {
       throw new CallRefusal(
           Exit.FAILED,
@@ -51,9 +51,11 @@ record PauseCalls(FeatureContext node, PauseTargets targets, Pauses pauses) {
     if (paused) {
       announce(Announcement.State.PAUSED_SWARM, pause);
     }
-    Row document = Documents.of(call).with("paused", paused).with("changed", before != paused);
-    put(document, pause);
-    return document;
+    return new SwarmPaused(
+        paused,
+        before != paused,
+        pause.until().map(Instant::toString),
+        Documents.unlessEmpty(pause.reason()));
   }
 
   private static void put(Row document, Pause pause) {

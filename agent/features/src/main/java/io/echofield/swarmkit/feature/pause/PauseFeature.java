@@ -62,12 +62,12 @@ final class PauseFeature implements Feature {
                 .changing("resume the node or check")
                 .forLogins(),
             given -> calls.ofNode("agent.resume", false, given)),
-        Call.of(
+        Call.ofRecord(
             CallSignature.of("swarm.pause", until, reason).changing("pause the swarm"),
-            given -> calls.ofSwarm("swarm.pause", true, given)),
-        Call.of(
+            given -> calls.ofSwarm(true, given)),
+        Call.ofRecord(
             CallSignature.of("swarm.resume").changing("resume the swarm").forLogins(),
-            given -> calls.ofSwarm("swarm.resume", false, given)));
+            given -> calls.ofSwarm(false, given)));
   }
 
   @Override

@@ -2,28 +2,25 @@ package io.echofield.swarmkit.feature.retention;
 
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.CallRefusal;
-import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.call.Call;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.node.NodeStatus.Suggestion;
 import io.echofield.swarmkit.api.record.RecordType;
-import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Groups;
-import io.echofield.swarmkit.feature.MemberRows;
+import io.echofield.swarmkit.feature.PolledMember;
+import io.echofield.swarmkit.feature.retention.RetentionState.ProblemText;
 import io.echofield.swarmkit.machine.FileErrors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -61,11 +58,11 @@ final class RetentionFeature implements Feature {
         CallSignature.of(
             CALL, CallSignature.Argument.number("tasks"), CallSignature.Argument.flag("check"));
     return List.of(
-        Call.of(keep.changing("set how many finished tasks the swarm keeps"), this::keep));
+        Call.ofRecord(keep.changing("set how many finished tasks the swarm keeps"), this::keep));
   }
 
   /** Without {@code tasks} it only reports, and with {@code check} it only refuses or not. */
-  private Map<String, Object> keep(Arguments arguments) throws IOException {
+  private RetentionState keep(Arguments arguments) throws IOException {
     if (node.swarmTitle().isEmpty()) {
       throw new CallRefusal(
           Exit.DENIED,
@@ -86,23 +83,31 @@ final class RetentionFeature implements Feature {
       // The answer reads the new limit from the index.
       client.untilAllTasks(core -> core.ledger().index().listNext());
     }
+    return state();
+  }
+
+  private RetentionState state() throws IOException {
     List<Path> volumes = archive.volumes();
-    return client
-        .ask(
-            core ->
-                state(core, Documents.of(CALL)).with("tasks", core.ledger().index().taskCount()))
-        .withNonEmpty("archive", volumes.isEmpty() ? "" : volumes.get(0).getParent().toString())
-        .with("archive_bytes", volumes.stream().mapToLong(file -> file.toFile().length()).sum())
-        .with("archive_missing", port.authority().isPresent() ? missingVolumes() : List.of())
-        .with(
-            "problems",
-            problems().stream()
-                .map(
-                    problem ->
-                        new Row()
-                            .with("what", MessageCatalog.of(problem))
-                            .with("next", MessageCatalog.of(problem, "next")))
-                .toList());
+    long archiveBytes = volumes.stream().mapToLong(file -> file.toFile().length()).sum();
+    List<String> archiveMissing = port.authority().isPresent() ? missingVolumes() : List.of();
+    List<ProblemText> problems =
+        problems().stream()
+            .map(one -> new ProblemText(MessageCatalog.of(one), MessageCatalog.of(one, "next")))
+            .toList();
+    return client.ask(
+        core -> {
+          long keep = KeepPoll.tasks(core);
+          boolean keepsAll = keep == KeepPoll.ALL;
+          return new RetentionState(
+              keepsAll ? Optional.empty() : Optional.of(keep),
+              core.ledger().floor().number(),
+              PolledMember.of(core, keepsAll ? List.of() : KeepPoll.of(core).missing()),
+              core.ledger().index().taskCount(),
+              volumes.stream().findFirst().map(file -> file.getParent().toString()),
+              archiveBytes,
+              archiveMissing,
+              problems);
+        });
   }
 
   /** Returns the numbers in the names of the files, such as {@code 10 to 21}. */
@@ -110,14 +115,6 @@ final class RetentionFeature implements Feature {
     return archive.missing(client.ask(core -> core.ledger().floor().number())).stream()
         .map(gap -> gap.from() + (gap.to() > gap.from() ? " to " + gap.to() : ""))
         .toList();
-  }
-
-  private static Row state(SwarmNode core, Row row) {
-    long tasks = KeepPoll.tasks(core);
-    List<Author> missing = tasks == KeepPoll.ALL ? List.of() : KeepPoll.of(core).missing();
-    return row.with("keep", Optional.of(tasks).filter(any -> tasks != KeepPoll.ALL))
-        .with("floor", core.ledger().floor().number())
-        .with("waiting_for", MemberRows.of(core, missing));
   }
 
   @Override

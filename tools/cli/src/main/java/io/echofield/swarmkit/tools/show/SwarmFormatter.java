@@ -1,12 +1,37 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.app.membership.answers.BrokerStart;
+import io.echofield.swarmkit.app.membership.answers.FormerSwarm;
+import io.echofield.swarmkit.app.membership.answers.InvitationRow;
+import io.echofield.swarmkit.app.membership.answers.InvitationsWithdrawn;
+import io.echofield.swarmkit.app.membership.answers.Invited;
+import io.echofield.swarmkit.app.membership.answers.MemberList;
+import io.echofield.swarmkit.app.membership.answers.MemberList.MemberRow;
+import io.echofield.swarmkit.app.membership.answers.MemberRemoved;
+import io.echofield.swarmkit.app.membership.answers.MemberRemoved.PendingOrder;
+import io.echofield.swarmkit.app.membership.answers.MovedTasks;
+import io.echofield.swarmkit.app.membership.answers.OperatorAppointed;
+import io.echofield.swarmkit.app.membership.answers.RosterCopy;
+import io.echofield.swarmkit.app.membership.answers.SwarmBackup;
+import io.echofield.swarmkit.app.membership.answers.SwarmCreated;
+import io.echofield.swarmkit.app.membership.answers.SwarmCreated.CutOff;
+import io.echofield.swarmkit.app.membership.answers.SwarmJoined;
+import io.echofield.swarmkit.app.membership.answers.SwarmLeft;
+import io.echofield.swarmkit.app.membership.answers.SwarmRecovered;
+import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.LockedOut;
+import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.Reconnection;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.feature.PolledMember;
+import io.echofield.swarmkit.feature.encryption.EncryptionState;
+import io.echofield.swarmkit.feature.retention.RetentionState;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Formats changes of a closed swarm, with the commands to type next. */
 public final class SwarmFormatter {
@@ -18,17 +43,17 @@ public final class SwarmFormatter {
   private SwarmFormatter() {}
 
   /** Shows what closing the swarm would do. */
-  public static List<String> planned(AnswerFields plan) {
-    String keys = plan.text("keys_dir").isEmpty() ? "" : plan.fill(" with keys in {keys_dir}");
-    List<AnswerFields> cutOff = plan.docs("cut_off");
+  public static List<String> planned(SwarmCreated.Plan plan) {
+    String keys = plan.keysDir().isEmpty() ? "" : " with keys in " + plan.keysDir();
+    List<CutOff> cutOff = plan.cutOff();
     return new Lines()
-        .add("would close the swarm " + title(plan) + keys + "; nothing was changed")
+        .add("would close the swarm " + quoted(plan.title()) + keys + "; nothing was changed")
         .all(cutOff.isEmpty() ? List.of() : cutOff(cutOff))
         .list();
   }
 
   /** Lists the nodes that would have to join again, and how. */
-  public static List<String> cutOff(List<AnswerFields> nodes) {
+  public static List<String> cutOff(List<CutOff> nodes) {
     Lines lines =
         new Lines()
             .add(
@@ -37,10 +62,10 @@ public final class SwarmFormatter {
                     : "This disconnects "
                         + nodes.size()
                         + " nodes of the open swarm until they join:");
-    int width = nodes.stream().mapToInt(node -> node.text("node").length()).max().orElse(0);
-    for (AnswerFields node : nodes) {
+    int width = nodes.stream().mapToInt(node -> node.node().length()).max().orElse(0);
+    for (CutOff node : nodes) {
       String form = "  %-" + width + "s  %s";
-      lines.add(form.formatted(node.text("node"), node.text("next")).stripTrailing());
+      lines.add(form.formatted(node.node(), node.next()).stripTrailing());
     }
     return lines.list();
   }
@@ -50,66 +75,75 @@ public final class SwarmFormatter {
    *
    * @param start the command that starts the node, if it is not running
    */
-  public static List<String> created(AnswerFields answer, Colours colours, Optional<String> start) {
-    String first = answer.fill(" is closed. Its first member is {node}.");
-    Lines lines = new Lines().painted("The swarm " + colours.bold(title(answer)) + first);
-    lines.addIf(answer.flag("encrypted"), "Only members can read its tasks and files.");
+  public static List<String> created(SwarmCreated answer, Colours colours, Optional<String> start) {
+    String first = " is closed. Its first member is " + Table.printable(answer.plan().node()) + ".";
+    Lines lines =
+        new Lines().painted("The swarm " + colours.bold(quoted(answer.plan().title())) + first);
+    lines.addIf(answer.plan().encrypted(), "Only members can read its tasks and files.");
     lines.addIf(
-        answer.has("keep"),
+        answer.keep().isPresent(),
         Texts.format(
             "It keeps its newest %,d finished tasks, and archives older ones here.",
-            answer.number("keep")),
+            answer.keep().orElse(0L)),
         "Once it has forgotten some, earlier versions of EchoField cannot join.");
-    AnswerFields broker = answer.doc("broker");
-    String address = broker.text("address").replaceFirst("(.*:.*)", "[$1]");
+    answer.brokerStart().broker().flatMap(SwarmFormatter::endpoint).ifPresent(lines::add);
     lines.addIf(
-        broker.has("port"),
-        address.startsWith("127.")
-            ? broker.fill(
-                "This machine has no network address now. When it has one, others can use port {port}.")
-            : "Other machines reach it on " + address + broker.fill(":{port}, encrypted."));
-    lines.addIf(
-        answer.has("broker_problem"),
+        answer.brokerStart().brokerProblem().isPresent(),
         "Other machines do not reach its broker:",
-        answer.fill("  {broker_problem}"));
+        "  " + answer.brokerStart().brokerProblem().orElse(""));
     List<String> next = new ArrayList<>();
     start.ifPresent(command -> next.add(command + "#start this node"));
-    if (!answer.has("authority_kept") || answer.flag("authority_kept")) {
+    if (answer.authorityKept().orElse(true)) {
       next.add("echofield swarm invite NAME#a line to paste on the machine NAME");
       next.add("echofield swarm backup FILE#so that another node can take over");
     }
-    return lines.all(past(answer)).add("").all(next(next)).list();
+    return lines.all(past(answer.moved())).add("").all(next(next)).list();
+  }
+
+  /** Says how other machines reach the broker, if they may. */
+  private static Optional<String> endpoint(BrokerStart.Endpoint broker) {
+    String address = broker.address().replaceFirst("(.*:.*)", "[$1]");
+    return broker
+        .port()
+        .map(
+            port ->
+                address.startsWith("127.")
+                    ? "This machine has no network address now. When it has one, others can use port "
+                        + port
+                        + "."
+                    : "Other machines reach it on " + address + ":" + port + ", encrypted.");
   }
 
   /** Explains how long and how often the printed line is valid. */
-  public static List<String> invited(AnswerFields answer, Instant now) {
-    return invitation(answer, now, "Paste the line on " + answer.shown("node", NEW) + ".");
+  public static List<String> invited(Invited answer, Instant now) {
+    return invitation(answer, now, "Paste the line on " + answer.node().orElse(NEW) + ".");
   }
 
   /** Like {@link #invited}, for a code in a file. */
-  public static List<String> invitedByFile(AnswerFields answer, Instant now) {
-    String take = answer.fill("The code is in {file}. Take it to ") + answer.shown("node", NEW);
-    return invitation(answer, now, take + " and type there:", answer.fill("  {command}"));
+  public static List<String> invitedByFile(Invited answer, Path file, Instant now) {
+    String take = "The code is in " + file + ". Take it to " + answer.node().orElse(NEW);
+    return invitation(answer, now, take + " and type there:", "  " + answer.command());
   }
 
-  private static List<String> invitation(AnswerFields answer, Instant now, String... howToUse) {
+  private static List<String> invitation(Invited answer, Instant now, String... howToUse) {
+    String node = answer.node().orElse("");
     Lines lines = new Lines();
-    if (answer.has("removed")) {
-      String moved = answer.counted("tasks_moved", "open task") + answer.fill(" moved to {node}.");
-      lines.add(answer.fill("{removed} is no longer a member; ") + moved).all(ended(answer));
+    if (answer.replacement().isPresent()) {
+      Invited.Replacement old = answer.replacement().get();
+      String moved = Plural.of(old.tasksMoved(), "open task") + " moved to " + node + ".";
+      lines.add(old.removed() + " is no longer a member; " + moved).all(ended(old.withdrawn()));
     }
-    long uses = Math.max(1, answer.number("uses"));
-    String valid = (uses == 1 ? "once, " : uses + " times, ") + until(answer.text("expires"), now);
+    long uses = Math.max(1, answer.uses());
+    String valid = (uses == 1 ? "once, " : uses + " times, ") + until(answer.expires(), now);
     return lines
         .add(howToUse)
         // The user may mean a new machine.
         .addIf(
-            answer.flag("member_already"),
-            answer.fill(
-                "{node} is a member: the line gives that machine one more link to this one."),
-            answer.fill("For another machine in its place: echofield swarm replace {node} {node}"))
+            answer.memberAlready(),
+            node + " is a member: the line gives that machine one more link to this one.",
+            "For another machine in its place: echofield swarm replace " + node + " " + node)
         .addIf(
-            answer.text("command").startsWith("sudo "),
+            answer.command().startsWith("sudo "),
             "Leave out sudo if the node there is not the installed service.")
         .add("It is valid " + valid + ". Keep it secret until then.")
         .all(reach(answer))
@@ -117,48 +151,50 @@ public final class SwarmFormatter {
   }
 
   /** Explains the membership file, which gives its holder the node's identity. */
-  public static List<String> membershipWritten(AnswerFields answer) {
+  public static List<String> membershipWritten(
+      Invited.Offline answer, RosterCopy roster, Path file, String command) {
     return new Lines()
-        .all(
-            answer.lines(
-                "{node} is a member of \"{title}\" now.",
-                "Whoever has the file {file} is {node}: carry it yourself,",
-                "and delete it afterwards. On the new machine, without any network:",
-                "  {command}",
-                "If it is lost: echofield swarm remove {node}"))
+        .add(
+            answer.node() + " is a member of \"" + answer.title() + "\" now.",
+            "Whoever has the file " + file + " is " + answer.node() + ": carry it yourself,",
+            "and delete it afterwards. On the new machine, without any network:",
+            "  " + command,
+            "If it is lost: echofield swarm remove " + answer.node())
         .addIf(
-            answer.flag("encrypted"),
+            answer.encrypted(),
             "The swarm encrypts, so earlier versions of EchoField refuse the file.")
-        .all(missingRoster(answer))
+        .all(missingRoster(answer.node(), roster))
         .list();
   }
 
   /** Says that a membership file is valid, but did not carry the roster. */
-  private static List<String> missingRoster(AnswerFields answer) {
-    return answer.has("roster_problem")
-        ? answer.lines(
-            "The roster was not copied: {roster_problem}.",
-            "{node} runs no tasks until it has the roster, from its first link or from a",
-            "file that a member writes with: echofield sync export")
+  private static List<String> missingRoster(String node, RosterCopy answer) {
+    return answer.rosterProblem().isPresent()
+        ? new Lines()
+            .add(
+                "The roster was not copied: " + answer.rosterProblem().orElse("") + ".",
+                node + " runs no tasks until it has the roster, from its first link or from a",
+                "file that a member writes with: echofield sync export")
+            .list()
         : List.of();
   }
 
   /** Says how the invited machine reaches this one. */
-  private static List<String> reach(AnswerFields answer) {
+  private static List<String> reach(Invited answer) {
     String append = "  append --sync-path DIR or --link URI to the line";
-    if (!answer.texts("reach").isEmpty()) {
+    if (!answer.reach().isEmpty()) {
       Lines lines = new Lines().add("The machine must reach one of:");
-      answer.texts("reach").forEach(address -> lines.add("  " + address));
+      answer.reach().forEach(address -> lines.add("  " + address));
       return lines.list();
-    } else if (answer.flag("broker")) {
+    } else if (answer.broker()) {
       return List.of(
           "This machine has no network address now, so the line contains no link to it.",
           "Invite again when it has one, or add a link between the two machines there:",
           append);
-    } else if (answer.has("broker_problem")) {
+    } else if (answer.brokerProblem().isPresent()) {
       return new Lines()
           .add("The line contains no link to this machine:")
-          .below(answer.text("broker_problem"))
+          .below(answer.brokerProblem().orElse(""))
           .add("Invite again when that is mended, or append --sync-path DIR or --link URI.")
           .list();
     }
@@ -181,91 +217,110 @@ public final class SwarmFormatter {
    *
    * @param start the command that starts the node, if it is not running
    */
-  public static List<String> joined(AnswerFields answer, Colours colours, Optional<String> start) {
-    String is = answer.flag("member_already") ? " stays a member of " : " is a member of ";
-    String by =
-        answer.text("invited_by").isEmpty() ? "." : answer.fill(", invited by {invited_by}.");
+  public static List<String> joined(AnswerFields fields, Colours colours, Optional<String> start) {
+    SwarmJoined answer = fields.as(SwarmJoined.class);
+    String is = answer.memberAlready() ? " stays a member of " : " is a member of ";
+    String by = answer.invitedBy().isEmpty() ? "." : ", invited by " + answer.invitedBy() + ".";
     Lines lines =
-        new Lines().painted(answer.fill("{node}") + is + colours.bold(title(answer)) + by);
-    String before = answer.text("node_before");
-    boolean renamed = !before.isEmpty() && !before.equals(answer.text("node"));
-    if (answer.flag("by_file")) {
+        new Lines()
+            .painted(
+                Table.printable(answer.node())
+                    + is
+                    + colours.bold(quoted(answer.title()))
+                    + Table.printable(by));
+    String before = answer.nodeBefore();
+    boolean renamed = !before.isEmpty() && !before.equals(answer.node());
+    if (fields.as(SwarmJoined.ByFile.class).byFile()) {
       lines.addIf(renamed, "It was called " + before + " before.");
       lines.add("Delete the file now: whoever has it is this node.");
-      lines.all(missingRoster(answer));
-    } else if (answer.flag("was_copy")) {
+      lines.all(missingRoster(answer.node(), fields.as(RosterCopy.class)));
+    } else if (answer.wasCopy()) {
       lines.paragraph(
-          answer.fill(
-              "It has a new key. The old key and its tasks stay with {node_before}; if no machine has that name now, remove that member."));
-    } else if (renamed && answer.flag("member_already")) {
+          "It has a new key. The old key and its tasks stay with "
+              + before
+              + "; if no machine has that name now, remove that member.");
+    } else if (renamed && answer.memberAlready()) {
       lines.paragraph(
-          answer.fill(
-              "It was called {node_before} before, and that name is no longer a member. If this machine is a copy of {node_before}, the original is locked out now: invite it again, and join there with --leave."));
+          "It was called "
+              + before
+              + " before, and that name is no longer a member. If this machine is a copy of "
+              + before
+              + ", the original is locked out now: invite it again, and join there with --leave.");
     } else if (renamed) {
-      lines.all(
-          answer.lines(
-              "It was called {node_before} before. If the line was meant for another machine, type on",
-              "{invited_by}: echofield swarm invite {node_before}, and paste that line here."));
+      lines.add(
+          "It was called " + before + " before. If the line was meant for another machine, type on",
+          answer.invitedBy()
+              + ": echofield swarm invite "
+              + before
+              + ", and paste that line here.");
     }
-    for (String link : answer.texts("links")) {
+    for (String link : answer.links()) {
       Optional<String> unreached =
-          answer.docs("link_states").stream()
-              .filter(state -> state.text("link").equals(link) && !state.flag("reached"))
-              .map(state -> state.fill(" (not reached yet: {reason})"))
+          answer.linkStates().stream()
+              .filter(state -> state.link().equals(link) && !state.reached())
+              .map(state -> " (not reached yet: " + state.reason().orElse("") + ")")
               .findFirst();
       String address = link.startsWith("file:") ? link : link.replaceFirst("[?].*", "");
       lines.add("It keeps the link " + address + unreached.orElse("") + ".");
     }
-    if (!answer.texts("accepts").isEmpty()) {
+    if (!answer.accepts().isEmpty()) {
       lines.paragraph(
           "It accepts from operators: "
-              + String.join(", ", answer.texts("accepts"))
+              + String.join(", ", answer.accepts())
               + ". To change that: echofield config accept");
     }
     String next =
         start
             .map(command -> command + "#start this node")
             .orElse("echofield node list#the other nodes");
-    return lines.all(farewell(answer)).all(past(answer)).section(next(List.of(next))).list();
+    answer.left().map(SwarmFormatter::farewell).ifPresent(lines::all);
+    answer.moved().map(SwarmFormatter::past).ifPresent(lines::all);
+    return lines.section(next(List.of(next))).list();
   }
 
   /** Explains what happened to the node's tasks from the open swarm. */
-  private static List<String> past(AnswerFields answer) {
-    String kept = "It keeps " + answer.counted("tasks_kept", "open task") + ".";
-    String list = "  echofield task list --data-dir " + ShellWord.of(answer.text("archive"));
+  private static List<String> past(MovedTasks answer) {
+    String kept = "It keeps " + Plural.of(answer.tasksKept(), "open task") + ".";
+    String list = "  echofield task list --data-dir " + ShellWord.of(answer.archive().orElse(""));
     return new Lines()
-        .addIf(answer.number("tasks_kept") > 0, kept)
-        .addIf(answer.has("archive"), "To see its earlier tasks:", list)
+        .addIf(answer.tasksKept() > 0, kept)
+        .addIf(answer.archive().isPresent(), "To see its earlier tasks:", list)
         .list();
   }
 
   /** Lists members and valid invitations, and counts the removed machines. */
-  public static List<String> members(AnswerFields answer, Colours colours, Instant now) {
+  public static List<String> members(MemberList answer, Colours colours, Instant now) {
     Table table = new Table(colours, "NODE", "ROLE", "STATE", ">HEARD", "VERSION", "KEY");
-    for (AnswerFields member : answer.docs("members")) {
+    for (MemberRow member : answer.members()) {
       table.row(
-          member.text("node"),
-          member.text("role"),
-          member.text("state"),
-          member.flag("self") || !member.has("heard_ms")
+          member.node(),
+          member.role(),
+          member.state(),
+          member.self() || member.heardMs().isEmpty()
               ? "-"
-              : TimeText.seconds(member.number("heard_ms") / 1000),
-          member.shown("version", "-"),
-          shortKey(member.text("key")));
+              : TimeText.seconds(member.heardMs().get() / 1000),
+          member.version().orElse("-"),
+          shortKey(member.key()));
     }
     Table open = new Table(colours, "INVITED", ">USES LEFT", "VALID", "ID");
-    for (AnswerFields one : answer.docs("invitations")) {
-      String valid = until(one.text("expires"), now);
-      open.row(one.shown("node", "any machine"), one.number("uses_left"), valid, one.text("id"));
+    for (InvitationRow one : answer.invitations()) {
+      String valid = until(one.expires(), now);
+      open.row(one.node().orElse("any machine"), one.usesLeft(), valid, one.id());
     }
-    int removed = answer.docs("removed").size();
+    int removed = answer.removed().size();
     List<String> renamed =
-        answer.docs("members").stream()
-            .filter(member -> member.has("former_name"))
-            .map(member -> member.fill("{node} has the key of the former member {former_name}."))
+        answer.members().stream()
+            .filter(member -> member.formerName().isPresent())
+            .map(
+                member ->
+                    member.node()
+                        + " has the key of the former member "
+                        + member.formerName().orElse("")
+                        + ".")
+            .map(Table::printable)
             .toList();
     return new Lines()
-        .painted(colours.bold(title(answer)))
+        .painted(colours.bold(quoted(answer.title())))
         .all(table.lines())
         .section(renamed)
         .section(open.linesOr())
@@ -274,72 +329,76 @@ public final class SwarmFormatter {
   }
 
   /** Reports that a member is an operator, and warns if it can reach the authority's key. */
-  public static List<String> appointed(AnswerFields answer) {
-    if (answer.flag("operator_already")) {
-      return answer.lines("{node} is an operator already; nothing was changed.");
+  public static List<String> appointed(OperatorAppointed answer) {
+    if (answer.operatorAlready()) {
+      return new Lines()
+          .add(answer.node() + " is an operator already; nothing was changed.")
+          .list();
     }
     return new Lines()
-        .add(answer.fill("{node} is an operator now."))
+        .add(answer.node() + " is an operator now.")
         .add("It can give orders, share settings and move files once a link reaches it.")
         .addIf(
-            answer.flag("scripts_here"),
+            answer.scriptsHere(),
             "This machine accepts scripts, so an operator's script could read its authority",
             "key. To change that: echofield config accept")
         .list();
   }
 
   /** Warns before the removal of a member that is in contact. */
-  public static List<String> removing(AnswerFields member) {
-    return member.lines(
-        "{node} is in contact. If you remove it,",
-        "it takes no more orders, and drops the shared rules and schedules.",
-        "To undo that, somebody must log in there and join again.");
-  }
-
-  /** Reports that a member was removed, and which invitations that ended. */
-  public static List<String> removed(AnswerFields answer) {
+  public static List<String> removing(MemberRow member) {
     return new Lines()
-        .add(answer.fill("{node} is no longer a member, and the swarm has a new key."))
-        .add("The other members apply this as soon as a link reaches them.")
-        .addIf(
-            answer.flag("authority") && !answer.flag("stolen"),
-            "What it shared and ordered stays valid, also what has not arrived here yet.")
-        .addIf(
-            answer.flag("authority"),
-            "It has the authority key, which cannot be revoked. If it was stolen, only a new",
-            "swarm is safe: move every machine there with echofield join --leave CODE.")
-        .all(failingOrders(answer))
-        .all(ended(answer))
         .add(
-            "To bring it back, type this and paste the line on that machine:",
-            answer.fill("  echofield swarm invite {node}"))
+            member.node() + " is in contact. If you remove it,",
+            "it takes no more orders, and drops the shared rules and schedules.",
+            "To undo that, somebody must log in there and join again.")
         .list();
   }
 
-  private static List<String> failingOrders(AnswerFields answer) {
-    List<AnswerFields> failing =
-        answer.docs("orders").stream().filter(order -> !order.flag("runs")).toList();
+  /** Reports that a member was removed, and which invitations that ended. */
+  public static List<String> removed(MemberRemoved answer) {
+    return new Lines()
+        .add(answer.node() + " is no longer a member, and the swarm has a new key.")
+        .add("The other members apply this as soon as a link reaches them.")
+        .addIf(
+            answer.authority() && !answer.stolen(),
+            "What it shared and ordered stays valid, also what has not arrived here yet.")
+        .addIf(
+            answer.authority(),
+            "It has the authority key, which cannot be revoked. If it was stolen, only a new",
+            "swarm is safe: move every machine there with echofield join --leave CODE.")
+        .all(failingOrders(answer))
+        .all(ended(answer.withdrawn()))
+        .add(
+            "To bring it back, type this and paste the line on that machine:",
+            "  echofield swarm invite " + answer.node())
+        .list();
+  }
+
+  private static List<String> failingOrders(MemberRemoved answer) {
+    List<PendingOrder> failing = answer.orders().stream().filter(order -> !order.runs()).toList();
     Lines lines =
         new Lines()
             .addIf(!failing.isEmpty(), "These tasks of it will not run; add them again if needed:");
-    for (AnswerFields order : failing) {
-      String id = order.text("id").substring(0, 8);
-      lines.add("  " + id + order.fill("  {action} on ") + order.shown("node", "any machine"));
+    for (PendingOrder order : failing) {
+      String id = order.id().substring(0, 8);
+      String node = order.node().isEmpty() ? "any machine" : order.node();
+      lines.add("  " + id + "  " + order.action() + " on " + node);
     }
     return lines.list();
   }
 
   /** Explains that a line that others may still use is no longer valid, and how to replace it. */
-  private static List<String> ended(AnswerFields answer) {
+  private static List<String> ended(List<InvitationRow> withdrawn) {
     Lines lines = new Lines();
-    for (AnswerFields one : answer.docs("withdrawn")) {
-      long left = one.number("uses_left");
+    for (InvitationRow one : withdrawn) {
+      long left = one.usesLeft();
       String others = left == 1 ? "Another machine" : left + " other machines";
-      if (one.has("node")) { // for one machine, so nobody else waits for it
+      if (one.node().isPresent()) { // for one machine, so nobody else waits for it
         lines.add(withdrawal(one));
       } else {
         lines.add(
-            one.fill("This withdrew the invitation {id}, which that machine had used."),
+            "This withdrew the invitation " + one.id() + ", which that machine had used.",
             others + " could still have joined with it. For a new one, type:",
             "  echofield swarm invite" + (left > 1 ? " --uses " + left : ""));
       }
@@ -348,89 +407,91 @@ public final class SwarmFormatter {
   }
 
   /** Reports which invitations were withdrawn. */
-  public static List<String> withdrawn(AnswerFields answer) {
-    List<AnswerFields> gone = answer.docs("invitations");
+  public static List<String> withdrawn(InvitationsWithdrawn answer) {
+    List<InvitationRow> gone = answer.invitations();
     if (gone.isEmpty()) {
       return List.of("There was no open invitation.");
     }
     return gone.stream().map(SwarmFormatter::withdrawal).toList();
   }
 
-  private static String withdrawal(AnswerFields invitation) {
-    String which = invitation.fill(invitation.has("node") ? "for {node}" : "{id}");
+  private static String withdrawal(InvitationRow invitation) {
+    String which = Table.printable(invitation.node().map("for "::concat).orElse(invitation.id()));
     return "The invitation " + which + " is withdrawn.";
   }
 
   /** Explains what leaving the swarm means. */
-  public static List<String> leaving(AnswerFields plan) {
-    AnswerFields left = plan.doc("left");
+  public static List<String> leaving(SwarmLeft plan) {
+    String title = quoted(plan.left().title());
     String what =
-        left.flag("dissolved")
-            ? " is the last member of \"{title}\", which ends with this."
-            : " would leave \"{title}\". To return, it needs a new invitation.";
-    return List.of(plan.fill("{node}") + left.fill(what));
+        plan.left().dissolved()
+            ? " is the last member of " + title + ", which ends with this."
+            : " would leave " + title + ". To return, it needs a new invitation.";
+    return List.of(Table.printable(plan.node()) + what);
   }
 
   /** Reports that the node left its swarm. */
-  public static List<String> left(AnswerFields answer) {
-    Lines lines = new Lines().add(answer.fill("{node} belongs to no closed swarm now."));
-    return lines.all(farewell(answer)).all(past(answer)).list();
+  public static List<String> left(SwarmLeft answer) {
+    Lines lines = new Lines().add(answer.node() + " belongs to no closed swarm now.");
+    lines.all(farewell(answer.left()));
+    answer.moved().map(SwarmFormatter::past).ifPresent(lines::all);
+    return lines.list();
   }
 
   /** Says what the members of the swarm that the node left have to do. */
-  private static List<String> farewell(AnswerFields answer) {
-    AnswerFields left = answer.doc("left");
-    String at = left.shown("at", "the machine that decides there");
-    String type = "If " + title(left) + " still lists it as a member, type on " + at + ":";
-    return left.text("command").isEmpty() ? List.of() : List.of(type, left.fill("  {command}"));
+  private static List<String> farewell(FormerSwarm left) {
+    String at =
+        left.at().filter(names -> !names.isEmpty()).orElse("the machine that decides there");
+    String type = "If " + quoted(left.title()) + " still lists it as a member, type on " + at + ":";
+    return left.command()
+        .map(command -> new Lines().add(type, "  " + command).list())
+        .orElse(List.of());
   }
 
   /** Reports that the swarm encrypts, or which members hold that back. */
-  public static List<String> encryption(AnswerFields answer, Colours colours) {
-    if (answer.flag("encrypted")) {
+  public static List<String> encryption(EncryptionState answer, Colours colours) {
+    if (answer.encrypted()) {
       return List.of(
           "The swarm encrypts. Each member replaces what it left readable on its links.",
           "Health stays readable for other tools; see: echofield link show NAME");
     }
     return new Lines()
         .add("The swarm does not encrypt yet. These members have not answered:")
-        .all(awaited(answer))
+        .all(awaited(answer.waitingFor()))
         .add("Upgrade or remove them if necessary, then repeat the command.")
         .fit(colours);
   }
 
   /** Reports what the swarm keeps, and which members hold that back. */
-  public static List<String> retention(AnswerFields answer, Colours colours) {
+  public static List<String> retention(RetentionState answer, Colours colours) {
     return new Lines()
         .add(
-            answer.has("keep")
+            answer.keep().isPresent()
                 ? Texts.format(
-                    "The swarm keeps its newest %,d finished tasks.", answer.number("keep"))
+                    "The swarm keeps its newest %,d finished tasks.", answer.keep().get())
                 : "The swarm forgets no tasks. To set a limit: echofield swarm keep 100000")
-        .add(Texts.format("  tasks here  %,d", answer.number("tasks")))
+        .add(Texts.format("  tasks here  %,d", answer.tasks()))
         .addIf(
-            answer.has("archive"),
+            answer.archive().isPresent(),
             Texts.format(
                 "  archive     %s in %s",
-                Texts.size(answer.number("archive_bytes")), answer.text("archive")))
-        .labelled(
-            "  not here    archive files number ",
-            String.join(", ", answer.texts("archive_missing")))
+                Texts.size(answer.archiveBytes()), answer.archive().orElse("")))
+        .labelled("  not here    archive files number ", String.join(", ", answer.archiveMissing()))
         .add(
-            answer.docs("problems").stream()
-                .flatMap(problem -> problem.lines("{what}", "  {next}").stream())
+            answer.problems().stream()
+                .flatMap(problem -> Stream.of(problem.what(), "  " + problem.next()))
                 .toArray(String[]::new))
         .addIf(
-            !answer.docs("waiting_for").isEmpty(),
+            !answer.waitingFor().isEmpty(),
             "Nothing is forgotten until these members answer or are removed:")
-        .all(awaited(answer))
+        .all(awaited(answer.waitingFor()))
         .fit(colours);
   }
 
   /** Lists the members that have not answered a poll, by the likely reason. */
-  private static List<String> awaited(AnswerFields answer) {
-    String absent = String.join(", ", unanswered(answer, false));
-    String reachable = String.join(", ", unanswered(answer, true));
+  private static List<String> awaited(List<PolledMember> members) {
+    String absent = String.join(", ", unanswered(members, false));
+    String reachable = String.join(", ", unanswered(members, true));
     return new Lines()
         .labelled("  away, so they answer when they return: ", absent)
         .labelled("  of an earlier version, or on a slow link: ", reachable)
@@ -438,20 +499,22 @@ public final class SwarmFormatter {
   }
 
   /** Returns the reachable or the absent members that have not answered a poll. */
-  public static List<String> unanswered(AnswerFields answer, boolean reachable) {
-    return answer.docs("waiting_for").stream()
-        .filter(node -> node.flag("reachable") == reachable)
-        .map(node -> node.text("node"))
+  public static List<String> unanswered(List<PolledMember> members, boolean reachable) {
+    return members.stream()
+        .filter(node -> node.reachable() == reachable)
+        .map(PolledMember::node)
         .toList();
   }
 
   /** Reports that the recovery file was written. */
-  public static List<String> backedUp(AnswerFields answer) {
-    return answer.lines(
-        "The recovery file of \"{title}\" is {file}.",
-        "Keep it on another machine: whoever has it decides who is a member.",
-        "When this machine is lost, type on a member or a new machine:",
-        "  echofield swarm recover FILE");
+  public static List<String> backedUp(SwarmBackup answer, Path file) {
+    return new Lines()
+        .add(
+            "The recovery file of \"" + answer.title() + "\" is " + file + ".",
+            "Keep it on another machine: whoever has it decides who is a member.",
+            "When this machine is lost, type on a member or a new machine:",
+            "  echofield swarm recover FILE")
+        .list();
   }
 
   /**
@@ -459,53 +522,72 @@ public final class SwarmFormatter {
    *
    * @param start the command that starts the node, if it is not running
    */
-  public static List<String> recovered(AnswerFields answer, Optional<String> start) {
+  public static List<String> recovered(SwarmRecovered answer, Optional<String> start) {
     Lines lines =
-        new Lines().add(answer.fill("{node} can invite and remove members of \"{title}\" now."));
-    if (answer.has("addresses") && !answer.has("broker_problem")) {
+        new Lines()
+            .add(
+                answer.node()
+                    + " can invite and remove members of \""
+                    + answer.title()
+                    + "\" now.");
+    Optional<Reconnection> reconnection = answer.reconnection();
+    Optional<List<String>> addresses = reconnection.flatMap(Reconnection::addresses);
+    Optional<String> brokerProblem = answer.brokerStart().brokerProblem();
+    if (addresses.isPresent() && brokerProblem.isEmpty()) {
       lines.add(
           "Its broker has the key of the lost machine's. Members reconnect automatically",
           "once their DNS name for that machine, or its address, leads here:");
-      answer.texts("addresses").forEach(address -> lines.add("  " + address));
+      addresses.get().forEach(address -> lines.add("  " + address));
     }
     lines
         .addIf(
-            answer.flag("keeps_own_key"),
+            reconnection.flatMap(Reconnection::keepsOwnKey).orElse(false),
             "Members that know this machine's own key can still connect too. For a recovery",
             "file with both keys, type: echofield swarm backup FILE")
-        .all(lockedOut(answer))
+        .all(
+            reconnection
+                .flatMap(Reconnection::lockedOut)
+                .map(SwarmFormatter::lockedOut)
+                .orElse(List.of()))
         .addIf(
-            answer.flag("admits_unknown"),
+            reconnection.flatMap(Reconnection::admitsUnknown).orElse(false),
             "Until the first member is back, the broker admits any machine, for one hour at",
             "most. To get another hour, repeat this command.")
         .addIf(
-            answer.flag("older_file"),
+            answer.olderFile(),
             "An earlier release wrote this file. It lacks the key of the lost broker, and",
             "what a new machine needs. Write a complete one: echofield swarm backup FILE")
         .addIf(
-            answer.has("broker_problem"),
+            brokerProblem.isPresent(),
             "Its broker does not run. Correct that before you remove the lost machine:",
-            answer.fill("  {broker_problem}"));
+            "  " + brokerProblem.orElse(""));
     List<String> next = new ArrayList<>();
     start.ifPresent(command -> next.add(command + "#start this node"));
     next.add("echofield node list#see which members are back");
     next.add("echofield swarm invite --uses 20#a line for those that have no link here");
     next.add("echofield swarm remove NODE#the machine that is lost");
-    return lines.all(past(answer)).section(next(next)).list();
+    answer.moved().map(SwarmFormatter::past).ifPresent(lines::all);
+    return lines.section(next(next)).list();
   }
 
   /** Says which members cannot follow the lost machine's address, and what to do. */
-  private static List<String> lockedOut(AnswerFields answer) {
-    AnswerFields out = answer.doc("locked_out");
+  private static List<String> lockedOut(LockedOut out) {
+    String listener = out.listener().orElse("");
     String cause =
-        switch (out.text("cause")) {
-          case "port" ->
-              "they dial port {port}, but this broker listens on {listener}. Forward that port to it.";
-          case "bind" ->
-              "this broker listens only on {listener}. Lead the old address there, or set broker.bind to 0.0.0.0.";
-          case "key" ->
+        switch (out.cause()) {
+          case PORT ->
+              "they dial port "
+                  + out.port().orElse(0)
+                  + ", but this broker listens on "
+                  + listener
+                  + ". Forward that port to it.";
+          case BIND ->
+              "this broker listens only on "
+                  + listener
+                  + ". Lead the old address there, or set broker.bind to 0.0.0.0.";
+          case KEY ->
               "the file lacks its key. Repeat this command with a newer file, if you have one.";
-          default -> "";
+          case UNKNOWN -> "";
         };
     if (cause.isEmpty()) {
       return List.of();
@@ -513,12 +595,11 @@ public final class SwarmFormatter {
     Lines lines =
         new Lines()
             .paragraph(
-                out.fill(
-                    "Members that know only the lost machine's broker stay out: "
-                        + cause
-                        + " Otherwise, paste an invitation on each of them."));
-    if (!out.texts("nodes").isEmpty()) {
-      lines.paragraph("Not in contact now: " + String.join(", ", out.texts("nodes")) + ".");
+                "Members that know only the lost machine's broker stay out: "
+                    + cause
+                    + " Otherwise, paste an invitation on each of them.");
+    if (!out.nodes().isEmpty()) {
+      lines.paragraph("Not in contact now: " + String.join(", ", out.nodes()) + ".");
     }
     return lines.list();
   }
@@ -537,8 +618,8 @@ public final class SwarmFormatter {
     return lines;
   }
 
-  private static String title(AnswerFields swarm) {
-    return swarm.fill("\"{title}\"");
+  private static String quoted(String title) {
+    return "\"" + Table.printable(title) + "\"";
   }
 
   static String shortKey(String key) {

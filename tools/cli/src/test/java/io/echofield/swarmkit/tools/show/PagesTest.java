@@ -6,6 +6,7 @@ import com.fasterxml.jackson.jr.ob.JSON;
 import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.api.task.TaskHistory;
 import io.echofield.swarmkit.api.task.TaskShow;
+import io.echofield.swarmkit.app.membership.answers.SwarmRecovered;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -470,7 +471,9 @@ class PagesTest {
     AnswerFields answer =
         new AnswerFields(Map.of("addresses", List.of("base:8883"), "broker_problem", "missing"));
 
-    assertThat(String.join(" ", SwarmFormatter.recovered(answer, Optional.empty())))
+    assertThat(
+            String.join(
+                " ", SwarmFormatter.recovered(answer.as(SwarmRecovered.class), Optional.empty())))
         .contains("Correct that before you remove")
         .doesNotContain("reconnect");
   }

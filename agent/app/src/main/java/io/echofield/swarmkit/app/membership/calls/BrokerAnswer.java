@@ -1,54 +1,55 @@
 package io.echofield.swarmkit.app.membership.calls;
 
 import io.echofield.swarmkit.api.MessageCatalog;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.problem.ProblemCode;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.app.membership.answers.BrokerStart;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.broker.BrokerException;
-import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Adds the state of the node's own broker to answers. */
+/** Describes the node's own broker for answers. */
 final class BrokerAnswer {
   private static final long BROKER_MILLIS_MAX = 30_000;
 
   private BrokerAnswer() {}
 
   /** Waits until the broker listens, so that the next command can invite a machine to it. */
-  static void add(Map<String, Object> document, AgentNode node) {
+  static BrokerStart awaitStart(AgentNode node) {
     if (node.broker().isEmpty()) {
-      return;
+      return BrokerStart.NONE;
     }
     try {
       node.broker().get().firstStart().get(BROKER_MILLIS_MAX, TimeUnit.MILLISECONDS);
-      Row broker =
-          new Row().with("address", OwnAddresses.all().stream().findFirst().orElse("127.0.0.1"));
-      document.put(
-          "broker", broker.with("port", node.settings().broker().tls().map(HostPort::port)));
+      BrokerStart.Endpoint endpoint =
+          new BrokerStart.Endpoint(
+              OwnAddresses.all().stream().findFirst().orElse("127.0.0.1"),
+              node.settings().broker().tls().map(HostPort::port));
+      return new BrokerStart(Optional.of(endpoint), Optional.empty());
     } catch (ExecutionException | CompletionException e) {
-      document.put("broker_problem", reason(e.getCause()));
+      return BrokerStart.failed(reason(e.getCause()));
     } catch (TimeoutException e) {
-      document.put("broker_problem", "the broker is still starting; see: echofield status");
+      return BrokerStart.failed("the broker is still starting; see: echofield status");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+      return BrokerStart.NONE;
     }
   }
 
-  /** Adds why other machines cannot use the broker now, if there is a reason. Does not wait. */
-  static void addProblem(Map<String, Object> document, BrokerHost broker) {
-    broker
+  /** Returns why other machines cannot use the broker now, if there is a reason. Does not wait. */
+  static Optional<String> problem(BrokerHost broker) {
+    return broker
         .problem()
         .filter(problem -> problem.code() != ProblemCode.BROKER_MISSING)
         .map(MessageCatalog::of)
         // For a missing package, this also names the other places where machines can meet.
-        .or(() -> broker.failure().map(BrokerAnswer::reason))
-        .ifPresent(problem -> document.put("broker_problem", problem));
+        .or(() -> broker.failure().map(BrokerAnswer::reason));
   }
 
   private static String reason(Throwable failure) {

@@ -1,10 +1,12 @@
 package io.echofield.swarmkit.app.membership.calls;
 
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.links.Contact;
 import io.echofield.swarmkit.app.membership.TakeoverWindow;
+import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.Cause;
+import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.LockedOut;
+import io.echofield.swarmkit.app.membership.answers.SwarmRecovered.Reconnection;
 import io.echofield.swarmkit.app.membership.keys.TakeoverText;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.settings.links.StoredLink;
@@ -15,7 +17,6 @@ import io.echofield.swarmkit.security.BrokerCertificate;
 import io.echofield.swarmkit.security.KeyException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -60,53 +61,46 @@ final class BrokerTakeover {
         .flatMap(link -> link.hosts().stream());
   }
 
-  /** Adds to the answer of {@code swarm.recover} where members reconnect, or why they cannot. */
-  static void report(
-      Map<String, Object> document,
-      AgentNode node,
-      Optional<TakeoverText> file,
-      List<String> absent)
-      throws KeyException {
+  /** Returns where members reconnect, or why they cannot. */
+  static Optional<Reconnection> reconnection(
+      AgentNode node, Optional<TakeoverText> file, List<String> absent) throws KeyException {
     Optional<HostPort> listener = node.settings().broker().tls();
     if (file.isEmpty()) {
-      document.put("locked_out", lockedOut(absent, "key"));
+      LockedOut lockedOut = new LockedOut(Cause.KEY, absent, Optional.empty(), Optional.empty());
+      return Optional.of(
+          new Reconnection(
+              Optional.empty(), Optional.of(lockedOut), Optional.empty(), Optional.empty()));
     } else if (listener.isPresent() && file.get().brokerPort() > 0) {
-      report(document, node, file.get(), listener.get(), absent);
+      return Optional.of(reconnection(node, file.get(), listener.get(), absent));
     }
+    return Optional.empty();
   }
 
-  private static void report(
-      Map<String, Object> document,
-      AgentNode node,
-      TakeoverText file,
-      HostPort listener,
-      List<String> absent)
+  private static Reconnection reconnection(
+      AgentNode node, TakeoverText file, HostPort listener, List<String> absent)
       throws KeyException {
     int port = file.brokerPort();
     boolean listensThere =
         List.of("0.0.0.0", "::").contains(listener.host())
             || file.addresses().contains(listener.host());
+    Optional<List<String>> addresses = Optional.empty();
+    Optional<LockedOut> lockedOut = Optional.empty();
     if (listener.port() == port && listensThere) {
-      document.put(
-          "addresses",
-          file.addresses().stream().map(host -> new HostPort(host, port).text()).toList());
+      addresses =
+          Optional.of(
+              file.addresses().stream().map(host -> new HostPort(host, port).text()).toList());
     } else {
-      document.put(
-          "locked_out",
-          lockedOut(absent, listener.port() == port ? "bind" : "port")
-              .with("port", port)
-              .with("listener", listener.text()));
+      Cause cause = listener.port() == port ? Cause.BIND : Cause.PORT;
+      lockedOut =
+          Optional.of(
+              new LockedOut(cause, absent, Optional.of(port), Optional.of(listener.text())));
     }
-    document.put(
-        "keeps_own_key",
-        !file.brokerKeys().containsAll(BrokerCertificate.loadOrCreate(keys(node)).exportAll()));
-    document.put(
-        "admits_unknown",
-        TakeoverWindow.read(keys(node)).isOpen(node.driver(), System.currentTimeMillis()));
-  }
-
-  private static Row lockedOut(List<String> absent, String cause) {
-    return new Row().with("cause", cause).with("nodes", absent);
+    boolean keepsOwnKey =
+        !file.brokerKeys().containsAll(BrokerCertificate.loadOrCreate(keys(node)).exportAll());
+    boolean admitsUnknown =
+        TakeoverWindow.read(keys(node)).isOpen(node.driver(), System.currentTimeMillis());
+    return new Reconnection(
+        addresses, lockedOut, Optional.of(keepsOwnKey), Optional.of(admitsUnknown));
   }
 
   /** Returns the members that are not in contact, except for this node and earlier bases. */

@@ -3,7 +3,7 @@ package io.echofield.swarmkit.app.membership.calls;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.app.membership.answers.SwarmJoined.TriedLink;
 import io.echofield.swarmkit.app.settings.links.StoredLink;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -149,12 +149,12 @@ record LinkRetention(
   }
 
   /** Reports for each link whether it was reached, and if not, why. */
-  List<Object> report(List<String> links) {
-    List<Object> rows = new ArrayList<>();
+  List<TriedLink> report(List<String> links) {
+    List<TriedLink> rows = new ArrayList<>();
     for (String link : links) {
-      Row row = new Row().with("link", link).with("reached", isUp(link));
       String reason = state(link).map(LinkStatus::reason).orElse("not tried yet");
-      rows.add(isUp(link) ? row : row.with("reason", reason));
+      rows.add(
+          new TriedLink(link, isUp(link), isUp(link) ? Optional.empty() : Optional.of(reason)));
     }
     return rows;
   }

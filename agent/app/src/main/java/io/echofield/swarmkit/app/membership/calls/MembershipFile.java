@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.app.membership.calls;
 
 import io.echofield.swarmkit.api.Arguments;
-import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeAnswers;
 import io.echofield.swarmkit.app.AgentException;
@@ -9,11 +8,19 @@ import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.membership.answers.FormerSwarm;
+import io.echofield.swarmkit.app.membership.answers.Invited;
+import io.echofield.swarmkit.app.membership.answers.MovedTasks;
+import io.echofield.swarmkit.app.membership.answers.RosterCopy;
+import io.echofield.swarmkit.app.membership.answers.RosterPage;
+import io.echofield.swarmkit.app.membership.answers.SwarmJoined;
+import io.echofield.swarmkit.app.membership.answers.SwarmJoined.TriedLink;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.MembershipText;
 import io.echofield.swarmkit.app.membership.keys.RosterFile;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
+import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.app.settings.links.LinkDraft;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.NodeId;
@@ -28,8 +35,8 @@ import io.echofield.swarmkit.security.KeyException;
 import io.echofield.swarmkit.wire.EntryWire;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -44,7 +51,7 @@ public record MembershipFile(NodeHost agent) {
   private static final int PAGE_ENTRIES = 1_024;
 
   /** Adds a new key as a member under this name, durably, and returns the text with that key. */
-  Map<String, Object> make(NodeId name) throws AgentException, KeyException {
+  Invited.Offline make(NodeId name) throws AgentException, KeyException {
     AgentNode node = agent.node();
     ClosedSwarm swarm = Preconditions.closed(node);
     Ed25519Signer unused = node.authority().signer();
@@ -59,12 +66,8 @@ public record MembershipFile(NodeHost agent) {
     MembershipText text =
         new MembershipText(
             name, key, swarm.withKey(node.identity().keys()), node.settings().cell(), roster);
-    return Documents.of("swarm.invite")
-        .with("node", name.text())
-        .with("title", swarm.title())
-        .with("roster_complete", !roster.isEmpty())
-        .with("encrypted", text.swarm().encrypted())
-        .with("membership", text.text());
+    return new Invited.Offline(
+        name.text(), swarm.title(), !roster.isEmpty(), text.swarm().encrypted(), text.text());
   }
 
   /**
@@ -88,7 +91,7 @@ public record MembershipFile(NodeHost agent) {
   }
 
   /** Answers {@code roster.read}: the next page of the roster, and none after the last. */
-  public Map<String, Object> readPage(Arguments arguments) throws AgentException, KeyException {
+  public RosterPage readPage(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
     ClosedSwarm unused = Preconditions.closed(node);
     long after = arguments.number("after", 0, 0, Long.MAX_VALUE);
@@ -101,16 +104,16 @@ public record MembershipFile(NodeHost agent) {
                             .filter(n.roster()::isAuthoritative)
                             .limit(PAGE_ENTRIES)
                             .toList()));
-    Map<String, Object> document = Documents.of("roster.read");
-    if (!page.isEmpty()) {
-      document.put("page", RosterFile.text(page.stream().map(StoredEntry::entry).toList()));
-      document.put("last", page.get(page.size() - 1).arrival());
+    if (page.isEmpty()) {
+      return new RosterPage(Optional.empty(), Optional.empty());
     }
-    return document;
+    return new RosterPage(
+        Optional.of(RosterFile.text(page.stream().map(StoredEntry::entry).toList())),
+        Optional.of(page.get(page.size() - 1).arrival()));
   }
 
   /** Answers {@code roster.take}: stores a page, and says whether the roster names this node. */
-  public Map<String, Object> takePage(Arguments arguments) throws AgentException, KeyException {
+  public RosterCopy takePage(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
     ClosedSwarm unused = Preconditions.closed(node);
     EntryWire codec = new EntryWire(node.identity().hash());
@@ -123,7 +126,7 @@ public record MembershipFile(NodeHost agent) {
       throw new KeyException("cannot store the roster: " + refused.reason());
     }
     boolean named = NodeAnswers.await(node.driver().query(n -> n.roster().vouchesFor(n.self())));
-    return Documents.of("roster.take").with("roster_complete", named);
+    return new RosterCopy(Optional.of(named), Optional.empty());
   }
 
   /**
@@ -132,8 +135,14 @@ public record MembershipFile(NodeHost agent) {
    * @param links to store, as given to {@code --link}
    * @param leave whether it may leave its closed swarm
    * @param rename whether it may lose a name that a person gave it
+   * @param tryLinks returns the states of the links, once the node runs in its new swarm
    */
-  Map<String, Object> join(String text, List<String> links, boolean leave, boolean rename)
+  SwarmJoined.ByFile join(
+      String text,
+      List<String> links,
+      boolean leave,
+      boolean rename,
+      Supplier<List<TriedLink>> tryLinks)
       throws AgentException, KeyException {
     MembershipText membership = MembershipText.parse(text);
     Settings configured = agent.configured();
@@ -154,7 +163,7 @@ public record MembershipFile(NodeHost agent) {
               .formatted(before.settings().nodeId(), before.closed().orElseThrow().title()),
           "to leave it, add --leave");
     }
-    Optional<Map<String, Object>> left = belongs ? SwarmLeave.farewell(before) : Optional.empty();
+    Optional<FormerSwarm> left = belongs ? SwarmLeave.farewell(before) : Optional.empty();
     if (!rename) {
       refuseOther(
           before.settings().nodeId(),
@@ -172,25 +181,27 @@ public record MembershipFile(NodeHost agent) {
     StoredSettings kept =
         past.withName(membership.node()).withTopics(root, membership.cell()).withLinks(links);
     Settings unused = kept.over(configured); // fails now rather than at the next start
-    Map<String, Object> document = Documents.of("join");
-    document.put("title", membership.swarm().title());
-    document.put("swarm", root);
-    document.put("node", membership.node().text());
-    document.put("node_before", before.settings().nodeId().text());
-    document.put("links", links);
-    document.put("member_already", false);
-    document.put("by_file", true);
-    document.put("roster_complete", !membership.roster().isEmpty());
-    left.ifPresent(old -> document.put("left", old));
-    SwarmMove.enter(
-        agent,
-        before,
-        fresh -> {
-          membership.install(fresh.keys());
-          kept.write(fresh);
-        },
-        document);
-    return document;
+    MovedTasks moved =
+        SwarmMove.enter(
+            agent,
+            before,
+            fresh -> {
+              membership.install(fresh.keys());
+              kept.write(fresh);
+            });
+    return new SwarmJoined.ByFile(
+        membership.swarm().title(),
+        root,
+        membership.node().text(),
+        before.settings().nodeId().text(),
+        links,
+        /* memberAlready= */ false,
+        /* byFile= */ true,
+        !membership.roster().isEmpty(),
+        left,
+        moved,
+        !links.isEmpty() && agent.isLive() ? Optional.of(tryLinks.get()) : Optional.empty(),
+        Consent.of(agent.configured()).words());
   }
 
   /**

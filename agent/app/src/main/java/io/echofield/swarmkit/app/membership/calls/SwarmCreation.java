@@ -1,10 +1,8 @@
 package io.echofield.swarmkit.app.membership.calls;
 
 import io.echofield.swarmkit.api.Arguments;
-import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.NodeClient;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.BrokerSetting;
 import io.echofield.swarmkit.app.HostPort;
@@ -12,6 +10,9 @@ import io.echofield.swarmkit.app.MqttLinkSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.membership.Authority;
+import io.echofield.swarmkit.app.membership.answers.MovedTasks;
+import io.echofield.swarmkit.app.membership.answers.SwarmCreated;
+import io.echofield.swarmkit.app.membership.answers.SwarmCreated.CutOff;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.SwarmCredentials;
@@ -31,13 +32,13 @@ import io.echofield.swarmkit.wire.EntryWire;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Closes the swarm of a node by creating a new one, with this node as its only member. */
 public record SwarmCreation(NodeHost agent) {
 
-  public Map<String, Object> create(Arguments arguments) throws AgentException, KeyException {
+  /** Returns {@link SwarmCreated}, or only its plan for a dry run. */
+  public Record create(Arguments arguments) throws AgentException, KeyException {
     String title = arguments.text("title").strip();
     if (!ClosedSwarm.isTitle(title)) {
       throw new IllegalArgumentException(
@@ -61,15 +62,16 @@ public record SwarmCreation(NodeHost agent) {
     }
     Settings settings = before.settings();
     String topicRoot = topicRoot(arguments, settings.topicRoot());
-    Map<String, Object> document = Documents.of("swarm.create");
-    document.put("title", title);
-    document.put("swarm", topicRoot);
-    document.put("node", settings.nodeId().text());
-    document.put("keys_dir", new NodeFolders(settings.dataDir()).keys().toString());
-    document.put("encrypted", arguments.flag("encrypt"));
-    document.put("cut_off", before.driver().query(SwarmCreation::cutOff).join());
+    SwarmCreated.Plan plan =
+        new SwarmCreated.Plan(
+            title,
+            topicRoot,
+            settings.nodeId().text(),
+            new NodeFolders(settings.dataDir()).keys().toString(),
+            arguments.flag("encrypt"),
+            before.driver().query(SwarmCreation::cutOff).join());
     if (arguments.flag("dry_run")) {
-      return document;
+      return plan;
     }
     int port =
         (int) arguments.number("port", MqttLinkSetting.TLS_PORT_DEFAULT, 1, HostPort.PORT_MAX);
@@ -81,29 +83,31 @@ public record SwarmCreation(NodeHost agent) {
         !arguments.flag("no_broker") && (agent.brokers().isPresent() || !agent.isLive());
     StoredSettings next = opens ? known.withBroker(BrokerSetting.everywhere(port)) : known;
     NewSwarm made = make(before, topicRoot, arguments.flag("encrypt"));
-    SwarmMove.enter(
-        agent,
-        before,
-        fresh -> {
-          if (keepAuthority) {
-            made.keepAuthority(fresh.keys());
-          }
-          made.install(fresh.keys(), title);
-          next.write(fresh);
-        },
-        document);
+    MovedTasks moved =
+        SwarmMove.enter(
+            agent,
+            before,
+            fresh -> {
+              if (keepAuthority) {
+                made.keepAuthority(fresh.keys());
+              }
+              made.install(fresh.keys(), title);
+              next.write(fresh);
+            });
     AgentNode now = agent.node();
     if (keep != KeepPoll.ALL) {
       NodeClient client = new NodeClient(now.driver());
       client.command(client.ask(node -> KeepPoll.question(node, keep)), "swarm.create").orRefuse();
-      document.put("keep", keep);
     }
-    document.put("swarm_id", now.identity().swarm().swarmId().bytes().hex());
-    document.put("node_key", now.identity().signer().publicKey().hex());
-    document.put("authority_kept", keepAuthority);
-    document.put("roster_version", 1);
-    BrokerAnswer.add(document, now);
-    return document;
+    return new SwarmCreated(
+        plan,
+        moved,
+        keep == KeepPoll.ALL ? Optional.empty() : Optional.of(keep),
+        now.identity().swarm().swarmId().bytes().hex(),
+        now.identity().signer().publicKey().hex(),
+        Optional.of(keepAuthority),
+        /* rosterVersion= */ 1,
+        BrokerAnswer.awaitStart(now));
   }
 
   /**
@@ -123,11 +127,11 @@ public record SwarmCreation(NodeHost agent) {
     return wanted;
   }
 
-  private static List<Object> cutOff(SwarmNode node) {
-    List<Object> rows = new ArrayList<>();
+  private static List<CutOff> cutOff(SwarmNode node) {
+    List<CutOff> rows = new ArrayList<>();
     for (PeerView view : node.board().views(System.currentTimeMillis())) {
       if (view.peer().isPresent()) {
-        rows.add(new Row().with("node", view.label()).with("next", "echofield join CODE"));
+        rows.add(new CutOff(view.label(), "echofield join CODE"));
       }
     }
     return rows;

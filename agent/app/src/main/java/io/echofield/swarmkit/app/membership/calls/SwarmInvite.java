@@ -7,6 +7,9 @@ import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.HostPort;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.links.OwnAddresses;
+import io.echofield.swarmkit.app.membership.answers.InvitationRow;
+import io.echofield.swarmkit.app.membership.answers.InvitationsWithdrawn;
+import io.echofield.swarmkit.app.membership.answers.Invited;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
@@ -18,12 +21,9 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.security.Ed25519Signer;
 import io.echofield.swarmkit.security.KeyException;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -35,17 +35,18 @@ public record SwarmInvite(NodeHost agent) {
   /** Digits of an ID that tell invitations apart for people. */
   private static final int ID_DIGITS = 8;
 
-  public Map<String, Object> invite(Arguments arguments) throws AgentException, KeyException {
+  /** Returns {@link Invited} or {@link Invited.Offline}. */
+  public Record invite(Arguments arguments) throws AgentException, KeyException {
     if (arguments.flag("offline")) {
       return new MembershipFile(agent).make(Preconditions.name(arguments.text("node")));
     }
     int uses = (int) arguments.number("uses", 1, 1, Invitation.USES_MAX);
     Optional<NodeId> name = arguments.optionalText("node").map(Preconditions::name);
-    return invite("swarm.invite", name, uses);
+    return invite(name, uses, Optional.empty());
   }
 
-  /** Answers {@code verb} with a new invitation. */
-  Map<String, Object> invite(String call, Optional<NodeId> name, int uses)
+  /** Makes a new invitation. */
+  Invited invite(Optional<NodeId> name, int uses, Optional<Invited.Replacement> replacement)
       throws AgentException, KeyException {
     AgentNode node = agent.node();
     ClosedSwarm swarm = Preconditions.closed(node);
@@ -67,20 +68,20 @@ public record SwarmInvite(NodeHost agent) {
         node.admissions().invitations().make(name, uses, System.currentTimeMillis());
     node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
     InviteCode code = code(node, swarm, invitation);
-    Map<String, Object> document = Documents.of(call);
-    document.put("code", code.text());
-    document.put("command", "echofield join " + code.text());
-    name.ifPresent(known -> document.put("node", known.text()));
-    document.put("member_already", name.flatMap(node.authority()::named).isPresent());
-    document.put("uses", uses);
-    document.put("expires", Instant.ofEpochMilli(invitation.expiresWallMillis()).toString());
     List<String> reach = new ArrayList<>();
     code.own().forEach(each -> reach.add(new HostPort(each.address(), each.port()).text()));
     reach.addAll(code.others());
-    document.put("reach", reach);
-    document.put("broker", node.broker().filter(BrokerHost::welcomesOthers).isPresent());
-    node.broker().ifPresent(broker -> BrokerAnswer.addProblem(document, broker));
-    return document;
+    return new Invited(
+        code.text(),
+        "echofield join " + code.text(),
+        name.map(NodeId::text),
+        name.flatMap(node.authority()::named).isPresent(),
+        uses,
+        Documents.time(invitation.expiresWallMillis()),
+        reach,
+        node.broker().filter(BrokerHost::welcomesOthers).isPresent(),
+        node.broker().flatMap(BrokerAnswer::problem),
+        replacement);
   }
 
   private static InviteCode code(AgentNode node, ClosedSwarm swarm, Invitation invitation)
@@ -107,7 +108,7 @@ public record SwarmInvite(NodeHost agent) {
   }
 
   /** Withdraws the open invitations of a name, an ID or a code, or all. */
-  public Map<String, Object> withdraw(Arguments arguments) throws AgentException, KeyException {
+  public InvitationsWithdrawn withdraw(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
     ClosedSwarm unused = Preconditions.closed(node);
     Ed25519Signer unusedKey = node.authority().signer();
@@ -121,7 +122,7 @@ public record SwarmInvite(NodeHost agent) {
       throw new AgentException(
           Exit.USAGE, "there is no open invitation " + which.get(), "see: echofield swarm members");
     }
-    return Documents.of("swarm.withdraw").with("invitations", rows(gone));
+    return new InvitationsWithdrawn(rows(gone));
   }
 
   private static Predicate<Invitation> isMeant(String typed) {
@@ -135,17 +136,16 @@ public record SwarmInvite(NodeHost agent) {
   }
 
   /** Describes open invitations. */
-  static List<Object> rows(List<Invitation> invitations) {
-    List<Object> rows = new ArrayList<>();
-    for (Invitation each : invitations) {
-      Map<String, Object> row = new LinkedHashMap<>();
-      row.put("id", id(each));
-      each.node().ifPresent(name -> row.put("node", name.text()));
-      row.put("uses_left", each.uses() - each.joined().size());
-      row.put("expires", Instant.ofEpochMilli(each.expiresWallMillis()).toString());
-      rows.add(row);
-    }
-    return rows;
+  static List<InvitationRow> rows(List<Invitation> invitations) {
+    return invitations.stream()
+        .map(
+            each ->
+                new InvitationRow(
+                    id(each),
+                    each.node().map(NodeId::text),
+                    each.uses() - each.joined().size(),
+                    Documents.time(each.expiresWallMillis())))
+        .toList();
   }
 
   private static String id(Invitation invitation) {

@@ -1,15 +1,18 @@
 package io.echofield.swarmkit.app.membership.calls;
 
 import io.echofield.swarmkit.api.Arguments;
-import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.jobs.StartHold;
 import io.echofield.swarmkit.app.membership.JoinResponder;
+import io.echofield.swarmkit.app.membership.answers.FormerSwarm;
+import io.echofield.swarmkit.app.membership.answers.JoinProgress;
+import io.echofield.swarmkit.app.membership.answers.MovedTasks;
+import io.echofield.swarmkit.app.membership.answers.SwarmJoined;
+import io.echofield.swarmkit.app.membership.answers.SwarmJoined.TriedLink;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.membership.keys.InviteCode;
@@ -63,46 +66,44 @@ public final class SwarmJoin {
   }
 
   /** Answers which links a running {@link #join} tries. */
-  public Map<String, Object> progress(Arguments unused) {
-    List<Object> links = new ArrayList<>();
+  public JoinProgress progress(Arguments unused) {
+    List<JoinProgress.Attempt> links = new ArrayList<>();
     for (LinkStatus status : asking.map(JoinClient::tried).orElse(List.of())) {
       links.add(
-          new Row()
-              .with("address", status.address())
-              .with("state", status.state().name().toLowerCase(Locale.ROOT))
-              .with("reason", status.reason())
-              .with("slow", status.isSlow()));
+          new JoinProgress.Attempt(
+              status.address(),
+              status.state().name().toLowerCase(Locale.ROOT),
+              status.reason(),
+              status.isSlow()));
     }
-    return Documents.of("join.progress").with("links", links);
+    return new JoinProgress(links);
   }
 
   /** Joins. The answer names what the machine accepts, since that now applies to this swarm. */
-  public Map<String, Object> join(Arguments arguments) throws AgentException, KeyException {
+  public Record join(Arguments arguments) throws AgentException, KeyException {
     StartHold hold = agent.node().jobs().hold();
     if (arguments.flag("reload_follows")) {
       hold.begin(); // orders may be waiting in the swarm, and need the consent that it brings
     }
     try {
-      Map<String, Object> document = enter(arguments);
-      document.put("accepts", Consent.of(agent.configured()).words());
-      return document;
+      return enter(arguments);
     } catch (AgentException | KeyException | RuntimeException e) {
       hold.end();
       throw e;
     }
   }
 
-  private Map<String, Object> enter(Arguments arguments) throws AgentException, KeyException {
+  private Record enter(Arguments arguments) throws AgentException, KeyException {
     Optional<String> membership = arguments.optionalText("membership");
     List<String> typed = arguments.list("links");
     if (membership.isPresent()) {
-      Map<String, Object> document =
-          new MembershipFile(agent)
-              .join(membership.get(), typed, arguments.flag("leave"), arguments.flag("rename"));
-      if (!typed.isEmpty() && agent.isLive()) {
-        document.put("link_states", tried(typed).report(typed));
-      }
-      return document;
+      return new MembershipFile(agent)
+          .join(
+              membership.get(),
+              typed,
+              arguments.flag("leave"),
+              arguments.flag("rename"),
+              () -> tried(typed).report(typed));
     }
     InviteCode code = InviteCode.parse(arguments.text("code"));
     Invitation invitation =
@@ -113,7 +114,7 @@ public final class SwarmJoin {
           "this machine issued the code itself; type the command on the machine that should join");
     }
     boolean belongs = before.closed().isPresent() && !before.authority().hasLeft();
-    Optional<Map<String, Object>> left = Optional.empty();
+    Optional<FormerSwarm> left = Optional.empty();
     if (belongs && arguments.flag("leave")) {
       left = SwarmLeave.farewell(before);
       belongs = false;
@@ -151,17 +152,8 @@ public final class SwarmJoin {
             .withTopics(grant.topicRoot(), code.cell())
             .withLinks(links);
     Settings unused = kept.over(agent.configured()); // fails now rather than at the next start
-    Map<String, Object> document = Documents.of("join");
-    document.put("title", grant.title());
-    document.put("swarm", grant.topicRoot());
-    document.put("node", grant.node());
-    document.put("invited_by", grant.invitedBy());
-    document.put("node_before", before.settings().nodeId().text());
-    document.put("links", links);
-    document.put("link_states", choice.report(links));
-    document.put("member_already", member.isPresent());
-    document.put("was_copy", newKey.isPresent() && left.isPresent() && !elsewhere);
-    left.filter(any -> elsewhere).ifPresent(old -> document.put("left", old));
+    List<TriedLink> linkStates = choice.report(links);
+    Optional<MovedTasks> moved = Optional.empty();
     if (member.isPresent()) {
       agent.change(
           before,
@@ -170,12 +162,10 @@ public final class SwarmJoin {
             return null;
           });
       if (agent.isLive()) {
-        document.put("link_states", tried(links).report(links));
+        linkStates = tried(links).report(links);
       }
     } else {
-      SwarmMove.enter(
-          agent,
-          before,
+      SwarmMove.Entry files =
           fresh -> {
             if (newKey.isPresent()) {
               NodeKeyFile.write(fresh.keys(), newKey.get());
@@ -185,10 +175,23 @@ public final class SwarmJoin {
               RosterFile.write(fresh.keys(), firstEntries(grant));
             }
             kept.write(fresh);
-          },
-          document);
+          };
+      moved = Optional.of(SwarmMove.enter(agent, before, files));
     }
-    return document;
+    boolean wasCopy = newKey.isPresent() && left.isPresent() && !elsewhere;
+    return new SwarmJoined(
+        grant.title(),
+        grant.topicRoot(),
+        grant.node(),
+        grant.invitedBy(),
+        before.settings().nodeId().text(),
+        links,
+        linkStates,
+        member.isPresent(),
+        wasCopy,
+        elsewhere ? left : Optional.empty(),
+        moved,
+        Consent.of(agent.configured()).words());
   }
 
   /**

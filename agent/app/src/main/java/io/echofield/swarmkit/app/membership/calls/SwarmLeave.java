@@ -3,11 +3,11 @@ package io.echofield.swarmkit.app.membership.calls;
 import static java.util.stream.Collectors.joining;
 
 import io.echofield.swarmkit.api.Arguments;
-import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.membership.answers.FormerSwarm;
+import io.echofield.swarmkit.app.membership.answers.SwarmLeft;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
@@ -18,7 +18,6 @@ import io.echofield.swarmkit.core.ledger.Member;
 import io.echofield.swarmkit.core.text.NaturalOrder;
 import io.echofield.swarmkit.security.KeyException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -29,14 +28,13 @@ import java.util.function.Predicate;
 public record SwarmLeave(NodeHost agent) {
 
   /** Leaves for an open swarm; with {@code dry_run} only says what that means. */
-  public Map<String, Object> leave(Arguments arguments) throws AgentException, KeyException {
+  public SwarmLeft leave(Arguments arguments) throws AgentException, KeyException {
     AgentNode before = agent.node();
     ClosedSwarm unused = Preconditions.closed(before);
-    Map<String, Object> document = Documents.of("swarm.leave");
-    document.put("node", before.settings().nodeId().text());
-    document.put("left", farewell(before).orElseThrow());
+    String name = before.settings().nodeId().text();
+    FormerSwarm left = farewell(before).orElseThrow();
     if (arguments.flag("dry_run")) {
-      return document;
+      return new SwarmLeft(name, left, Optional.empty());
     }
     StoredSettings past = StoredSettings.read(new NodeFolders(agent.configured().dataDir()));
     StoredSettings kept =
@@ -47,8 +45,7 @@ public record SwarmLeave(NodeHost agent) {
             Optional.empty(),
             List.of(),
             past.inboxes());
-    SwarmMove.enter(agent, before, kept::write, document);
-    return document;
+    return new SwarmLeft(name, left, Optional.of(SwarmMove.enter(agent, before, kept::write)));
   }
 
   /** Returns whether the node belongs or belonged to another closed swarm than this one. */
@@ -74,27 +71,28 @@ public record SwarmLeave(NodeHost agent) {
    * @throws AgentException if it must not leave: it has the only authority, so the swarm could
    *     never add or remove a machine again
    */
-  static Optional<Map<String, Object>> farewell(AgentNode node)
-      throws AgentException, KeyException {
+  static Optional<FormerSwarm> farewell(AgentNode node) throws AgentException, KeyException {
     if (node.closed().isEmpty()) {
       return Optional.empty();
     }
-    Row left = new Row().with("title", node.closed().get().title());
+    String title = node.closed().get().title();
     List<Member> others = node.authority().hasLeft() ? List.of() : others(node);
     List<Member> operators = others.stream().filter(Member::hasAuthority).toList();
     if (!others.isEmpty() && operators.isEmpty() && node.authority().isHere()) {
       throw new AgentException(
           Exit.DENIED,
           "only this machine can change the members of \"%s\", which still has: %s"
-              .formatted(node.closed().get().title(), names(others)),
+              .formatted(title, names(others)),
           "let one of them take over first: echofield swarm backup FILE, then there: echofield"
               + " swarm recover FILE");
     }
-    if (!others.isEmpty()) {
-      left.put("at", names(operators));
-      left.put("command", "echofield swarm remove " + node.settings().nodeId());
+    if (others.isEmpty()) {
+      boolean dissolved = !node.authority().hasLeft();
+      return Optional.of(new FormerSwarm(title, Optional.empty(), Optional.empty(), dissolved));
     }
-    return Optional.of(left.with("dissolved", others.isEmpty() && !node.authority().hasLeft()));
+    String command = "echofield swarm remove " + node.settings().nodeId();
+    return Optional.of(
+        new FormerSwarm(title, Optional.of(names(operators)), Optional.of(command), false));
   }
 
   private static List<Member> others(AgentNode node) {

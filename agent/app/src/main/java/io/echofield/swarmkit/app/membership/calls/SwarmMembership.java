@@ -3,11 +3,18 @@ package io.echofield.swarmkit.app.membership.calls;
 import io.echofield.swarmkit.api.Arguments;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.links.BrokerHost;
 import io.echofield.swarmkit.app.membership.TakeoverWindow;
+import io.echofield.swarmkit.app.membership.answers.InvitationRow;
+import io.echofield.swarmkit.app.membership.answers.Invited;
+import io.echofield.swarmkit.app.membership.answers.KeyRotated;
+import io.echofield.swarmkit.app.membership.answers.MemberList;
+import io.echofield.swarmkit.app.membership.answers.MemberList.MemberRow;
+import io.echofield.swarmkit.app.membership.answers.MemberRemoved;
+import io.echofield.swarmkit.app.membership.answers.MemberRemoved.PendingOrder;
+import io.echofield.swarmkit.app.membership.answers.OperatorAppointed;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.Invitation;
 import io.echofield.swarmkit.app.node.AgentNode;
@@ -48,43 +55,40 @@ public record SwarmMembership(NodeHost agent) {
   private static final long LOG_MILLIS_MAX = 30_000;
   private static final long POLL_MILLIS = 100;
 
-  public Map<String, Object> members(Arguments unused) throws AgentException {
+  public MemberList members(Arguments unused) throws AgentException {
     AgentNode node = agent.node();
     ClosedSwarm swarm = Preconditions.closed(node);
     List<Author> removed =
         node.driver().query(n -> List.copyOf(n.roster().revoked().keySet())).join();
-    return Documents.of("swarm.members")
-        .with("title", swarm.title())
-        .with("members", node.driver().query(n -> members(n, agent.isLive())).join())
-        .with(
-            "invitations",
-            SwarmInvite.rows(node.admissions().invitations().open(System.currentTimeMillis())))
-        .with("removed", removed.stream().map(key -> Map.of("key", key.toString())).toList());
+    return new MemberList(
+        swarm.title(),
+        node.driver().query(n -> members(n, agent.isLive())).join(),
+        SwarmInvite.rows(node.admissions().invitations().open(System.currentTimeMillis())),
+        removed.stream().map(key -> new MemberList.RemovedKey(key.toString())).toList());
   }
 
-  private static List<Object> members(SwarmNode node, boolean live) {
+  private static List<MemberRow> members(SwarmNode node, boolean live) {
     long now = System.currentTimeMillis();
-    List<Object> rows = new ArrayList<>();
+    List<MemberRow> rows = new ArrayList<>();
     List<Member> members = new ArrayList<>(node.roster().members());
     members.sort(Comparator.comparing(member -> member.name().text(), NaturalOrder.NAMES));
     for (Member member : members) {
 
       boolean self = member.author().equals(node.self());
       Optional<PeerView> view = node.board().view(member.author(), now);
-      Row row =
-          new Row().with("node", member.name().text()).with("key", member.author().toString());
-      row.put("role", member.may(Capability.OPERATOR) ? "operator" : "member");
-      row.put("authority", member.hasAuthority());
-      node.roster()
-          .formerName(member.author())
-          .ifPresent(old -> row.put("former_name", old.text()));
-      row.put(
-          "state",
-          self ? ownState(node.report(), live) : view.map(v -> v.state().word()).orElse("silent"));
-      view.flatMap(PeerView::peer)
-          .ifPresent(peer -> row.put("heard_ms", Math.max(0, now - peer.heardWallMillis())));
-      String version = new PeerAbilities(node, member.author()).version();
-      rows.add(row.withNonEmpty("version", version).with("self", self));
+      String state =
+          self ? ownState(node.report(), live) : view.map(v -> v.state().word()).orElse("silent");
+      rows.add(
+          new MemberRow(
+              member.name().text(),
+              member.author().toString(),
+              member.may(Capability.OPERATOR) ? "operator" : "member",
+              member.hasAuthority(),
+              node.roster().formerName(member.author()).map(NodeId::text),
+              state,
+              view.flatMap(PeerView::peer).map(peer -> Math.max(0, now - peer.heardWallMillis())),
+              Documents.unlessEmpty(new PeerAbilities(node, member.author()).version()),
+              self));
     }
     return rows;
   }
@@ -94,24 +98,24 @@ public record SwarmMembership(NodeHost agent) {
     return live ? report.map(each -> each.state().word()).orElse("starting") : "stopped";
   }
 
-  public Map<String, Object> remove(Arguments arguments) throws AgentException, KeyException {
+  public MemberRemoved remove(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
     Preconditions.closed(node);
     Member member = member(node, arguments.text("node"));
     Removal removal = remove(node, member, arguments.flag("stolen"));
-    return Documents.of("swarm.remove")
-        .with("node", member.name().text())
-        .with("key", member.author().toString())
-        .with("roster_version", removal.rosterVersion())
-        .with("withdrawn", removal.withdrawn())
-        .with("authority", member.hasAuthority())
-        .with("stolen", arguments.flag("stolen"))
-        .with("orders", node.driver().query(n -> orders(n, member)).join());
+    return new MemberRemoved(
+        member.name().text(),
+        member.author().toString(),
+        removal.rosterVersion(),
+        removal.withdrawn(),
+        member.hasAuthority(),
+        arguments.flag("stolen"),
+        node.driver().query(n -> orders(n, member)).join());
   }
 
   /** Lists the tasks that a removed operator left waiting for others, and whether each can run. */
-  private static List<Row> orders(SwarmNode node, Member gone) {
-    List<Row> rows = new ArrayList<>();
+  private static List<PendingOrder> orders(SwarmNode node, Member gone) {
+    List<PendingOrder> rows = new ArrayList<>();
     Predicate<TaskView> waits =
         task ->
             task.creator().equals(gone.author())
@@ -127,11 +131,11 @@ public record SwarmMembership(NodeHost agent) {
                   .filter(target -> new PeerAbilities(node, target).isFirstRelease())
                   .isPresent();
       rows.add(
-          new Row()
-              .with("id", task.id().toString())
-              .with("action", task.body().action().text())
-              .with("node", task.target().map(node::nameOf).orElse(""))
-              .with("runs", !refused));
+          new PendingOrder(
+              task.id().toString(),
+              task.body().action().text(),
+              task.target().map(node::nameOf).orElse(""),
+              !refused));
     }
     return rows;
   }
@@ -141,7 +145,7 @@ public record SwarmMembership(NodeHost agent) {
    *
    * @param withdrawn invitations that other machines may have been about to use
    */
-  private record Removal(long rosterVersion, List<Object> withdrawn) {}
+  private record Removal(long rosterVersion, List<InvitationRow> withdrawn) {}
 
   /**
    * Removes a member, and withdraws the invitations that it has used or could use: it may know
@@ -204,7 +208,7 @@ public record SwarmMembership(NodeHost agent) {
     return node.board().peers().isEmpty() && !node.ledger().hasLogOf(member.author());
   }
 
-  public Map<String, Object> replace(Arguments arguments) throws AgentException, KeyException {
+  public Invited replace(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
     Preconditions.closed(node);
     Member old = member(node, arguments.text("old"));
@@ -220,34 +224,31 @@ public record SwarmMembership(NodeHost agent) {
     for (TaskId gone : moved.keySet()) {
       node.driver().command(new Command.CancelTask(gone.key(), "moved to " + name)).join();
     }
-    Map<String, Object> document =
-        new SwarmInvite(agent).invite("swarm.replace", Optional.of(name), 1);
-    document.put("removed", old.name().text());
-    document.put("tasks_moved", moved.size());
-    document.put("withdrawn", removal.withdrawn());
-    return document;
+    Invited.Replacement replacement =
+        new Invited.Replacement(old.name().text(), moved.size(), removal.withdrawn());
+    return new SwarmInvite(agent).invite(Optional.of(name), 1, Optional.of(replacement));
   }
 
   /** Makes a member an operator. */
-  public Map<String, Object> operator(Arguments arguments) throws AgentException, KeyException {
+  public OperatorAppointed operator(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
     Preconditions.closed(node);
     Ed25519Signer unused = node.authority().signer();
     Member member = member(node, arguments.text("node"));
     node.authority().appoint(member);
-    return Documents.of("swarm.operator")
-        .with("node", member.name().text())
-        .with("key", member.author().toString())
-        .with("operator_already", member.may(Capability.OPERATOR))
-        .with("scripts_here", node.settings().remediation().sharing().scripts());
+    return new OperatorAppointed(
+        member.name().text(),
+        member.author().toString(),
+        member.may(Capability.OPERATOR),
+        node.settings().remediation().sharing().scripts());
   }
 
-  public Map<String, Object> rotate(Arguments unused) throws AgentException, KeyException {
+  public KeyRotated rotate(Arguments unused) throws AgentException, KeyException {
     AgentNode node = agent.node();
     Preconditions.closed(node);
     long version = node.authority().rotate();
     node.broker().ifPresent(BrokerHost::accessMayHaveChanged);
-    return Documents.of("swarm.rotate").with("roster_version", version);
+    return new KeyRotated(version);
   }
 
   /** Finds a member by its name or the beginning of its key. */

@@ -8,6 +8,7 @@ import io.echofield.swarmkit.app.links.KnownAddresses;
 import io.echofield.swarmkit.app.links.LinkModule;
 import io.echofield.swarmkit.app.membership.RecoveryMarker;
 import io.echofield.swarmkit.app.membership.TakeoverWindow;
+import io.echofield.swarmkit.app.membership.answers.MovedTasks;
 import io.echofield.swarmkit.app.membership.keys.Invitations;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
 import io.echofield.swarmkit.app.membership.keys.NodeKeyFile;
@@ -32,7 +33,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -78,17 +78,13 @@ public final class SwarmMove {
    * Stops the node of an agent, moves it and starts it in the new swarm.
    *
    * @param before the node, as it was when this was decided
-   * @param answer receives the number of moved tasks, and the path of the old ledger if there is
-   *     one
    * @throws AgentException if the node changed its swarm meanwhile, or the folder cannot be written
    */
-  static void enter(NodeHost agent, AgentNode before, Entry entry, Map<String, Object> answer)
-      throws AgentException {
-    answer.put("tasks_kept", agent.withoutCalls(() -> move(agent, before, entry, answer)));
+  static MovedTasks enter(NodeHost agent, AgentNode before, Entry entry) throws AgentException {
+    return agent.withoutCalls(() -> move(agent, before, entry));
   }
 
-  /** Returns the number of open tasks that moved along. */
-  private static int move(NodeHost agent, AgentNode before, Entry entry, Map<String, Object> answer)
+  private static MovedTasks move(NodeHost agent, AgentNode before, Entry entry)
       throws AgentException {
     NodeFolders folders = new NodeFolders(agent.configured().dataDir());
     // Other nodes have taken over the tasks of a removed machine, and its later entries are not
@@ -113,14 +109,16 @@ public final class SwarmMove {
               }
               return past;
             });
-    archive.filter(past -> hadTasks).ifPresent(past -> answer.put("archive", past.toString()));
+    Optional<String> earlierTasks = hadTasks ? archive.map(Path::toString) : Optional.empty();
 
     Author newKey = agent.node().identity().signer().author();
     if (!newKey.equals(oldKey)
         && before.identity().swarm().swarmId().equals(agent.node().identity().swarm().swarmId())) {
-      return 0; // the tasks stay with the member of which this machine was a copy
+      // The tasks stay with the member of which this machine was a copy.
+      return new MovedTasks(earlierTasks, 0);
     }
-    return OpenTasks.addAfterMove(agent.node().driver(), tasks, oldKey, newKey).size();
+    int kept = OpenTasks.addAfterMove(agent.node().driver(), tasks, oldKey, newKey).size();
+    return new MovedTasks(earlierTasks, kept);
   }
 
   /**

@@ -1,9 +1,7 @@
 package io.echofield.swarmkit.app.membership.calls;
 
 import io.echofield.swarmkit.api.Arguments;
-import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.app.AgentException;
 import io.echofield.swarmkit.app.BrokerSetting;
 import io.echofield.swarmkit.app.HostPort;
@@ -14,6 +12,9 @@ import io.echofield.swarmkit.app.links.OwnAddresses;
 import io.echofield.swarmkit.app.links.SharedLinksFeature;
 import io.echofield.swarmkit.app.membership.RecoveryMarker;
 import io.echofield.swarmkit.app.membership.TakeoverWindow;
+import io.echofield.swarmkit.app.membership.answers.MovedTasks;
+import io.echofield.swarmkit.app.membership.answers.SwarmBackup;
+import io.echofield.swarmkit.app.membership.answers.SwarmRecovered;
 import io.echofield.swarmkit.app.membership.keys.ClosedSwarm;
 import io.echofield.swarmkit.app.membership.keys.MembershipText;
 import io.echofield.swarmkit.app.membership.keys.NewSwarm;
@@ -36,7 +37,6 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -51,19 +51,18 @@ public record SwarmRecovery(NodeHost agent) {
    * Returns the text of the recovery file. Called again with {@code written} once that is stored,
    * it notes that the file exists.
    */
-  public Map<String, Object> backup(Arguments arguments) throws AgentException, KeyException {
+  public SwarmBackup backup(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
     ClosedSwarm swarm = Preconditions.closed(node);
     Ed25519Signer authority = node.authority().signer();
-    Row document = Documents.of("swarm.backup").with("title", swarm.title());
     if (arguments.flag("written")) {
       RecoveryMarker.set(keys(node));
-    } else {
-      RecoveryText recovery =
-          new RecoveryText(swarm.title(), swarm.credentials().swarmId(), authority);
-      document.put("text", recovery.text() + takeover(node, swarm).text());
+      return new SwarmBackup(swarm.title(), Optional.empty());
     }
-    return document;
+    RecoveryText recovery =
+        new RecoveryText(swarm.title(), swarm.credentials().swarmId(), authority);
+    return new SwarmBackup(
+        swarm.title(), Optional.of(recovery.text() + takeover(node, swarm).text()));
   }
 
   private static Path keys(AgentNode node) {
@@ -88,15 +87,15 @@ public record SwarmRecovery(NodeHost agent) {
   }
 
   /** Takes over. After an interruption, the same call completes it. */
-  public Map<String, Object> recover(Arguments arguments) throws AgentException, KeyException {
+  public SwarmRecovered recover(Arguments arguments) throws AgentException, KeyException {
     RecoveryText recovery = RecoveryText.parse(arguments.text("text"));
     Optional<TakeoverText> more = TakeoverText.parse(arguments.text("text"));
     List<String> links = arguments.list("links");
-    Map<String, Object> document = Documents.of("swarm.recover");
+    Optional<MovedTasks> moved = Optional.empty();
     boolean isNew = agent.node().closed().isEmpty();
     if (isNew) {
       requireIntact(recovery, more.orElseThrow(SwarmRecovery::tooOld).swarm());
-      enter(recovery, more.get(), links, document);
+      moved = Optional.of(enter(recovery, more.get(), links));
     }
     AgentNode node = agent.node();
     ClosedSwarm swarm = Preconditions.closed(node);
@@ -114,11 +113,7 @@ public record SwarmRecovery(NodeHost agent) {
     }
     node.authority().promote(node.settings().nodeId(), node.identity().signer().publicKey());
     RecoveryMarker.set(keys(node));
-    document.put("title", swarm.title());
-    document.put("node", node.settings().nodeId().text());
-    document.put("roster_version", node.driver().query(n -> n.roster().version()).join());
-    document.put("new_machine", isNew);
-    document.put("older_file", more.isEmpty());
+    long rosterVersion = node.driver().query(n -> n.roster().version()).join();
     // Before the restart, after which nobody is in contact for a moment.
     List<String> absent = node.driver().query(BrokerTakeover::absent).join();
     boolean lacksKeys = more.isPresent() && BrokerTakeover.lacksKeys(node, more.get());
@@ -126,9 +121,15 @@ public record SwarmRecovery(NodeHost agent) {
       reconnect(node, more, links, lacksKeys);
     }
     node = agent.node();
-    BrokerTakeover.report(document, node, more, absent);
-    BrokerAnswer.add(document, node);
-    return document;
+    return new SwarmRecovered(
+        moved,
+        swarm.title(),
+        node.settings().nodeId().text(),
+        rosterVersion,
+        isNew,
+        more.isEmpty(),
+        BrokerTakeover.reconnection(node, more, absent),
+        BrokerAnswer.awaitStart(node));
   }
 
   /** A wrong key must not be stored: no later file could replace it. */
@@ -151,8 +152,7 @@ public record SwarmRecovery(NodeHost agent) {
   /**
    * Moves this node into the swarm, with a new key: its present one may have been removed there.
    */
-  private void enter(
-      RecoveryText recovery, TakeoverText file, List<String> links, Map<String, Object> document)
+  private MovedTasks enter(RecoveryText recovery, TakeoverText file, List<String> links)
       throws AgentException {
     AgentNode before = agent.node();
     Settings configured = agent.configured();
@@ -171,7 +171,7 @@ public record SwarmRecovery(NodeHost agent) {
         opens ? linked.withBroker(BrokerSetting.everywhere(file.brokerPort())) : linked;
     Settings unused = kept.over(configured); // fails now rather than at the next start
     Ed25519Signer key = Ed25519Signer.generate(new SecureRandom());
-    SwarmMove.enter(
+    return SwarmMove.enter(
         agent,
         before,
         fresh -> {
@@ -183,8 +183,7 @@ public record SwarmRecovery(NodeHost agent) {
           if (!file.brokerKeys().isEmpty()) {
             BrokerCertificate.install(keys(before), file.brokerKeys().get(0));
           }
-        },
-        document);
+        });
   }
 
   /** A new machine often has the host name of the lost one, which is still a member. */

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.membership.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.app.settings.stored.StoredSettings;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -53,7 +54,7 @@ class LinkRetentionTest {
     Map<String, State> states = Map.of(NEAR, State.UP, wrong, State.DOWN);
     LinkRetention ways = ways(false, List.of(wrong), states);
     List<String> kept = ways.choose(Optional.of(NEAR), grant(), StoredSettings.NONE);
-    assertThat(ways.report(kept))
+    assertThat(ways.report(kept).stream().<Object>map(JsonRecords::write))
         .containsExactly(
             Map.of("link", wrong, "reached", false, "reason", "nobody there"),
             Map.of("link", NEAR + PIN + "&name=base", "reached", true));

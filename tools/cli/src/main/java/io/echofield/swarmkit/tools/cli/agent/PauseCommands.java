@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.feature.pause.SwarmPaused;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.MachineOptions;
 import io.echofield.swarmkit.tools.cli.Subcommand;
@@ -61,11 +62,11 @@ public final class PauseCommands {
     }
 
     /** Returns {@code for 2 h, until 18:00}; empty without an end. */
-    String until(AnswerFields answer) {
-      if (!answer.has("until")) {
+    String until(String time) {
+      if (time.isEmpty()) {
         return "";
       }
-      Instant end = Instant.parse(answer.text("until"));
+      Instant end = Instant.parse(time);
       return length()
           + ", until "
           + ReturnTimeFormat.text(end, Instant.now(), ZoneId.systemDefault());
@@ -111,7 +112,8 @@ public final class PauseCommands {
             "machines",
             (doc, colours, now) ->
                 doc.has("machines")
-                    ? PauseFormatter.machines(doc, "paused" + term.until(doc), colours)
+                    ? PauseFormatter.machines(
+                        doc, "paused" + term.until(doc.text("until")), colours)
                     : done(doc));
       }
       return request
@@ -125,7 +127,7 @@ public final class PauseCommands {
               ? answer.text("node") + " starts no repairs of " + answer.text("service")
               : answer.text("node") + " starts no more actions";
       return List.of(
-          what + term.until(answer),
+          what + term.until(answer.text("until")),
           "to undo this: echofield agent resume"
               + (answer.has("service") ? " --service " + answer.text("service") : ""));
     }
@@ -197,12 +199,13 @@ public final class PauseCommands {
     public Integer call() {
       return term.addTo(request("swarm.pause"))
           .intent("keep all members from starting actions" + term.length())
-          .print((doc, colours, now) -> done(doc));
+          .print((doc, colours, now) -> done(doc.as(SwarmPaused.class)));
     }
 
-    private List<String> done(AnswerFields answer) {
+    private List<String> done(SwarmPaused answer) {
       return List.of(
-          "the swarm is paused" + term.until(answer), "to undo this: echofield swarm resume");
+          "the swarm is paused" + term.until(answer.until().orElse("")),
+          "to undo this: echofield swarm resume");
     }
   }
 

@@ -8,6 +8,8 @@ import io.echofield.swarmkit.api.node.NodeHealth;
 import io.echofield.swarmkit.api.node.NodeRow;
 import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.api.problem.ProblemRow;
+import io.echofield.swarmkit.app.membership.answers.MemberList;
+import io.echofield.swarmkit.app.membership.answers.MemberList.MemberRow;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
@@ -64,10 +66,9 @@ public class WhyNodeCommand extends Subcommand {
 
   /** Whether no other member could remove this one. */
   private static boolean isOnlyAuthority(AgentCalls agent, String name) {
-    List<AnswerFields> members = AnswerFields.of(agent, "swarm.members").docs("members");
-    return members.stream()
-        .filter(one -> one.flag("authority"))
-        .map(one -> one.text("node"))
+    return AnswerFields.of(agent, "swarm.members").as(MemberList.class).members().stream()
+        .filter(MemberRow::authority)
+        .map(MemberRow::node)
         .toList()
         .equals(List.of(name));
   }

@@ -3,6 +3,9 @@ package io.echofield.swarmkit.tools.cli.swarm;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.membership.answers.InvitationsWithdrawn;
+import io.echofield.swarmkit.app.membership.answers.Invited;
+import io.echofield.swarmkit.app.membership.answers.RosterCopy;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
@@ -131,7 +134,9 @@ public final class InviteCommands {
           .with("which", all ? null : SecretText.bare(which))
           .intent(all ? "withdraw all open invitations" : "withdraw the invitation " + which)
           .effort(AgentRequirement.RESTART)
-          .print("invitations", (doc, colours, now) -> SwarmFormatter.withdrawn(doc));
+          .print(
+              "invitations",
+              (doc, colours, now) -> SwarmFormatter.withdrawn(doc.as(InvitationsWithdrawn.class)));
     }
   }
 
@@ -186,9 +191,9 @@ public final class InviteCommands {
     try (AgentCalls agent = globals.agent(AgentRequirement.RESTART);
         NewFile target = NewFile.at(file, SecretText.MEMBERSHIP_BYTES_MAX)) {
       ApiAnswer answer = agent.call("swarm.invite", Map.of("node", node, "offline", true));
-      AnswerPrinter.check(answer);
+      Invited.Offline invited = AnswerPrinter.check(answer).as(Invited.Offline.class);
       try {
-        target.write(answer.text("membership"));
+        target.write(invited.membership());
       } catch (Failure e) {
         String undo = "then undo it: echofield swarm remove " + node;
         throw new Failure(e.exit(), e.what(), e.next() + "; " + undo, e);
@@ -196,7 +201,12 @@ public final class InviteCommands {
       ApiAnswer shown =
           with(consent, written(RosterPages.write(agent, answer, target), "membership", file));
       return AnswerPrinter.print(
-          globals, shown, "", (doc, colours, now) -> SwarmFormatter.membershipWritten(doc));
+          globals,
+          shown,
+          "",
+          (doc, colours, now) ->
+              SwarmFormatter.membershipWritten(
+                  invited, doc.as(RosterCopy.class), file, doc.as(Invited.class).command()));
     }
   }
 
@@ -208,17 +218,24 @@ public final class InviteCommands {
         ApiAnswer answer = with(consent, request.doing("inviting").send(agent));
         int exit =
             AnswerPrinter.print(
-                globals, answer, "", (doc, colours, now) -> List.of(doc.text("command")));
-        HintPrinter.print(globals, SwarmFormatter.invited(AnswerFields.of(answer), Instant.now()));
+                globals,
+                answer,
+                "",
+                (doc, colours, now) -> List.of(doc.as(Invited.class).command()));
+        HintPrinter.print(
+            globals,
+            SwarmFormatter.invited(AnswerFields.of(answer).as(Invited.class), Instant.now()));
         return exit;
       }
       try (NewFile target = NewFile.at(file, SecretText.BYTES_MAX)) {
         ApiAnswer answer = request.doing("inviting").send(agent);
-        AnswerPrinter.check(answer);
-        target.write(answer.document().get("code") + "\n");
+        target.write(AnswerPrinter.check(answer).as(Invited.class).code() + "\n");
         ApiAnswer shown = with(consent, written(answer, "code", file));
         return AnswerPrinter.print(
-            globals, shown, "", (doc, colours, now) -> SwarmFormatter.invitedByFile(doc, now));
+            globals,
+            shown,
+            "",
+            (doc, colours, now) -> SwarmFormatter.invitedByFile(doc.as(Invited.class), file, now));
       }
     }
   }

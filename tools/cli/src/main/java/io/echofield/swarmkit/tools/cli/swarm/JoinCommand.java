@@ -4,6 +4,8 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.app.membership.answers.JoinProgress;
+import io.echofield.swarmkit.app.membership.answers.SwarmJoined;
 import io.echofield.swarmkit.app.membership.keys.MembershipText;
 import io.echofield.swarmkit.app.settings.Consent;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
@@ -134,7 +136,7 @@ public final class JoinCommand extends Subcommand {
               .send(agent);
       if (!answer.isError() && !consent.isEmpty()) {
         storeConsent.run();
-        Consent before = Consent.parse(AnswerFields.of(answer).texts("accepts"));
+        Consent before = Consent.parse(AnswerFields.of(answer).as(SwarmJoined.class).accepts());
         answer.document().put("accepts", before.plus(consent.alone().consent()).words());
       }
       try (ProgressLine progress = ProgressDisplay.line(globals)) {
@@ -206,21 +208,20 @@ public final class JoinCommand extends Subcommand {
       if (turn != shown) {
         shown = turn;
         ApiAnswer answer = agent.call("join.progress", Map.of());
-        List<AnswerFields> links = AnswerFields.of(answer).docs("links");
+        List<JoinProgress.Attempt> links = AnswerFields.of(answer).as(JoinProgress.class).links();
         text = links.isEmpty() ? "joining" : of(links.get((int) (turn % links.size())));
       }
       return text;
     }
 
-    private static String of(AnswerFields link) {
+    private static String of(JoinProgress.Attempt link) {
       String state =
-          switch (link.text("state")) {
+          switch (link.state()) {
             case "up" -> "waiting for the inviting node at %s";
             case "connecting" -> "trying %s";
-            default -> link.flag("slow") ? "trying %s" : "no connection to %s yet";
+            default -> link.slow() ? "trying %s" : "no connection to %s yet";
           };
-      return Table.printable(
-          state.formatted(link.text("address")) + (link.flag("slow") ? " (slow line)" : ""));
+      return Table.printable(state.formatted(link.address()) + (link.slow() ? " (slow line)" : ""));
     }
   }
 }

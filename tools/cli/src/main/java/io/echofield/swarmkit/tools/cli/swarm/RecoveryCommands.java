@@ -2,6 +2,8 @@ package io.echofield.swarmkit.tools.cli.swarm;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.app.membership.answers.SwarmBackup;
+import io.echofield.swarmkit.app.membership.answers.SwarmRecovered;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.Answers;
@@ -48,12 +50,12 @@ public final class RecoveryCommands {
       try (AgentCalls agent = globals.agent();
           NewFile target = NewFile.at(file, SecretText.BYTES_MAX)) {
         ApiAnswer answer = agent.call("swarm.backup", Map.of());
-        AnswerPrinter.check(answer);
-        target.write(answer.text("text"));
+        SwarmBackup backup = AnswerPrinter.check(answer).as(SwarmBackup.class);
+        target.write(backup.text().orElseThrow());
         AnswerPrinter.check(agent.call("swarm.backup", Map.of("written", true)));
         return print(
             Answers.written(answer, "text", file),
-            (doc, colours, now) -> SwarmFormatter.backedUp(doc));
+            (doc, colours, now) -> SwarmFormatter.backedUp(backup, file));
       }
     }
   }
@@ -98,7 +100,9 @@ public final class RecoveryCommands {
                 .doing("recovering")
                 .send(agent);
         Optional<String> start = AgentChoice.startCommand(agent);
-        return print(answer, (doc, colours, now) -> SwarmFormatter.recovered(doc, start));
+        return print(
+            answer,
+            (doc, colours, now) -> SwarmFormatter.recovered(doc.as(SwarmRecovered.class), start));
       }
     }
   }

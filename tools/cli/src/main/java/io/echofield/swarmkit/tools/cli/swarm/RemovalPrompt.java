@@ -1,10 +1,11 @@
 package io.echofield.swarmkit.tools.cli.swarm;
 
+import io.echofield.swarmkit.app.membership.answers.MemberList;
+import io.echofield.swarmkit.app.membership.answers.MemberList.MemberRow;
 import io.echofield.swarmkit.core.health.PeerState;
 import io.echofield.swarmkit.tools.cli.AgentRequest;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.Prompt;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.SwarmFormatter;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -25,22 +26,21 @@ final class RemovalPrompt {
     if (!Prompt.isPossible(globals) || globals.isYes() || globals.isDryRun()) {
       return;
     }
-    for (AnswerFields member : members.ask().docs("members")) {
+    for (MemberRow member : members.ask().as(MemberList.class).members()) {
       if (matches(member, node.toLowerCase(Locale.ROOT)) && isInContact(member)) {
-        Prompt.confirm(
-            globals, SwarmFormatter.removing(member), "Remove " + member.text("node") + "?");
+        Prompt.confirm(globals, SwarmFormatter.removing(member), "Remove " + member.node() + "?");
       }
     }
   }
 
-  private static boolean matches(AnswerFields member, String typed) {
-    return member.text("node").equals(typed)
-        || (typed.length() >= KEY_DIGITS_MIN && member.text("key").startsWith(typed));
+  private static boolean matches(MemberRow member, String typed) {
+    return member.node().equals(typed)
+        || (typed.length() >= KEY_DIGITS_MIN && member.key().startsWith(typed));
   }
 
-  private static boolean isInContact(AnswerFields member) {
-    return !member.flag("self")
+  private static boolean isInContact(MemberRow member) {
+    return !member.self()
         && Stream.of(PeerState.values())
-            .anyMatch(state -> state.isThere() && state.word().equals(member.text("state")));
+            .anyMatch(state -> state.isThere() && state.word().equals(member.state()));
   }
 }

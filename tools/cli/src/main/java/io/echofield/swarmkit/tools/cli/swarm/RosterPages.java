@@ -2,9 +2,12 @@ package io.echofield.swarmkit.tools.cli.swarm;
 
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
+import io.echofield.swarmkit.app.membership.answers.RosterCopy;
+import io.echofield.swarmkit.app.membership.answers.RosterPage;
 import io.echofield.swarmkit.tools.cli.Answers;
 import io.echofield.swarmkit.tools.cli.NewFile;
 import io.echofield.swarmkit.tools.cli.SecretText;
+import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.ProgressLine;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,10 +33,10 @@ final class RosterPages {
       return invited;
     }
     try {
-      ApiAnswer read = call(agent, "roster.read", Map.of());
-      while (read.document().containsKey("page")) {
-        file.append(MARK + read.text("page") + "\n");
-        read = call(agent, "roster.read", Map.of("after", read.document().get("last")));
+      RosterPage read = readPage(agent, Map.of());
+      while (read.page().isPresent()) {
+        file.append(MARK + read.page().get() + "\n");
+        read = readPage(agent, Map.of("after", read.last().orElseThrow()));
       }
       file.keepAppended();
       return Answers.with(invited, COMPLETE, true);
@@ -66,7 +69,12 @@ final class RosterPages {
   }
 
   private static boolean lacksRoster(ApiAnswer answer) {
-    return Boolean.FALSE.equals(answer.document().get(COMPLETE));
+    return !AnswerFields.of(answer).as(RosterCopy.class).rosterComplete().orElse(true);
+  }
+
+  private static RosterPage readPage(AgentCalls agent, Map<String, Object> arguments)
+      throws IOException {
+    return AnswerFields.of(call(agent, "roster.read", arguments)).as(RosterPage.class);
   }
 
   private static ApiAnswer call(AgentCalls agent, String verb, Map<String, Object> arguments)

@@ -3,6 +3,8 @@ package io.echofield.swarmkit.tools.cli.swarm;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.membership.answers.SwarmCreated;
+import io.echofield.swarmkit.app.membership.answers.SwarmCreated.CutOff;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.tools.cli.AgentChoice;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
@@ -13,7 +15,6 @@ import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
 import io.echofield.swarmkit.tools.cli.ProgressDisplay;
 import io.echofield.swarmkit.tools.cli.Prompt;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.SwarmFormatter;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -45,10 +46,13 @@ record SwarmClosing(Globals globals, AgentCalls agent, String command) {
     Map<String, Object> dry = new LinkedHashMap<>(arguments);
     dry.put("dry_run", true);
     ApiAnswer plan = agent.call(CALL, dry);
-    List<AnswerFields> cutOff = AnswerPrinter.check(plan).docs("cut_off");
+    List<CutOff> cutOff = AnswerPrinter.check(plan).as(SwarmCreated.Plan.class).cutOff();
     if (globals.isDryRun()) {
       return AnswerPrinter.print(
-          globals, named(plan, schema), "", (doc, colours, now) -> SwarmFormatter.planned(doc));
+          globals,
+          named(plan, schema),
+          "",
+          (doc, colours, now) -> SwarmFormatter.planned(doc.as(SwarmCreated.Plan.class)));
     }
 
     if (!cutOff.isEmpty()) {
@@ -76,7 +80,7 @@ record SwarmClosing(Globals globals, AgentCalls agent, String command) {
         globals,
         named(made, schema),
         "",
-        (doc, colours, now) -> SwarmFormatter.created(doc, colours, start));
+        (doc, colours, now) -> SwarmFormatter.created(doc.as(SwarmCreated.class), colours, start));
   }
 
   /** Explains a choice and asks for it; false if the command may not ask. */
@@ -93,7 +97,7 @@ record SwarmClosing(Globals globals, AgentCalls agent, String command) {
   }
 
   /** Asks before nodes are disconnected: the user may have meant to change only this machine. */
-  private void confirm(List<AnswerFields> cutOff) {
+  private void confirm(List<CutOff> cutOff) {
     HintPrinter.print(globals, SwarmFormatter.cutOff(cutOff));
     if (globals.isYes()) {
       return;
@@ -102,7 +106,7 @@ record SwarmClosing(Globals globals, AgentCalls agent, String command) {
       Prompt.require(globals, "Close the swarm?");
       return;
     }
-    String names = cutOff.stream().map(node -> node.text("node")).collect(Collectors.joining(", "));
+    String names = cutOff.stream().map(CutOff::node).collect(Collectors.joining(", "));
     throw new Failure(
         Exit.USAGE,
         "this disconnects " + names + " until they join; nothing was changed",

@@ -1,5 +1,8 @@
 package io.echofield.swarmkit.tools.cli.swarm;
 
+import io.echofield.swarmkit.app.membership.answers.MemberList;
+import io.echofield.swarmkit.app.membership.answers.MemberRemoved;
+import io.echofield.swarmkit.app.membership.answers.OperatorAppointed;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.Subcommand;
 import io.echofield.swarmkit.tools.show.SwarmFormatter;
@@ -22,7 +25,11 @@ public final class SwarmCommands {
   public static final class Members extends Subcommand {
     @Override
     public Integer call() {
-      return request("swarm.members").print("members", SwarmFormatter::members);
+      return request("swarm.members")
+          .print(
+              "members",
+              (doc, colours, now) ->
+                  SwarmFormatter.members(doc.as(MemberList.class), colours, now));
     }
   }
 
@@ -45,7 +52,7 @@ public final class SwarmCommands {
           .with("node", node)
           .effort(AgentRequirement.RESTART)
           .intent("make " + node + " an operator")
-          .print((doc, colours, now) -> SwarmFormatter.appointed(doc));
+          .print((doc, colours, now) -> SwarmFormatter.appointed(doc.as(OperatorAppointed.class)));
     }
   }
 
@@ -80,7 +87,7 @@ public final class SwarmCommands {
           .effort(AgentRequirement.RESTART)
           .doing("removing " + node)
           .intent("remove " + node + " and change the swarm's key")
-          .print((doc, colours, now) -> SwarmFormatter.removed(doc));
+          .print((doc, colours, now) -> SwarmFormatter.removed(doc.as(MemberRemoved.class)));
     }
   }
 

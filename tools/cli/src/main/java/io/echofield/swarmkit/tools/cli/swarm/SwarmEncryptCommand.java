@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.feature.encryption.EncryptionState;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
@@ -39,7 +40,7 @@ public final class SwarmEncryptCommand extends Subcommand {
   public Integer call() throws InterruptedException {
     try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {
       ApiAnswer answer = agent.call(CALL, Map.of("check", true));
-      if (!AnswerPrinter.check(answer).flag("encrypted")) {
+      if (!state(answer).encrypted()) {
         if (globals.isDryRun()) {
           return DryRun.say(globals, "encrypt the swarm once all members can read it");
         }
@@ -49,10 +50,10 @@ public final class SwarmEncryptCommand extends Subcommand {
             "Encrypt the swarm?");
         answer = poll(agent);
       }
-      int exit = AnswerPrinter.check(answer).flag("encrypted") ? Exit.OK : Exit.FAILED;
+      int exit = state(answer).encrypted() ? Exit.OK : Exit.FAILED;
       return print(
           new ApiAnswer(exit, answer.document()),
-          (doc, colours, now) -> SwarmFormatter.encryption(doc, colours));
+          (doc, colours, now) -> SwarmFormatter.encryption(doc.as(EncryptionState.class), colours));
     }
   }
 
@@ -62,7 +63,7 @@ public final class SwarmEncryptCommand extends Subcommand {
     try (ProgressLine line = ProgressDisplay.line(globals)) {
       while (true) {
         ApiAnswer answer = agent.call(CALL, Map.of());
-        List<String> awaited = SwarmFormatter.unanswered(AnswerPrinter.check(answer), true);
+        List<String> awaited = SwarmFormatter.unanswered(state(answer).waitingFor(), true);
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
         if (awaited.isEmpty() || seconds >= WAIT_SECONDS) {
           return answer;
@@ -71,5 +72,9 @@ public final class SwarmEncryptCommand extends Subcommand {
         TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
       }
     }
+  }
+
+  private static EncryptionState state(ApiAnswer answer) {
+    return AnswerPrinter.check(answer).as(EncryptionState.class);
   }
 }

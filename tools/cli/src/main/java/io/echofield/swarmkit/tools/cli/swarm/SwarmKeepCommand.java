@@ -5,13 +5,13 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.retention.KeepPoll;
+import io.echofield.swarmkit.feature.retention.RetentionState;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.Prompt;
 import io.echofield.swarmkit.tools.cli.Subcommand;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import io.echofield.swarmkit.tools.show.SwarmFormatter;
 import java.util.List;
 import java.util.Map;
@@ -47,16 +47,18 @@ public final class SwarmKeepCommand extends Subcommand {
   @Override
   public Integer call() throws InterruptedException {
     if (tasks == null) {
-      return request(CALL).print((doc, colours, now) -> SwarmFormatter.retention(doc, colours));
+      return request(CALL)
+          .print(
+              (doc, colours, now) ->
+                  SwarmFormatter.retention(doc.as(RetentionState.class), colours));
     }
     long number = parse(tasks);
     try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {
-      AnswerFields before =
-          AnswerPrinter.check(agent.call(CALL, Map.of("tasks", number, "check", true)));
+      RetentionState before = state(agent.call(CALL, Map.of("tasks", number, "check", true)));
       if (globals.isDryRun()) {
         return DryRun.say(globals, "keep " + tasks + " finished tasks");
       }
-      if (number > 0 && (!before.has("keep") || number < before.number("keep"))) {
+      if (number > 0 && number < before.keep().orElse(Long.MAX_VALUE)) {
         confirm(number);
       }
       ApiAnswer answer = agent.call(CALL, Map.of("tasks", number));
@@ -64,7 +66,9 @@ public final class SwarmKeepCommand extends Subcommand {
         TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
         answer = agent.call(CALL, Map.of());
       }
-      return print(answer, (doc, colours, now) -> SwarmFormatter.retention(doc, colours));
+      return print(
+          answer,
+          (doc, colours, now) -> SwarmFormatter.retention(doc.as(RetentionState.class), colours));
     }
   }
 
@@ -84,7 +88,7 @@ public final class SwarmKeepCommand extends Subcommand {
   }
 
   private static boolean awaitsAnswers(ApiAnswer answer) {
-    return !SwarmFormatter.unanswered(AnswerPrinter.check(answer), true).isEmpty();
+    return !SwarmFormatter.unanswered(state(answer).waitingFor(), true).isEmpty();
   }
 
   private void confirm(long number) {
@@ -94,5 +98,9 @@ public final class SwarmKeepCommand extends Subcommand {
             "Older tasks will only be in the archive on this machine. Once the first are",
             "forgotten, no machine of an earlier version can join, and no member can go back."),
         Texts.format("Keep only the newest %,d finished tasks?", number));
+  }
+
+  private static RetentionState state(ApiAnswer answer) {
+    return AnswerPrinter.check(answer).as(RetentionState.class);
   }
 }

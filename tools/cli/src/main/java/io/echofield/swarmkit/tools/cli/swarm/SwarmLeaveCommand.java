@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.cli.swarm;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.app.membership.answers.SwarmLeft;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
@@ -31,17 +32,17 @@ public final class SwarmLeaveCommand extends Subcommand {
     try (AgentCalls agent = globals.agent(AgentRequirement.RESTART)) {
       ApiAnswer plan = agent.call(CALL, Map.of("dry_run", true));
       if (plan.isError() || globals.isDryRun()) {
-        return print(plan, (doc, colours, now) -> SwarmFormatter.leaving(doc));
+        return print(plan, (doc, colours, now) -> SwarmFormatter.leaving(doc.as(SwarmLeft.class)));
       }
       if (!globals.isYes()) {
-        confirm(AnswerFields.of(plan));
+        confirm(AnswerFields.of(plan).as(SwarmLeft.class));
       }
       ApiAnswer answer = request(CALL).doing("leaving the swarm").send(agent);
-      return print(answer, (doc, colours, now) -> SwarmFormatter.left(doc));
+      return print(answer, (doc, colours, now) -> SwarmFormatter.left(doc.as(SwarmLeft.class)));
     }
   }
 
-  private void confirm(AnswerFields plan) {
+  private void confirm(SwarmLeft plan) {
     List<String> lines = SwarmFormatter.leaving(plan);
     if (!Prompt.isPossible(globals)) {
       throw new Failure(

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.app.RunningAgents;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.SettingsLoader;
 import io.echofield.swarmkit.app.Surroundings;
+import io.echofield.swarmkit.app.membership.answers.SwarmRecovered;
 import io.echofield.swarmkit.app.membership.keys.TakeoverText;
 import io.echofield.swarmkit.broker.embed.ChildBroker;
 import io.echofield.swarmkit.core.id.Bytes;
@@ -133,7 +134,9 @@ class StandbyIT {
     AnswerFields answer = ask("standby", "swarm.recover", Map.of("text", recovery));
 
     assertThat(answer.doc("locked_out").texts("nodes")).contains("away").doesNotContain("standby");
-    assertThat(String.join(" ", SwarmFormatter.recovered(answer, Optional.empty())))
+    assertThat(
+            String.join(
+                " ", SwarmFormatter.recovered(answer.as(SwarmRecovered.class), Optional.empty())))
         .contains("they dial port 1,", "away")
         .doesNotContain("reconnect automatically");
   }

@@ -1,0 +1,13 @@
+package io.echofield.swarmkit.app.membership.answers;
+
+import java.util.Optional;
+
+/**
+ * A closed swarm that a node leaves.
+ *
+ * @param at the names of the members that can remove the node
+ * @param command what to type on one of them
+ * @param dissolved whether the node was its last member
+ */
+public record FormerSwarm(
+    String title, Optional<String> at, Optional<String> command, boolean dissolved) {}

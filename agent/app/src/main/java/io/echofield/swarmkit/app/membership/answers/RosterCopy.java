@@ -1,0 +1,11 @@
+package io.echofield.swarmkit.app.membership.answers;
+
+import java.util.Optional;
+
+/**
+ * Whether a long roster was copied: the answer of {@code roster.take}, and a part of the answers
+ * about a membership file.
+ *
+ * @param rosterProblem why it was not; only the command adds this
+ */
+public record RosterCopy(Optional<Boolean> rosterComplete, Optional<String> rosterProblem) {}

@@ -1,0 +1,46 @@
+package io.echofield.swarmkit.app.membership.answers;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The answer of {@code join} with a code.
+ *
+ * @param swarm the topic root
+ * @param wasCopy whether the machine was a copy of a member, and now has its own key
+ * @param moved empty if it was a member already
+ * @param accepts what the machine accepts from operators
+ */
+public record SwarmJoined(
+    String title,
+    String swarm,
+    String node,
+    String invitedBy,
+    String nodeBefore,
+    List<String> links,
+    List<TriedLink> linkStates,
+    boolean memberAlready,
+    boolean wasCopy,
+    Optional<FormerSwarm> left,
+    Optional<MovedTasks> moved,
+    List<String> accepts) {
+  /** A link that the node keeps, with the reason if it was not reached. */
+  public record TriedLink(String link, boolean reached, Optional<String> reason) {}
+
+  /**
+   * The answer of {@code join} with a membership file. Its fields were released in another order.
+   */
+  public record ByFile(
+      String title,
+      String swarm,
+      String node,
+      String nodeBefore,
+      List<String> links,
+      boolean memberAlready,
+      boolean byFile,
+      boolean rosterComplete,
+      Optional<FormerSwarm> left,
+      MovedTasks moved,
+      Optional<List<TriedLink>> linkStates,
+      List<String> accepts) {}
+}
