@@ -32,7 +32,7 @@ final class SeedTrial {
           new CancelCheck(),
           new AnswerCheck(),
           new ProblemCheck(),
-          new FileCheck(),
+          new PutFileCheck(),
           new LeftoverCheck());
 
   SeedTrial(Path folder, Patience patience) throws IOException {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A file arrives whole or not at all, and a transfer that is done has brought the right one. */
-final class FileCheck implements Check {
+final class PutFileCheck implements Check {
   @Override
   public void always(SeedTrial trial) throws IOException {
     for (FileWork put : puts(trial)) {
