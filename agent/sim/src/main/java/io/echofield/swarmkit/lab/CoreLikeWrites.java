@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.EntryId;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.BlankSigner;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -107,7 +108,7 @@ public final class CoreLikeWrites {
   private Entry compose(Bytes task, Body body) {
     long seq = log.maxSeq() + 1;
     Draft draft = new Draft(log.log(), seq, 0, task, new HybridTime(seq), body);
-    return codec.compose(draft, new NoSigner(author));
+    return codec.compose(draft, new BlankSigner(author));
   }
 
   /** Removes a random open task and returns it. */

@@ -15,6 +15,7 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.BlankSigner;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -129,7 +130,7 @@ public final class RandomWrites {
 
   private Entry compose(LogId log, long seq, Bytes task, Body body) {
     HybridTime time = new HybridTime(random.nextLong(HybridTime.BITS_MAX));
-    return codec.compose(new Draft(log, seq, 0, task, time, body), new NoSigner(log.author()));
+    return codec.compose(new Draft(log, seq, 0, task, time, body), new BlankSigner(log.author()));
   }
 
   private Body create() {

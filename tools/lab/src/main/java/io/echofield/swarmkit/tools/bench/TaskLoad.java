@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.BlankSigner;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -236,31 +237,21 @@ final class TaskLoad {
   /** Returns real keys, the same in every run. */
   static List<Signer> keys(int writers) {
     return IntStream.range(0, writers)
-        .<Signer>mapToObj(number -> Ed25519Signer.ofSeed(Unsigned.key(number)))
+        .<Signer>mapToObj(number -> Ed25519Signer.ofSeed(key(number)))
         .toList();
   }
 
   /** Returns signers whose signatures have the right length but are not valid. */
   static List<Signer> unsigned(int writers) {
-    return IntStream.range(0, writers).<Signer>mapToObj(Unsigned::new).toList();
+    return IntStream.range(0, writers)
+        .mapToObj(TaskLoad::key)
+        .<Signer>map(key -> new BlankSigner(new Author(key.slice(0, Author.BYTES)), key))
+        .toList();
   }
 
-  private record Unsigned(Author author, Bytes publicKey) implements Signer {
-    private static final int SIGNATURE_BYTES = 64;
-
-    Unsigned(int number) {
-      this(new Author(key(number).slice(0, Author.BYTES)), key(number));
-    }
-
-    private static Bytes key(int number) {
-      byte[] key = new byte[32];
-      new SplittableRandom(number).nextBytes(key);
-      return Bytes.copyOf(key);
-    }
-
-    @Override
-    public Bytes sign(Bytes message) {
-      return Bytes.copyOf(new byte[SIGNATURE_BYTES]);
-    }
+  private static Bytes key(int number) {
+    byte[] key = new byte[32];
+    new SplittableRandom(number).nextBytes(key);
+    return Bytes.copyOf(key);
   }
 }

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LogId;
+import io.echofield.swarmkit.core.ledger.BlankSigner;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.Draft;
 import io.echofield.swarmkit.core.ledger.Entry;
@@ -146,14 +147,6 @@ public final class OwnLog {
   public void check(Body body) {
     Draft draft = new Draft(id(), lastSeq + 1, 0, Bytes.EMPTY, clock.last(), body);
     codec.compose(draft, new BlankSigner(signer.author(), signer.publicKey()));
-  }
-
-  /** Gives an entry its full size without the cost of a signature. */
-  private record BlankSigner(Author author, Bytes publicKey) implements Signer {
-    @Override
-    public Bytes sign(Bytes message) {
-      return publicKey.concat(publicKey);
-    }
   }
 
   /**
