@@ -18,6 +18,7 @@ import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.fixtures.TestGates;
+import io.echofield.swarmkit.lab.swarm.NodePartsBuilder;
 import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
@@ -84,17 +85,7 @@ final class GuardedSwarm implements SwarmWatcher {
               new ActionCatalog(ActionCatalog.builtIn("/data/tmp")),
               TestGates.NO_DRY_RUNS,
               () -> TestGates.situation(RemedyMode.AUTO, FromMembers.HARMLESS, false));
-      return new NodeParts(
-          parts.hash(),
-          parts.entryCodec(),
-          parts.frameCodec(),
-          parts.signer(),
-          parts.verifier(),
-          parts.authorityKey(),
-          parts.reader(),
-          gate,
-          parts.random(),
-          Optional.empty());
+      return new NodePartsBuilder(parts).gate(gate).build();
     }
   }
 

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.node.context.NodeParts;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.text.WaitCode;
+import io.echofield.swarmkit.lab.swarm.NodePartsBuilder;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
@@ -35,17 +36,9 @@ class ManyWaitingTasksTest {
         new Tamper() {
           @Override
           public NodeParts parts(VirtualNode of, NodeParts sound) {
-            return new NodeParts(
-                sound.hash(),
-                sound.entryCodec(),
-                sound.frameCodec(),
-                sound.signer(),
-                sound.verifier(),
-                sound.authorityKey(),
-                sound.reader(),
-                (asked, self, roster, wallMillis) -> judge(asked),
-                sound.random(),
-                sound.profile());
+            return new NodePartsBuilder(sound)
+                .gate((asked, self, roster, wallMillis) -> judge(asked))
+                .build();
           }
         });
     swarm.startAll();

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.ledger.Roster;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.context.NodeParts;
+import io.echofield.swarmkit.lab.swarm.NodePartsBuilder;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
@@ -40,16 +41,6 @@ final class OrdersOfOperators implements Tamper, ExecutionGate {
 
   @Override
   public NodeParts parts(VirtualNode node, NodeParts parts) {
-    return new NodeParts(
-        parts.hash(),
-        parts.entryCodec(),
-        parts.frameCodec(),
-        parts.signer(),
-        parts.verifier(),
-        parts.authorityKey(),
-        parts.reader(),
-        this,
-        parts.random(),
-        parts.profile());
+    return new NodePartsBuilder(parts).gate(this).build();
   }
 }

@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.context.NodeParts;
 import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.lab.swarm.NodePartsBuilder;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
@@ -45,17 +46,7 @@ class ResumedActionTest {
         new Tamper() {
           @Override
           public NodeParts parts(VirtualNode of, NodeParts sound) {
-            return new NodeParts(
-                sound.hash(),
-                sound.entryCodec(),
-                sound.frameCodec(),
-                sound.signer(),
-                sound.verifier(),
-                sound.authorityKey(),
-                sound.reader(),
-                new Gate(of, sound.gate()),
-                sound.random(),
-                sound.profile());
+            return new NodePartsBuilder(sound).gate(new Gate(of, sound.gate())).build();
           }
         });
     swarm.startAll();

@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.node.context.NodeParts;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.LinkLimits;
+import io.echofield.swarmkit.lab.swarm.NodePartsBuilder;
 import io.echofield.swarmkit.lab.swarm.SwarmParts;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
@@ -18,7 +19,6 @@ import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
@@ -65,17 +65,9 @@ final class SyncPair {
   static final class Compressing implements Tamper {
     @Override
     public NodeParts parts(VirtualNode node, NodeParts parts) {
-      return new NodeParts(
-          parts.hash(),
-          parts.entryCodec(),
-          node.swarm().frames(node.author()).compressing(),
-          parts.signer(),
-          parts.verifier(),
-          parts.authorityKey(),
-          parts.reader(),
-          parts.gate(),
-          parts.random(),
-          Optional.empty());
+      return new NodePartsBuilder(parts)
+          .frameCodec(node.swarm().frames(node.author()).compressing())
+          .build();
     }
   }
 

@@ -24,6 +24,7 @@ import io.echofield.swarmkit.core.node.event.Outcome;
 import io.echofield.swarmkit.core.node.event.Send;
 import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.core.sync.Channel;
+import io.echofield.swarmkit.lab.swarm.NodePartsBuilder;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import java.util.ArrayList;
@@ -361,17 +362,7 @@ final class Planted {
 
   private static NodeParts with(
       NodeParts p, EntryCodec codec, Verifier verifier, LedgerReader reader) {
-    return new NodeParts(
-        p.hash(),
-        codec,
-        p.frameCodec(),
-        p.signer(),
-        verifier,
-        p.authorityKey(),
-        reader,
-        p.gate(),
-        p.random(),
-        Optional.empty());
+    return new NodePartsBuilder(p).entryCodec(codec).verifier(verifier).reader(reader).build();
   }
 
   private record Drafting(EntryCodec codec, UnaryOperator<Draft> changed) implements EntryCodec {

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.sync.Frame;
 import io.echofield.swarmkit.core.sync.Message;
 import io.echofield.swarmkit.lab.swarm.DecodingBy;
+import io.echofield.swarmkit.lab.swarm.NodePartsBuilder;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import java.util.HashMap;
@@ -52,17 +53,9 @@ final class RetainedRenewals implements Tamper {
 
   @Override
   public NodeParts parts(VirtualNode node, NodeParts p) {
-    return new NodeParts(
-        p.hash(),
-        p.entryCodec(),
-        new DecodingBy(p.frameCodec(), bytes -> decode(p, bytes)),
-        p.signer(),
-        p.verifier(),
-        p.authorityKey(),
-        p.reader(),
-        p.gate(),
-        p.random(),
-        Optional.empty());
+    return new NodePartsBuilder(p)
+        .frameCodec(new DecodingBy(p.frameCodec(), bytes -> decode(p, bytes)))
+        .build();
   }
 
   /** Gives each beacon that was received before a newer time stamp. */

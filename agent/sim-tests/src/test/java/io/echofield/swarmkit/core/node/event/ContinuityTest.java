@@ -18,6 +18,7 @@ import io.echofield.swarmkit.core.node.event.ContinuityBreak.Kind;
 import io.echofield.swarmkit.core.node.event.ContinuityFound.Place;
 import io.echofield.swarmkit.core.sync.engine.Sessions;
 import io.echofield.swarmkit.lab.swarm.CrashPoint;
+import io.echofield.swarmkit.lab.swarm.NodePartsBuilder;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
@@ -416,17 +417,7 @@ class ContinuityTest {
           public NodeParts parts(VirtualNode any, NodeParts p) {
             RandomGenerator first =
                 () -> drawn.isEmpty() ? p.random().nextLong() : drawn.removeFirst();
-            return new NodeParts(
-                p.hash(),
-                p.entryCodec(),
-                p.frameCodec(),
-                p.signer(),
-                p.verifier(),
-                p.authorityKey(),
-                p.reader(),
-                p.gate(),
-                first,
-                Optional.empty());
+            return new NodePartsBuilder(p).random(first).build();
           }
         });
     node.start();

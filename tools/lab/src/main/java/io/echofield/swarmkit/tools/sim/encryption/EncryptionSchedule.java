@@ -19,6 +19,7 @@ import io.echofield.swarmkit.core.sync.Channel;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.feature.encryption.EncryptionPoll;
 import io.echofield.swarmkit.lab.swarm.LinkQuality;
+import io.echofield.swarmkit.lab.swarm.NodePartsBuilder;
 import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
@@ -272,17 +273,7 @@ public final class EncryptionSchedule implements Tamper, SwarmWatcher {
 
   @Override
   public NodeParts parts(VirtualNode node, NodeParts parts) {
-    return new NodeParts(
-        parts.hash(),
-        parts.entryCodec(),
-        keyed.get(node).begin(),
-        parts.signer(),
-        parts.verifier(),
-        parts.authorityKey(),
-        parts.reader(),
-        parts.gate(),
-        parts.random(),
-        Optional.empty());
+    return new NodePartsBuilder(parts).frameCodec(keyed.get(node).begin()).build();
   }
 
   @Override

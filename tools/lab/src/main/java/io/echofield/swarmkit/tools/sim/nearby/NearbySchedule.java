@@ -21,6 +21,7 @@ import io.echofield.swarmkit.core.node.context.NodeParts;
 import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.node.event.Outcome;
 import io.echofield.swarmkit.core.time.HybridTime;
+import io.echofield.swarmkit.lab.swarm.NodePartsBuilder;
 import io.echofield.swarmkit.lab.swarm.RealKeys;
 import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.Tamper;
@@ -318,17 +319,7 @@ public final class NearbySchedule implements Tamper, SwarmWatcher {
 
   @Override
   public NodeParts parts(VirtualNode node, NodeParts parts) {
-    return new NodeParts(
-        parts.hash(),
-        parts.entryCodec(),
-        keyed.get(node).begin(),
-        parts.signer(),
-        parts.verifier(),
-        parts.authorityKey(),
-        parts.reader(),
-        parts.gate(),
-        parts.random(),
-        Optional.empty());
+    return new NodePartsBuilder(parts).frameCodec(keyed.get(node).begin()).build();
   }
 
   @Override

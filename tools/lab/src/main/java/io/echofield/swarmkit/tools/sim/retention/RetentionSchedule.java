@@ -19,6 +19,7 @@ import io.echofield.swarmkit.core.node.event.Write;
 import io.echofield.swarmkit.feature.retention.KeepPoll;
 import io.echofield.swarmkit.lab.swarm.CrashPoint;
 import io.echofield.swarmkit.lab.swarm.LinkQuality;
+import io.echofield.swarmkit.lab.swarm.NodePartsBuilder;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
@@ -92,17 +93,9 @@ public final class RetentionSchedule implements Tamper {
             return real.author(publicKey);
           }
         };
-    return new NodeParts(
-        parts.hash(),
-        parts.entryCodec(),
-        parts.frameCodec(),
-        parts.signer(),
-        invariants.released.contains(node) ? unaware : real,
-        parts.authorityKey(),
-        parts.reader(),
-        parts.gate(),
-        parts.random(),
-        parts.profile());
+    return new NodePartsBuilder(parts)
+        .verifier(invariants.released.contains(node) ? unaware : real)
+        .build();
   }
 
   private ScenarioCampaign.Result run() {

@@ -24,6 +24,7 @@ import io.echofield.swarmkit.core.node.event.Outcome;
 import io.echofield.swarmkit.core.sync.FrameCodec;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.LedgerComparison;
+import io.echofield.swarmkit.lab.swarm.NodePartsBuilder;
 import io.echofield.swarmkit.lab.swarm.SwarmWatcher;
 import io.echofield.swarmkit.lab.swarm.Tamper;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
@@ -264,17 +265,7 @@ class TwoAuthoritiesTest implements Tamper, SwarmWatcher {
     menders.put(
         node,
         new RosterMender(() -> Optional.of(composer()), keyed.get(node).keys(), random.split()));
-    return new NodeParts(
-        parts.hash(),
-        parts.entryCodec(),
-        frames,
-        parts.signer(),
-        parts.verifier(),
-        parts.authorityKey(),
-        parts.reader(),
-        parts.gate(),
-        parts.random(),
-        Optional.empty());
+    return new NodePartsBuilder(parts).frameCodec(frames).build();
   }
 
   @Override
