@@ -39,7 +39,7 @@ public record ProblemRow(
     Optional<String> ack,
     Optional<String> knownUntil,
     Optional<String> known)
-    implements Inlined {
+    implements Inlined, HasCommands {
 
   /**
    * A problem in {@code status} and {@code node.list}.
@@ -47,20 +47,20 @@ public record ProblemRow(
    * @param next replaces that of the problem: all that a person must do, so it ends with the
    *     command
    */
-  public record WithCommand(ProblemRow problem, String next) {
+  public record WithCommand(ProblemRow problem, String next) implements HasCommands {
     public static WithCommand of(ProblemRow problem) {
       String next = problem.next.orElse("");
       String start = next.isEmpty() ? "" : next.replaceFirst("[.:]$", "") + ": ";
       return new WithCommand(problem, problem.command.map(start::concat).orElse(next));
     }
 
-    /** See {@link ProblemRow#withOptions}. */
+    @Override
     public WithCommand withOptions(String options) {
       return new WithCommand(problem.withOptions(options), problem.completed(next, options));
     }
   }
 
-  /** Returns a copy whose commands for this node have these options. */
+  @Override
   public ProblemRow withOptions(String options) {
     return new ProblemRow(
         id,

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.api.node.Acknowledged;
 import io.echofield.swarmkit.api.node.NodeHealth;
 import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.node.Overview;
-import io.echofield.swarmkit.api.problem.ProblemRow;
+import io.echofield.swarmkit.api.problem.HasCommands;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.membership.calls.OwnerAdvice;
 import io.echofield.swarmkit.app.membership.calls.SoleDuties;
@@ -13,13 +13,12 @@ import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.app.node.NodeHost;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Completes the answers of the core with what only the whole agent and its features know. */
 final class AnswerAdditions {
   /** The fields of an answer that have commands to type. */
-  private record Commands(Optional<String> undo, List<?> problems) {}
+  private record Commands(Optional<String> undo, List<HasCommands> problems) {}
 
   private AnswerAdditions() {}
 
@@ -55,19 +54,20 @@ final class AnswerAdditions {
 
   /** Returns the commands of an answer with options that choose this node among several. */
   private static Optional<Commands> commands(Record core, String options) {
-    Function<List<ProblemRow>, List<ProblemRow>> named =
-        rows -> rows.stream().map(row -> row.withOptions(options)).toList();
+
+    Optional<String> undo = Optional.empty();
+    List<? extends HasCommands> problems;
     if (core instanceof NodeStatus status) {
-      return Optional.of(
-          new Commands(
-              Optional.empty(),
-              status.problems().stream().map(row -> row.withOptions(options)).toList()));
+      problems = status.problems();
     } else if (core instanceof Overview overview) {
-      return Optional.of(new Commands(Optional.empty(), named.apply(overview.problems())));
+      problems = overview.problems();
     } else if (core instanceof Acknowledged ack) {
-      return Optional.of(
-          new Commands(ack.undo().map(undo -> undo + options), named.apply(ack.problems())));
+      undo = ack.undo().map(command -> command + options);
+      problems = ack.problems();
+    } else {
+      return Optional.empty();
     }
-    return Optional.empty();
+    return Optional.of(
+        new Commands(undo, problems.stream().map(row -> row.withOptions(options)).toList()));
   }
 }
