@@ -45,14 +45,9 @@ public final class CallBody {
    */
   static Map<String, Object> arguments(byte[] body, URI uri) {
     Map<String, Object> arguments = new LinkedHashMap<>(object(body));
-    String query = uri.getQuery() == null ? "" : uri.getQuery();
-    for (String part : query.split("&", CheckedCall.ARGUMENTS_MAX + 1)) {
-      int equals = part.indexOf('=');
-      if (equals > 0) {
-        arguments.put(IN_URL + part.substring(0, equals), part.substring(equals + 1));
-      } else if (!part.isEmpty()) {
-        arguments.put(IN_URL + part, true);
-      }
+    for (UrlArguments.Part part :
+        UrlArguments.split(uri.getQuery(), CheckedCall.ARGUMENTS_MAX + 1)) {
+      arguments.put(IN_URL + part.name(), part.value().map(Object.class::cast).orElse(true));
     }
     return arguments;
   }

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.api.CallRefusal;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.DeclaredCalls;
+import io.echofield.swarmkit.api.call.UrlArguments;
 import io.echofield.swarmkit.machine.Daemons;
 import io.echofield.swarmkit.web.CallThreads;
 import io.echofield.swarmkit.web.HttpPort;
