@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.links;
 
+import io.echofield.swarmkit.api.node.BrokerPhase;
 import io.echofield.swarmkit.broker.BrokerAccess;
 import io.echofield.swarmkit.broker.BrokerEndpoints;
 import io.echofield.swarmkit.broker.BrokerException;
@@ -7,7 +8,6 @@ import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.BrokerState;
 import io.echofield.swarmkit.broker.LocalBroker;
 import io.echofield.swarmkit.machine.Daemons;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -30,7 +30,7 @@ final class BrokerRunner implements AutoCloseable {
   private final CompletableFuture<BrokerEndpoints> first = new CompletableFuture<>();
   private final CountDownLatch closing = new CountDownLatch(1);
   private final Thread thread = Daemons.thread("broker", this::run);
-  private volatile String text = "starting";
+  private volatile String text = BrokerPhase.STARTING.word();
 
   /** Why the broker does not run; empty while it starts or runs. */
   private volatile Optional<Exception> failure = Optional.empty();
@@ -119,7 +119,7 @@ final class BrokerRunner implements AutoCloseable {
   public void close() {
     closing.countDown();
     broker.stop();
-    text = "stopped";
+    text = BrokerPhase.STOPPED.word();
     failure = Optional.empty();
   }
 
@@ -130,7 +130,7 @@ final class BrokerRunner implements AutoCloseable {
       try {
         BrokerEndpoints endpoints = broker.start(state -> changed(state));
         address = endpoints.host() + ":" + endpoints.port();
-        text = address + " running";
+        text = BrokerPhase.RUNNING.at(address);
         failure = Optional.empty();
         LOG.info("broker={} state=running pid={}", address, endpoints.pid());
         listening.complete(endpoints);
@@ -138,7 +138,7 @@ final class BrokerRunner implements AutoCloseable {
         up = true;
       } catch (RuntimeException e) {
         LOG.error("broker state=broken reason=\"{}\"", e.toString(), e);
-        text = "broken: " + e.getMessage();
+        text = BrokerPhase.BROKEN.because(e.getMessage());
         failure = Optional.of(e);
         first.completeExceptionally(e);
         Daemons.await(closing, TimeUnit.SECONDS.toMillis(RETRY_SECONDS_MAX));
@@ -147,7 +147,7 @@ final class BrokerRunner implements AutoCloseable {
         if (toBeTold && closing.getCount() > 0) {
           LOG.warn("broker state=failed reason=\"{}\" retry_s={}", e.getMessage(), retrySeconds);
         }
-        text = "failed: " + e.getMessage();
+        text = BrokerPhase.FAILED.because(e.getMessage());
         failure = Optional.of(e);
         first.completeExceptionally(e);
         if (e.reason() == BrokerException.Reason.NOT_INSTALLED) {
@@ -161,9 +161,14 @@ final class BrokerRunner implements AutoCloseable {
 
   /** Also called when a broker ends that was stopped while it started. */
   private void changed(BrokerState state) {
-    String word = state.name().toLowerCase(Locale.ROOT);
-    text = address.isEmpty() ? word : address + " " + word;
+    BrokerPhase phase =
+        switch (state) {
+          case RUNNING -> BrokerPhase.RUNNING;
+          case RESTARTING -> BrokerPhase.RESTARTING;
+          case STOPPED -> BrokerPhase.STOPPED;
+        };
+    text = phase.at(address);
     restarting = state == BrokerState.RESTARTING;
-    LOG.info("broker={} state={}", address, word);
+    LOG.info("broker={} state={}", address, phase.word());
   }
 }

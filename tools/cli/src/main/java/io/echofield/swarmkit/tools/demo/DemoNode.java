@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.demo;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.node.BrokerPhase;
 import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskHistory;
@@ -114,7 +115,7 @@ final class DemoNode {
     if (!hasAnswered) {
       return List.of(name + " starts: " + cpuSeconds(process.toHandle()));
     }
-    if (photo.status().broker().orElse("").equals("starting")) {
+    if (BrokerPhase.parse(photo.status().broker().orElse("")) == BrokerPhase.STARTING) {
       return process
           .children()
           .map(child -> name + " starts broker: " + cpuSeconds(child))

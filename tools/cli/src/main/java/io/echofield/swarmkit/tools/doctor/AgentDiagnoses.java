@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.doctor;
 
 import io.echofield.swarmkit.api.MessageCatalog;
+import io.echofield.swarmkit.api.node.BrokerPhase;
 import io.echofield.swarmkit.api.node.LinkList;
 import io.echofield.swarmkit.api.node.LinkRow;
 import io.echofield.swarmkit.api.node.NodeHealth;
@@ -69,12 +70,13 @@ public final class AgentDiagnoses {
   }
 
   private static Diagnosis broker(String state, List<ProblemRow> problems) {
-    if (state.endsWith(" running")) {
+    BrokerPhase phase = BrokerPhase.parse(state);
+    if (phase == BrokerPhase.RUNNING) {
       return Diagnosis.ok(BROKER, state);
     }
     // A missing package is the only failure that status may leave out of its problems.
     String install = "install the package echofield-broker, restart the agent, and look again";
-    String otherwise = state.startsWith("failed") ? install : "if it stays so, see why";
+    String otherwise = phase == BrokerPhase.FAILED ? install : "if it stays so, see why";
     return problems.stream()
         .filter(problem -> problem.code().startsWith(BROKER + "-"))
         .findFirst()
