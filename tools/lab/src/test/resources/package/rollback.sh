@@ -123,6 +123,21 @@ a_failing_postinst() {
   order
   ends failed "went back to $good: dpkg cannot install $version" 'no such group'
 }
+a_rollback_that_fails() {
+  local run
+  run=$(systemctl show --property InvocationID echofield)
+  sed -i '1a [ ! -e /run/broken ] || { echo disk error; exit 1; }' /var/lib/dpkg/info/echofield.postinst
+  next "sed -i '1a touch /run/broken; exit 1' echofield/DEBIAN/postinst"
+  order
+  await has_result
+  await has_ended
+  [[ $(systemctl show --property InvocationID echofield) == "$run" ]] || fail 'the agent was restarted'
+  [[ $(echofield status -o json) == *'"rollback-failed"'* ]] || fail "$(echofield status)"
+  rm /run/broken
+  dpkg -i /var/lib/echofield-upgrade/saved/*.deb >/dev/null
+  ends failed "dpkg cannot go back to $good" 'disk error'
+  [[ $(echofield status -o json) != *'"rollback-failed"'* ]] || fail 'the problem has stayed'
+}
 a_hanging_postinst() {
   set_times INSTALL_SECONDS=20
   next "sed -i '1a sleep 9999' echofield/DEBIAN/postinst"
@@ -345,7 +360,7 @@ while sleep 1; do systemctl is-active --quiet echofield || echo >>/tmp/down; don
 
 shift
 (($#)) || set -- a_good_version_stays the_same_version_changes_nothing an_agent_that_exits an_agent_that_hangs \
-  an_agent_that_cannot_connect a_broken_broker no_way_to_root no_peers a_failing_postinst a_hanging_postinst \
+  an_agent_that_cannot_connect a_broken_broker no_way_to_root no_peers a_failing_postinst a_rollback_that_fails a_hanging_postinst \
   a_refused_configuration a_missing_add_on a_missing_dependency a_raised_format a_cancel_during_the_check \
   a_power_cut_during_the_check a_power_cut_while_dpkg_unpacks a_power_cut_in_postinst_and_a_retry two_power_cuts_during_the_trial \
   three_power_cuts_during_the_trial a_power_cut_while_going_back a_full_disk a_disk_that_fills_up_during_the_trial \

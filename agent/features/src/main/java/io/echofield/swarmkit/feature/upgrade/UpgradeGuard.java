@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.feature.upgrade;
 
+import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.machine.KernelFiles;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.nio.file.Path;
@@ -31,6 +32,12 @@ public final class UpgradeGuard {
   /** Whether the new version is installed and has yet to prove that it works. */
   boolean isTrial() {
     return read("work/phase").filter("trial"::equals).isPresent();
+  }
+
+  /** Returns the problem of a failed rollback, unless the package has been installed since. */
+  Optional<Reason> problem() {
+    return read("rollback-failed")
+        .map(version -> UpgradeProblem.ROLLBACK_FAILED.reason().with("version", version));
   }
 
   /** Waits for the guard's result, which is a line in the format of root's answers. */

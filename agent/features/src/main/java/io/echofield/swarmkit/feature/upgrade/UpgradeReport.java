@@ -39,7 +39,7 @@ final class UpgradeReport {
   private final UpgradeHost host;
   private final NodeDriver driver;
   private final NodeClient client;
-  private final UpgradeGuard guard = new UpgradeGuard(Path.of("/"));
+  private final UpgradeGuard guard;
   private final OnDemandTimer timer = new OnDemandTimer("upgrade", this::look);
 
   // the timer's thread: what this node has proven in a trial
@@ -48,8 +48,9 @@ final class UpgradeReport {
   private boolean reachedRoot;
   private long nextRootCallNanos = System.nanoTime();
 
-  UpgradeReport(FeatureContext node, UpgradeHost host) {
+  UpgradeReport(FeatureContext node, UpgradeHost host, UpgradeGuard guard) {
     this.host = host;
+    this.guard = guard;
     this.driver = node.driver();
     this.client = node.client();
   }
