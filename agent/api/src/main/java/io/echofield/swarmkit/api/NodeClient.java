@@ -1,7 +1,6 @@
 package io.echofield.swarmkit.api;
 
 import io.echofield.swarmkit.core.id.ActionName;
-import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.TaskFilter;
 import io.echofield.swarmkit.core.ledger.TaskSortKey;
@@ -154,7 +153,16 @@ public final class NodeClient {
    * @throws CallRefusal if the node refuses it
    */
   public TaskId write(Command command) {
-    return new TaskId(Bytes.ofHex(command(command, "task").orRefuse().text("id")));
+    return execute(command).orElseThrow();
+  }
+
+  /** Like {@link #write}, for a command that may have no task. */
+  public Optional<TaskId> execute(Command command) {
+    Reply.Result result = NodeAnswers.await(driver.command(command));
+    if (result instanceof Reply.Refused refused) {
+      throw new CallRefusal(exit(refused.kind()), refused.reason(), next(refused.kind()));
+    }
+    return ((Reply.Accepted) result).task();
   }
 
   /** As {@link #command}, for many: several share one commit. */

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.task.ListPage;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskArchive;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.app.features.Features;
@@ -80,7 +81,7 @@ class TaskSourcesIT {
     Map<String, Object> arguments = new TreeMap<>(TASK);
     arguments.put("all", isGroup);
     String id = ok(base, "task.add", arguments).text("id");
-    await(PATIENCE).until(() -> show(base.api(), id).row().status().equals("done"));
+    await(PATIENCE).until(() -> show(base.api(), id).row().status() == ReportedStatus.DONE);
     return id;
   }
 

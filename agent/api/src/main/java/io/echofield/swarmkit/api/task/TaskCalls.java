@@ -66,16 +66,16 @@ public final class TaskCalls {
   public List<Call> calls() {
     TaskListing listing = new TaskListing(client, info.node(), sources, this::documentsOf);
     return List.of(
-        call(TaskSignatures.ADD, a -> addOrCheck(a, sources.groups()::add, this::add))
+        Call.ofRecord(TaskSignatures.ADD, a -> addOrCheck(a, sources.groups()::add, this::add))
             .withDryRun((calls, a) -> calls.apply("task.check", a)),
-        call(
+        Call.ofRecord(
             TaskSignatures.CHECK,
             a -> addOrCheck(a, sources.groups()::check, one -> run(one, Command.CheckTask::new))),
-        call(TaskSignatures.ACTIONS, this::actions),
-        call(TaskSignatures.LIST, listing::list),
-        call(TaskSignatures.SHOW, named::show),
-        call(TaskSignatures.HISTORY, named::history),
-        call(TaskSignatures.WHY, named::why),
+        Call.ofRecord(TaskSignatures.ACTIONS, this::actions),
+        Call.ofRecord(TaskSignatures.LIST, listing::list),
+        Call.ofRecord(TaskSignatures.SHOW, named::show),
+        Call.ofRecord(TaskSignatures.HISTORY, named::history),
+        Call.ofRecord(TaskSignatures.WHY, named::why),
         change(TaskSignatures.CANCEL, named::cancel),
         change(TaskSignatures.RETRY, a -> named.change(a, Group::retry, Command.RetryTask::new)),
         change(TaskSignatures.REOPEN, a -> named.change(a, Group::reopen, Command.ReopenTask::new)),
@@ -84,20 +84,19 @@ public final class TaskCalls {
             a -> named.change(a, Group::approve, Command.ApproveTask::new)));
   }
 
-  private static Call call(CallSignature signature, Function<Arguments, Record> answer) {
-    return Call.of(signature, arguments -> Documents.of(signature.name(), answer.apply(arguments)));
-  }
+  /** The task that a dry run would change. */
+  private record Affected(String id, ReportedStatus status) {}
 
   /** Returns a call that changes one task. Its dry run finds that task. */
-  private static Call change(CallSignature signature, Function<Arguments, Record> answer) {
-    return call(signature, answer)
+  private static Call change(CallSignature signature, Call.RecordHandler answer) {
+    return Call.ofRecord(signature, answer)
         .withDryRun(
             (calls, arguments) -> {
               ApiAnswer shown = calls.apply("task.show", arguments);
               TaskRow task = JsonRecords.read(TaskShow.class, shown.document()).row();
               return shown.isError()
                   ? shown
-                  : signature.would().with("id", task.id()).with("status", task.status()).ok();
+                  : signature.would().with(new Affected(task.id(), task.status())).ok();
             });
   }
 
@@ -160,16 +159,13 @@ public final class TaskCalls {
     if (found.bad() && (found.exit() == Exit.USAGE || arguments.flag("check"))) {
       throw new CallRefusal(found.exit(), found.fault(), found.next());
     }
-    ApiAnswer answer = client.command(command.apply(add), "task").orRefuse();
+    Optional<TaskId> id = client.execute(command.apply(add));
     boolean isRefused =
         client.ask(
             node -> node.roster().open() && !add.target().orElse(node.self()).equals(node.self()));
     String notice =
         isRefused ? REFUSED_IN_OPEN_SWARM : found.bad() ? found.fault() : found.notice();
-    return new TaskAdded(
-        JsonRecords.read(TaskAdded.class, answer.document()).id(),
-        Documents.unlessEmpty(notice),
-        Optional.empty());
+    return new TaskAdded(id.map(TaskId::toString), Documents.unlessEmpty(notice), Optional.empty());
   }
 
   /**

@@ -118,15 +118,27 @@ public final class TaskChanges {
 
   private static Row document(
       SwarmNode node, TaskView task, Step step, Optional<Author> by, long wallMillis) {
-    return Documents.of("task.event")
-        .with("id", task.id().toString())
-        .with("action", task.body().action().text())
-        .with("status", step.status().word())
-        .with("target", task.target().map(node::nameOf).orElse("any"))
-        .with("by", by.map(node::nameOf))
-        .with("reason", step.reason())
-        .with("time", Documents.time(wallMillis));
+    return Documents.of(
+        "task.event",
+        new TaskEvent(
+            task.id().toString(),
+            task.body().action().text(),
+            ReportedStatus.of(step.status()),
+            task.target().map(node::nameOf).orElse("any"),
+            by.map(node::nameOf),
+            step.reason(),
+            Documents.time(wallMillis)));
   }
+
+  /** The fields of a document. */
+  private record TaskEvent(
+      String id,
+      String action,
+      ReportedStatus status,
+      String target,
+      Optional<String> by,
+      String reason,
+      String time) {}
 
   /** The status that an entry gives its task if no later entry replaces it. */
   private record Step(int gen, TaskStatus status, String reason) {}

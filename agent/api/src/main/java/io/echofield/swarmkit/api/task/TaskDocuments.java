@@ -91,7 +91,7 @@ public final class TaskDocuments {
     return new TaskRow(
         task.id().toString(),
         task.body().action().text(),
-        task.status().word(),
+        ReportedStatus.of(task.status()),
         task.target().map(names::field).orElse("any"),
         task.body().labels(),
         task.holder().map(names::field),
@@ -206,7 +206,7 @@ public final class TaskDocuments {
             .or(() -> timeline.flatMap(any -> ReasonParts.part(reason, "now")));
     return new TaskWhy(
         task.id().toString(),
-        task.status().word(),
+        ReportedStatus.of(task.status()),
         order.expired(task),
         cancelling(task),
         Optional.empty(),

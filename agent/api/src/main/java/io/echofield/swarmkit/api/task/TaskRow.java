@@ -22,7 +22,7 @@ import java.util.Optional;
 public record TaskRow(
     String id,
     String action,
-    String status,
+    ReportedStatus status,
     String target,
     List<String> labels,
     Optional<String> holder,
@@ -36,7 +36,7 @@ public record TaskRow(
     String why,
     String code,
     Optional<Findings> findings,
-    Optional<Map<String, Integer>> counts,
+    Optional<Map<ReportedStatus, Integer>> counts,
     Optional<Boolean> cancelling,
     Optional<String> remark,
     Optional<Blocker> blocker,
@@ -73,8 +73,13 @@ public record TaskRow(
 
   /** Whether it is a group whose status is {@code running}, although all open tasks only wait. */
   public boolean isWaitingGroup() {
-    return status.equals("running")
-        && counts.filter(by -> by.containsKey("waiting") && !by.containsKey("running")).isPresent();
+    return status == ReportedStatus.RUNNING
+        && counts
+            .filter(
+                by ->
+                    by.containsKey(ReportedStatus.WAITING)
+                        && !by.containsKey(ReportedStatus.RUNNING))
+            .isPresent();
   }
 
   public boolean isCancelling() {

@@ -45,7 +45,7 @@ public record TaskShow(Details task, Optional<List<Machine>> machines, Optional<
    */
   public record Machine(
       String node,
-      String status,
+      ReportedStatus status,
       boolean reachable,
       Optional<Boolean> cancelling,
       Optional<String> id,

@@ -18,7 +18,7 @@ import java.util.Optional;
  */
 public record TaskWhy(
     String id,
-    String status,
+    ReportedStatus status,
     boolean expired,
     Optional<Boolean> cancelling,
     Optional<Boolean> waiting,
@@ -50,7 +50,7 @@ public record TaskWhy(
   /** The answer for a group. */
   public record OfGroup(
       String id,
-      String status,
+      ReportedStatus status,
       String why,
       String code,
       Optional<Boolean> cancelling,

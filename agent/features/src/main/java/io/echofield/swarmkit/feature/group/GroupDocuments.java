@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.NodeClient;
 import io.echofield.swarmkit.api.ReturnTimeFormat;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskCalls;
 import io.echofield.swarmkit.api.task.TaskChanged;
 import io.echofield.swarmkit.api.task.TaskCode;
@@ -84,7 +85,7 @@ final class GroupDocuments {
   }
 
   /** Returns {@code running} for as long as it is worth waiting: machines that are away are not. */
-  private String status() {
+  private ReportedStatus status() {
     boolean continues =
         group.notes().isContinuing()
             || !(roll.next().isEmpty() && roll.missing().isEmpty())
@@ -98,16 +99,16 @@ final class GroupDocuments {
             && group.notes().cancel().isEmpty()
             && !group.isOver();
     if ((isLed && !isHalted && continues) || stops || mayRestart() || roll.isHeld()) {
-      return "running";
+      return ReportedStatus.RUNNING;
     } else if (group.notes().cancel().isPresent() && !roll.isDone()) {
-      return "cancelled";
+      return ReportedStatus.CANCELLED;
     } else if (group.notes().stop().isPresent()
         || !roll.in(State.FAILED, State.EXPIRED, State.BLOCKED, State.CONTRADICTED).isEmpty()) {
-      return "failed";
+      return ReportedStatus.FAILED;
     } else if (!roll.open().isEmpty()) {
-      return "open";
+      return ReportedStatus.OPEN;
     }
-    return roll.isDone() ? "done" : "cancelled";
+    return roll.isDone() ? ReportedStatus.DONE : ReportedStatus.CANCELLED;
   }
 
   private boolean mayRestart() {
@@ -124,20 +125,24 @@ final class GroupDocuments {
                     .anyMatch(peer -> nowMillis - peer.heardWallMillis() < RESTART_MILLIS));
   }
 
-  /** {@code forPeople}: with a word that is no status. */
-  private Map<String, Integer> counts(boolean forPeople) {
-    Map<String, Integer> counts = new LinkedHashMap<>();
+  /** {@code forPeople}: counts machines that are still cancelling separately. */
+  private Map<ReportedStatus, Integer> counts(boolean forPeople) {
+    Map<ReportedStatus, Integer> counts = new LinkedHashMap<>();
     roll.members().stream()
         .sorted(Comparator.comparing(GroupMember::state))
-        .map(one -> forPeople && cancelling.contains(one) ? "cancelling" : one.state().word())
-        .forEach(word -> counts.merge(word, 1, Integer::sum));
+        .map(
+            one ->
+                forPeople && cancelling.contains(one)
+                    ? ReportedStatus.CANCELLING
+                    : one.state().status())
+        .forEach(status -> counts.merge(status, 1, Integer::sum));
     return counts;
   }
 
   private String sentence() {
     String counts =
         counts(true).entrySet().stream()
-            .map(count -> count.getValue() + " " + count.getKey())
+            .map(count -> count.getValue() + " " + count.getKey().word())
             .collect(Collectors.joining(", "));
     List<GroupMember> silent =
         roll.missing().stream().filter(one -> !isHalted && isLed && !one.isReachable()).toList();
@@ -226,7 +231,7 @@ final class GroupDocuments {
   TaskWhy.OfGroup why() {
     TaskShow shown = show();
     TaskRow row = shown.row();
-    boolean isDone = row.status().equals("done");
+    boolean isDone = row.status() == ReportedStatus.DONE;
     String next =
         shown
             .task()
@@ -249,7 +254,7 @@ final class GroupDocuments {
     String giveUp = "echofield task cancel " + id + ", to give up";
     if (group.notes().cancel().isPresent() || !group.entries().archived().isEmpty()) {
       return "";
-    } else if (group.plan().isExpired() && status().equals("failed")) {
+    } else if (group.plan().isExpired() && status() == ReportedStatus.FAILED) {
       return "echofield task cancel " + id + ", and add it again: it has expired";
     } else if (group.notes().stop().isPresent()) {
       String wait =
@@ -321,7 +326,7 @@ final class GroupDocuments {
         };
     return new Machine(
         node.nameOf(one.machine()),
-        one.state().word(),
+        one.state().status(),
         one.isReachable(),
         brief.flatMap(TaskRow::cancelling),
         task.map(found -> found.id().toString()),

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.feature.group;
 
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.core.health.PeerView;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -42,15 +42,17 @@ record GroupMember(int index, Author machine, State state, boolean hasTask, Cont
           || this == WAITING;
     }
 
-    String word() {
-      State shown =
-          switch (this) {
-            case UNCONFIRMED -> RUNNING;
-            case BEHIND, RECEIVING -> WAITING;
-            case CONTRADICTED -> FAILED;
-            default -> this;
-          };
-      return shown.name().toLowerCase(Locale.ROOT);
+    ReportedStatus status() {
+      return switch (this) {
+        case DONE -> ReportedStatus.DONE;
+        case FAILED, CONTRADICTED -> ReportedStatus.FAILED;
+        case CANCELLED -> ReportedStatus.CANCELLED;
+        case EXPIRED -> ReportedStatus.EXPIRED;
+        case BLOCKED -> ReportedStatus.BLOCKED;
+        case REMOVED -> ReportedStatus.REMOVED;
+        case RUNNING, UNCONFIRMED -> ReportedStatus.RUNNING;
+        case BEHIND, RECEIVING, WAITING -> ReportedStatus.WAITING;
+      };
     }
   }
 

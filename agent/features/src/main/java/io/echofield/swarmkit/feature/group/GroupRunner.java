@@ -292,7 +292,7 @@ final class GroupRunner implements AutoCloseable {
       case REMOVED -> name + " was removed";
       case EXPIRED ->
           one.hasTask() ? "the task of " + name + " expired" : RollStop.Cause.EXPIRED.of(name);
-      default -> "the task of " + name + " was " + one.state().word();
+      default -> "the task of " + name + " was " + one.state().status().word();
     };
   }
 

@@ -4,6 +4,7 @@ import io.echofield.swarmkit.api.node.LinkRow;
 import io.echofield.swarmkit.api.node.NodeRow;
 import io.echofield.swarmkit.api.node.NodeStatus;
 import io.echofield.swarmkit.api.problem.ProblemRow;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskRow;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -51,7 +52,7 @@ record DemoSnapshot(String node, NodeStatus status, String ledger, List<TaskRow>
   }
 
   long done() {
-    return tasks.stream().filter(task -> task.status().equals("done")).count();
+    return tasks.stream().filter(task -> task.status() == ReportedStatus.DONE).count();
   }
 
   /** Returns whether the node has a task. */
@@ -60,7 +61,8 @@ record DemoSnapshot(String node, NodeStatus status, String ledger, List<TaskRow>
   }
 
   boolean isDone(String id) {
-    return tasks.stream().anyMatch(task -> task.id().equals(id) && task.status().equals("done"));
+    return tasks.stream()
+        .anyMatch(task -> task.id().equals(id) && task.status() == ReportedStatus.DONE);
   }
 
   /** Returns the state in which this node sees a peer; empty if it does not know the peer. */

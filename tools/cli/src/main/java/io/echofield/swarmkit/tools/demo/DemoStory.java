@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.demo;
 
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.tools.cli.Failure;
@@ -148,7 +149,7 @@ final class DemoStory {
   private static Optional<TaskRow> rescue(DemoSnapshot photo) {
     return photo.tasks().stream()
         .filter(task -> task.action().equals(START_SHOP))
-        .filter(task -> task.status().equals("done"))
+        .filter(task -> task.status() == ReportedStatus.DONE)
         .findFirst();
   }
 

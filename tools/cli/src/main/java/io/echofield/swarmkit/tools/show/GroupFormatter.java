@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.show;
 
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskShow.Machine;
@@ -50,7 +51,7 @@ public final class GroupFormatter {
             .orElse(0);
     List<String> lines = new ArrayList<>();
     for (Machine one : some) {
-      String status = one.isCancelling() ? "cancelling" : Table.printable(one.status());
+      String status = (one.isCancelling() ? ReportedStatus.CANCELLING : one.status()).word();
       String time = one.seconds().map(TimeText::seconds).orElse("");
       String name = Table.printable(one.node());
       String id = one.id().map(Lists::shortId).orElse(blanks(Lists.ID_DIGITS));
@@ -85,7 +86,7 @@ public final class GroupFormatter {
    */
   public static List<String> summary(TaskShow group, boolean later, Colours colours) {
     TaskRow task = group.row();
-    boolean again = later && !task.status().equals("done");
+    boolean again = later && task.status() != ReportedStatus.DONE;
     return new Lines()
         .add(task.why() + (again ? " Later: echofield task show " + Lists.shortId(task.id()) : ""))
         .addIf(

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.show;
 import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.task.EntryRow;
 import io.echofield.swarmkit.api.task.Remark;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskChanged;
 import io.echofield.swarmkit.api.task.TaskCode;
@@ -82,7 +83,7 @@ public final class TaskFormatter {
   public static boolean isInternal(TaskRow task) {
     return ActionName.isLegal(task.action())
         && Stream.of(TaskStatus.values())
-            .filter(status -> status.word().equals(task.status()))
+            .filter(status -> ReportedStatus.of(status) == task.status())
             .anyMatch(status -> InternalTasks.has(new ActionName(task.action()), status));
   }
 
@@ -154,7 +155,7 @@ public final class TaskFormatter {
     }
     // Agents of earlier versions send no code, and their sentence does not say what a task awaits.
     if (task.code().equals(TaskCode.TASK_RETRIES.word())
-        || (!task.code().isEmpty() && task.status().equals("open"))) {
+        || (!task.code().isEmpty() && task.status() == ReportedStatus.OPEN)) {
       remarks.add(TimeText.inSentence(task.why()));
       return String.join("; ", remarks);
     }
@@ -224,14 +225,20 @@ public final class TaskFormatter {
 
   /** Returns the status, or why no node will start an open task. */
   static String status(TaskRow task) {
+    ReportedStatus status = task.isWaitingGroup() ? ReportedStatus.WAITING : task.status();
     return status(
-        task.blocked().isPresent() ? "blocked" : task.isWaitingGroup() ? "waiting" : task.status(),
-        task.isCancelling(),
-        task.isExpired());
+            task.blocked().isPresent() ? ReportedStatus.BLOCKED : status,
+            task.isCancelling(),
+            task.isExpired())
+        .word();
   }
 
-  private static String status(String usual, boolean isCancelling, boolean isExpired) {
-    return isCancelling ? "cancelling" : isExpired ? "expired" : usual;
+  private static ReportedStatus status(
+      ReportedStatus usual, boolean isCancelling, boolean isExpired) {
+    if (isCancelling) {
+      return ReportedStatus.CANCELLING;
+    }
+    return isExpired ? ReportedStatus.EXPIRED : usual;
   }
 
   /**
@@ -255,9 +262,9 @@ public final class TaskFormatter {
   private static String holder(TaskRow task, String name, Execution run) {
     String how =
         switch (task.status()) {
-          case "done" -> "done by   ";
-          case "failed" -> "tried by  ";
-          case "cancelled" -> attempts(task) > 0 ? "run by    " : "held by   ";
+          case DONE -> "done by   ";
+          case FAILED -> "tried by  ";
+          case CANCELLED -> attempts(task) > 0 ? "run by    " : "held by   ";
           default -> "held by   ";
         };
     return how
@@ -316,29 +323,30 @@ public final class TaskFormatter {
     }
     task.now().ifPresent(text -> lines.paragraph("Now: " + TimeText.inSentence(text) + "."));
     // Agents of earlier versions do not say whether there is a next step.
-    boolean isOver = task.reason().code().isEmpty() && task.status().matches("done|cancelled");
+    boolean isOver = task.reason().code().isEmpty() && task.status().isDoneOrCancelled();
     boolean hasNext = !task.next().isEmpty() && !task.nothingToDo() && !isOver;
     return lines.addIf(hasNext, "Next: " + task.next() + ".").fit(colours);
   }
 
   /** Returns the status and since when. */
   private static String statusSince(TaskWhy task, Colours colours, Instant now) {
-    String status =
+    ReportedStatus status =
         status(
-            task.waiting().orElse(false) ? "waiting" : task.status(),
+            task.waiting().orElse(false) ? ReportedStatus.WAITING : task.status(),
             task.cancelling().orElse(false),
             task.expired());
     String age = TimeText.age(task.since().orElse(""), now);
     // The last change was before the expiry, and the next sentence gives that time.
     if (age.equals("-") || task.expired()) {
-      return "is " + colours.state(status);
+      return "is " + colours.state(status.word());
     }
     String exact = TimeText.exact(task.since().orElse(""));
     return switch (status) {
-      case "done" -> "finished " + age + " ago (" + exact + ")";
-      case "failed" -> colours.state(status) + " " + age + " ago (" + exact + ")";
-      case "cancelled" -> "was cancelled " + age + " ago (" + exact + ")";
-      default -> "has been " + colours.state(status) + " for " + age + " (since " + exact + ")";
+      case DONE -> "finished " + age + " ago (" + exact + ")";
+      case FAILED -> colours.state(status.word()) + " " + age + " ago (" + exact + ")";
+      case CANCELLED -> "was cancelled " + age + " ago (" + exact + ")";
+      default ->
+          "has been " + colours.state(status.word()) + " for " + age + " (since " + exact + ")";
     };
   }
 

@@ -4,6 +4,8 @@ import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.ReportedStatus;
+import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.link.mqtt.MqttLinkSettings;
 import io.echofield.swarmkit.tools.field.Build;
 import io.echofield.swarmkit.tools.field.FieldSwarm;
@@ -187,7 +189,9 @@ final class ClusterAgents implements AutoCloseable {
 
   private long done(Map<String, Object> group) {
     return new AnswerFields(operator().call("task.show", group).document())
-        .docs("machines").stream().filter(machine -> machine.text("status").equals("done")).count();
+        .as(TaskShow.class).allMachines().stream()
+            .filter(machine -> machine.status() == ReportedStatus.DONE)
+            .count();
   }
 
   /**

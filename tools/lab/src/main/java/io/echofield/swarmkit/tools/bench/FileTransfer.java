@@ -2,6 +2,9 @@ package io.echofield.swarmkit.tools.bench;
 
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
+import io.echofield.swarmkit.api.task.ReportedStatus;
+import io.echofield.swarmkit.api.task.TaskRow;
+import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.machine.ThisUser;
@@ -19,7 +22,6 @@ import io.echofield.swarmkit.tools.measure.Plan;
 import io.echofield.swarmkit.tools.measure.Series;
 import io.echofield.swarmkit.tools.measure.Trial;
 import io.echofield.swarmkit.tools.measure.Values;
-import io.echofield.swarmkit.tools.show.AnswerFields;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -420,11 +422,11 @@ final class FileTransfer implements Benchmark {
     }
 
     boolean isDone(String id) throws IOException {
-      AnswerFields task = base.ask("task.show", Map.of("id", id)).doc("task");
-      if (task.text("status").equals("failed")) {
-        throw new IOException(task.text("why"));
+      TaskRow task = base.ask("task.show", Map.of("id", id)).as(TaskShow.class).row();
+      if (task.status() == ReportedStatus.FAILED) {
+        throw new IOException(task.why());
       }
-      return task.text("status").equals("done");
+      return task.status() == ReportedStatus.DONE;
     }
 
     void kill(boolean reader) throws IOException, InterruptedException {

@@ -2,6 +2,8 @@ package io.echofield.swarmkit.tools.bench;
 
 import static io.echofield.swarmkit.tools.measure.Metric.Better.LOWER;
 
+import io.echofield.swarmkit.api.task.ReportedStatus;
+import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.ledger.TaskIndexFile;
 import io.echofield.swarmkit.core.id.LinkName;
@@ -218,7 +220,7 @@ final class LargeLedger implements Benchmark {
     Wait.until(
         "a task is done",
         WAIT_MILLIS_MAX,
-        () -> node.ask("task.show", id).doc("task").text("status").equals("done"));
+        () -> node.ask("task.show", id).as(TaskShow.class).row().status() == ReportedStatus.DONE);
     node.ask("status", Map.of());
   }
 }

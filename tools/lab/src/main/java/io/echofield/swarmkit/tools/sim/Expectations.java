@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.sim;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.text.Texts;
@@ -155,7 +156,13 @@ final class Expectations {
     }
     return simulation.running().stream()
         .filter(
-            node -> !node.acknowledged.stream().allMatch(task -> status(node, task).equals("done")))
+            node ->
+                !node.acknowledged.stream()
+                    .allMatch(
+                        task ->
+                            node.task(task)
+                                .filter(view -> view.status() == TaskStatus.DONE)
+                                .isPresent()))
         .map(node -> "a task of " + simulation.nameOf(node) + " is not done")
         .findFirst();
   }

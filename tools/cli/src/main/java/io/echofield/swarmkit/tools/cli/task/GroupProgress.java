@@ -2,6 +2,7 @@ package io.echofield.swarmkit.tools.cli.task;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskShow.Machine;
@@ -30,7 +31,8 @@ import java.util.stream.Stream;
  * have not ended. On a terminal, the machines that are at work show live below these lines.
  */
 final class GroupProgress {
-  private static final List<String> OPEN = List.of("waiting", "running");
+  private static final List<ReportedStatus> OPEN =
+      List.of(ReportedStatus.WAITING, ReportedStatus.RUNNING);
 
   private final Globals globals;
   private final Optional<TerminalRedraw> screen;
@@ -91,11 +93,11 @@ final class GroupProgress {
     if (globals.format() == Format.TABLE) {
       print(answer, answer.allMachines(), size -> List.of());
     }
-    Map<String, Integer> counts = answer.row().counts().orElse(Map.of());
+    Map<ReportedStatus, Integer> counts = answer.row().counts().orElse(Map.of());
     long open = OPEN.stream().mapToLong(status -> counts.getOrDefault(status, 0)).sum();
     boolean failed =
         answer.row().roll().filter(TaskRow.Roll::stopped).isPresent()
-            || counts.getOrDefault("done", 0) + open < answer.allMachines().size();
+            || counts.getOrDefault(ReportedStatus.DONE, 0) + open < answer.allMachines().size();
     int exit = failed ? Exit.FAILED : open > 0 ? Exit.DEGRADED : Exit.OK;
     return AnswerPrinter.print(
         globals,
@@ -131,7 +133,7 @@ final class GroupProgress {
     List<Machine> first =
         open.stream()
             .sorted(
-                Comparator.comparing((Machine one) -> !one.status().equals("running"))
+                Comparator.comparing((Machine one) -> one.status() != ReportedStatus.RUNNING)
                     .thenComparing(one -> one.id().isEmpty()))
             .limit(size.lines())
             .toList();

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.cli.task;
 
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.machine.process.CommandOutput;
 import java.util.Base64;
 import java.util.Optional;
@@ -15,14 +16,14 @@ import java.util.Optional;
 record RunOutcome(
     String node,
     Optional<String> id,
-    String status,
+    ReportedStatus status,
     Optional<Integer> exitCode,
     CommandOutput output,
     Optional<String> error) {
 
   /** Whether it may still run, because its machine is away. */
   boolean isOpen() {
-    return status.equals("waiting") || status.equals("running");
+    return status == ReportedStatus.WAITING || status == ReportedStatus.RUNNING;
   }
 
   boolean isGood() {
@@ -33,7 +34,7 @@ record RunOutcome(
     return new Row()
         .with("node", node)
         .with("id", id)
-        .with("status", status)
+        .with("status", status.word())
         .with("exit_code", exitCode)
         .with("stdout", output.outText())
         .withNonEmpty(

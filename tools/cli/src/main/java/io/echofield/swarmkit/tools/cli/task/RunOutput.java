@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.tools.cli.task;
 
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.core.order.TransferKind;
@@ -92,7 +93,7 @@ final class RunOutput {
   }
 
   private Optional<Integer> exitCode() {
-    return task.status().equals("done")
+    return task.status() == ReportedStatus.DONE
         ? Optional.of(0)
         : ScriptEnd.exitCode(task.reason()).map(Integer::valueOf);
   }
@@ -144,7 +145,7 @@ final class RunOutput {
     return new RunOutcome(
         task.holder().orElse(task.target()),
         Optional.of(task.id()),
-        task.isExpired() ? "expired" : task.status(),
+        task.isExpired() ? ReportedStatus.EXPIRED : task.status(),
         exitCode(),
         output,
         error);

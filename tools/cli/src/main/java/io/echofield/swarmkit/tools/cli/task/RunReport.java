@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.api.task.TaskShow.Machine;
@@ -102,11 +103,11 @@ public final class RunReport {
 
   /** Returns whether anybody still reads the output. */
   private boolean printNews(TaskShow task) {
-    if (task.machines().isEmpty() && task.row().status().equals("running")) {
+    if (task.machines().isEmpty() && task.row().status() == ReportedStatus.RUNNING) {
       printLive("", id);
     }
     for (Machine one : task.allMachines()) {
-      if (one.status().equals("running") && one.id().isPresent()) {
+      if (one.status() == ReportedStatus.RUNNING && one.id().isPresent()) {
         printLive(prefix(task, one.node()), one.id().get());
       }
     }
@@ -181,7 +182,7 @@ public final class RunReport {
   private int endOfGroup(TaskShow group) {
     for (Machine one : group.allMachines()) {
       if (!results.containsKey(one.node())) {
-        Optional<String> why = Optional.of(one.text().isEmpty() ? one.status() : one.text());
+        Optional<String> why = Optional.of(one.text().isEmpty() ? one.status().word() : one.text());
         print(
             group,
             one.node(),

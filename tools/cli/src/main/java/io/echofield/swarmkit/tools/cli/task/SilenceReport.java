@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.tools.cli.task;
 
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskShow.Machine;
 import io.echofield.swarmkit.tools.cli.Globals;
 import io.echofield.swarmkit.tools.cli.HintPrinter;
@@ -33,19 +34,15 @@ public final class SilenceReport {
   /** The same for a group, which does not wait for machines that were away from the start. */
   void update(List<Machine> machines) {
     for (Machine one : machines) {
-      if (one.reachable() || hasReported(one.status())) {
+      // The end of a task may arrive before its machine's beacon.
+      if (one.reachable() || one.status().isDoneOrFailed()) {
         seen.add(one.node());
         update(one.node(), true);
       } else if (GroupProgress.isOpen(one)
-          && (seen.contains(one.node()) || !one.status().equals("waiting"))) {
+          && (seen.contains(one.node()) || one.status() != ReportedStatus.WAITING)) {
         update(one.node(), false);
       }
     }
-  }
-
-  /** Whether the machine has ended its task. That may arrive before its beacon. */
-  public static boolean hasReported(String status) {
-    return status.equals("done") || status.equals("failed");
   }
 
   boolean isSilent(String node) {

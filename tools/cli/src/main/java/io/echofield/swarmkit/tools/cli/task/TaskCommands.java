@@ -5,6 +5,7 @@ import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.task.ActionList;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskChanged;
 import io.echofield.swarmkit.api.task.TaskHistory;
 import io.echofield.swarmkit.api.task.TaskList;
@@ -147,15 +148,13 @@ public final class TaskCommands {
     private boolean isShown(TaskRow task) {
       boolean isFetched =
           task.action().equals(TransferKind.OUTPUT.action().text())
-              && task.status().equals("done")
+              && task.status() == ReportedStatus.DONE
               && task.parameters().containsKey(Transfer.TASK);
       return isNew(task) && !(hidesInternal() && (isFetched || TaskFormatter.isInternal(task)));
     }
 
     private boolean isNew(TaskRow task) {
-      boolean over =
-          task.status().equals(TaskStatus.DONE.word())
-              || task.status().equals(TaskStatus.CANCELLED.word());
+      boolean over = task.status().isDoneOrCancelled();
       // The tasks of a group may be on several pages.
       return (over && !task.isGroup()) ? !unsettled.contains(task.id()) : unsettled.add(task.id());
     }
@@ -296,7 +295,8 @@ public final class TaskCommands {
         String task = request.ask(agent).as(TaskChanged.class).id();
         return print(
             new TaskWait(globals, agent, task).untilStopped(),
-            (doc, colours, now) -> List.of(doc.as(TaskShow.class).row().status() + " " + task));
+            (doc, colours, now) ->
+                List.of(doc.as(TaskShow.class).row().status().word() + " " + task));
       }
     }
 

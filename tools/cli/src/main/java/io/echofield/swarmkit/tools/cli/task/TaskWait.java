@@ -3,8 +3,10 @@ package io.echofield.swarmkit.tools.cli.task;
 import io.echofield.swarmkit.api.AgentCalls;
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
+import io.echofield.swarmkit.api.node.NodeList;
 import io.echofield.swarmkit.api.node.NodeRow;
 import io.echofield.swarmkit.api.task.Remark;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskCode;
 import io.echofield.swarmkit.api.task.TaskLive;
 import io.echofield.swarmkit.api.task.TaskRow;
@@ -100,12 +102,12 @@ public final class TaskWait {
 
   /** Returns what keeps a task, or the machines of a group, from starting. */
   private static List<String> holdUps(TaskShow task) {
-    return task.machines().isEmpty() && !task.row().status().equals("running")
+    return task.machines().isEmpty() && task.row().status() != ReportedStatus.RUNNING
         ? Paragraph.lines(task.row().why())
         : task.allMachines().stream()
             .filter(
                 one ->
-                    one.status().equals("waiting")
+                    one.status() == ReportedStatus.WAITING
                         && one.reachable()
                         && one.id().isPresent()
                         && !one.text().isEmpty())
@@ -150,7 +152,7 @@ public final class TaskWait {
   }
 
   private static boolean isUnderWay(TaskShow group) {
-    return group.row().status().equals("running")
+    return group.row().status() == ReportedStatus.RUNNING
         || group.allMachines().stream().anyMatch(one -> one.isCancelling() && one.reachable());
   }
 
@@ -175,7 +177,7 @@ public final class TaskWait {
         told = reasons.apply(task);
         HintPrinter.print(globals, told);
       }
-      boolean runs = task.row().status().equals("running");
+      boolean runs = task.row().status() == ReportedStatus.RUNNING;
       sleep((runs ? Math.min(pause, runningPauseMillis) : pause) + task.allMachines().size());
       answer = ask("task.show");
     }
@@ -188,9 +190,9 @@ public final class TaskWait {
       silence.update(task.allMachines());
     } else if (isOver(row)) {
       if (silence.isSilent(node)) {
-        silence.update(node, SilenceReport.hasReported(row.status()) || !isSilent(node));
+        silence.update(node, row.status().isDoneOrFailed() || !isSilent(node));
       }
-    } else if (row.status().equals("running")) {
+    } else if (row.status() == ReportedStatus.RUNNING) {
       silence.update(node, !row.code().equals(TaskCode.HOLDER_ABSENT.word()));
     } else if (System.nanoTime() - presenceNanos
         >= TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS_MAX)) {
@@ -201,9 +203,9 @@ public final class TaskWait {
   }
 
   private boolean isSilent(String node) {
-    return AnswerFields.of(agent.call("node.list", Map.of())).docs("nodes").stream()
-        .filter(one -> one.text("node").equals(node))
-        .map(one -> one.text("state"))
+    return AnswerFields.of(agent.call("node.list", Map.of())).as(NodeList.class).nodes().stream()
+        .filter(one -> one.node().equals(node))
+        .map(NodeRow::state)
         .findFirst()
         .map(state -> NodeRow.isGone(state) || state.equals(PeerState.SUSPECT.word()))
         .orElse(silence.isSilent(node));
@@ -219,8 +221,8 @@ public final class TaskWait {
 
   private static boolean isOver(TaskRow task) {
     return switch (task.status()) {
-      case "done", "cancelled" -> !task.isCancelling();
-      case "failed" -> !task.code().equals(TaskCode.TASK_RETRIES.word());
+      case DONE, CANCELLED -> !task.isCancelling();
+      case FAILED -> !task.code().equals(TaskCode.TASK_RETRIES.word());
       default -> task.isExpired() || task.blocked().isPresent();
     };
   }
@@ -271,7 +273,7 @@ public final class TaskWait {
   private int print(ApiAnswer answer) {
     TaskRow task = read(answer).row();
     List<String> result = result(read(answer).task().remarks());
-    boolean done = task.status().equals("done");
+    boolean done = task.status() == ReportedStatus.DONE;
     ApiAnswer shown = new ApiAnswer(done ? Exit.OK : Exit.FAILED, answer.document());
     int exit = AnswerPrinter.print(globals, shown, "", (doc, colours, now) -> result);
     if (result.stream().limit(1).anyMatch(line -> line.startsWith(OneLine.CUT))) {

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.api.Documents;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.Row;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.alert.Acknowledgement;
@@ -126,8 +127,7 @@ public final class FilePutCommand extends Subcommand {
     }
     try (AgentCalls agent = globals.agent(EFFORT)) {
       FileCheck checked =
-          check(globals, agent, machines.addTo(request("file.check")), pathOf(files.get(0)))
-              .as(FileCheck.class);
+          check(globals, agent, machines.addTo(request("file.check")), pathOf(files.get(0)));
       List<String> names = checked.names();
       warnOfEarlierReleases(checked);
       warnOfMissingConsent(checked);
@@ -149,12 +149,11 @@ public final class FilePutCommand extends Subcommand {
   }
 
   /** Returns the machines of a put, with the way to each. */
-  public static AnswerFields check(
-      Globals globals, AgentCalls agent, AgentRequest call, String path) {
+  public static FileCheck check(Globals globals, AgentCalls agent, AgentRequest call, String path) {
     AgentRequest put = call.with("action", TransferKind.PUT.action().text());
     AnswerFields checked = put.with("params", Map.of(Transfer.PATH, path)).ask(agent);
     HintPrinter.notice(globals, checked);
-    return checked;
+    return checked.as(FileCheck.class);
   }
 
   private long checkedSize(Path file) {
@@ -340,11 +339,11 @@ public final class FilePutCommand extends Subcommand {
     int exit = task.untilEnd();
     if (exit == Exit.FAILED) {
       TaskShow shown = task.show();
-      if (shown.machines().isEmpty() && shown.row().status().equals("failed")) {
+      if (shown.machines().isEmpty() && shown.row().status() == ReportedStatus.FAILED) {
         acknowledge(agent, shown.row().target(), shown.row().id());
       }
       shown.allMachines().stream()
-          .filter(one -> one.status().equals("failed"))
+          .filter(one -> one.status() == ReportedStatus.FAILED)
           .forEach(one -> one.id().ifPresent(own -> acknowledge(agent, one.node(), own)));
     }
     return exit;

@@ -9,9 +9,12 @@ import io.echofield.swarmkit.api.Row;
 import io.echofield.swarmkit.api.node.NodeList;
 import io.echofield.swarmkit.api.node.NodeRow;
 import io.echofield.swarmkit.api.task.ActionList;
+import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.feature.transfer.FileCheck;
+import io.echofield.swarmkit.feature.transfer.TransferRoute;
 import io.echofield.swarmkit.feature.upgrade.PackageVersions;
 import io.echofield.swarmkit.feature.upgrade.UpgradeTexts;
 import io.echofield.swarmkit.remedy.UpgradeConsent;
@@ -89,7 +92,7 @@ public final class UpgradeCommand extends Subcommand {
 
   // in the order in which they are found out
   private List<SignedPackage> packages;
-  private final Map<String, String> ways = new LinkedHashMap<>();
+  private final Map<String, TransferRoute> ways = new LinkedHashMap<>();
   private Map<String, String> before;
   private List<String> current;
   private final Map<String, List<String>> gets = new LinkedHashMap<>();
@@ -130,19 +133,21 @@ public final class UpgradeCommand extends Subcommand {
 
   /** Returns the machines that need the upgrade and can get it, in the order of the roll. */
   private List<String> choose(AgentCalls agent) {
-    AnswerFields found =
+    FileCheck found =
         FilePutCommand.check(
             globals, agent, machines.addTo(request("file.check")), packages.get(0).path());
-    found.docs("machines").forEach(one -> ways.put(one.text("node"), one.text("way")));
-    if (found.has("leaves_out_self")) {
-      ways.put(found.text("leaves_out_self"), "free"); // the check of the order says why
+    found.machines().forEach(one -> ways.put(one.node(), one.way()));
+    if (found.leavesOutSelf().isPresent()) {
+      ways.put(found.leavesOutSelf().get(), TransferRoute.FREE); // the check of the order says why
     }
     before = builds(agent);
     Optional<String> build = PackageVersions.programVersion(packages.get(0).version());
     current =
         named(name -> !unchecked && build.filter(it -> it.equals(before.get(name))).isPresent());
     List<String> narrow =
-        named(name -> !unchecked && !current.contains(name) && ways.get(name).equals("narrow"));
+        named(
+            name ->
+                !unchecked && !current.contains(name) && ways.get(name) == TransferRoute.NARROW);
     if (!current.isEmpty()) {
       // This refuses during an earlier roll, in which a machine may still go back.
       AnswerFields unused =
@@ -188,7 +193,9 @@ public final class UpgradeCommand extends Subcommand {
     note(
         "No rollback: %s. Version 0.1.0 cannot go back by itself if the new one fails.",
         names.stream().filter(name -> before.get(name).startsWith("0.1.")).toList());
-    note("Away: %s. Such a machine is upgraded when it returns.", reached(names, "away"));
+    note(
+        "Away: %s. Such a machine is upgraded when it returns.",
+        reached(names, TransferRoute.AWAY));
   }
 
   /** Returns the packages that a machine has reported; none if it has not. */
@@ -208,7 +215,7 @@ public final class UpgradeCommand extends Subcommand {
 
   /** Adds the puts and the roll, after all that takes time or can be refused. Returns its ID. */
   private String add(AgentCalls agent, List<String> names) {
-    List<String> metered = reached(names, "metered");
+    List<String> metered = reached(names, TransferRoute.METERED);
     Stream<SignedPackage> costly =
         packages.stream().filter(one -> !Collections.disjoint(needing(one), metered));
     boolean paid =
@@ -248,8 +255,8 @@ public final class UpgradeCommand extends Subcommand {
     return ways.keySet().stream().filter(test).toList();
   }
 
-  private List<String> reached(List<String> names, String way) {
-    return named(name -> names.contains(name) && ways.get(name).equals(way));
+  private List<String> reached(List<String> names, TransferRoute way) {
+    return named(name -> names.contains(name) && ways.get(name) == way);
   }
 
   private List<String> needing(SignedPackage one) {
@@ -299,7 +306,8 @@ public final class UpgradeCommand extends Subcommand {
       Row row = row(name).with("after", after.get(name));
       row.putAll(one.fields());
       boolean changed =
-          machine.status().equals("done") && !Objects.equals(before.get(name), after.get(name));
+          machine.status() == ReportedStatus.DONE
+              && !Objects.equals(before.get(name), after.get(name));
       rows.add(changed ? row.with("text", before.get(name) + " -> " + after.get(name)) : row);
     }
     Row document = document().with("id", shown.text("task", "id")).with("machines", rows);
