@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.feature.FileModes;
+import io.echofield.swarmkit.feature.OpenFolder;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.machine.process.Program;
 import java.io.IOException;
@@ -15,15 +17,11 @@ import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -50,7 +48,7 @@ public final class FileAccess {
 
   /** Returns the widest mode that a copy of this file may have. */
   public static int modeForCopy(Path file) throws IOException {
-    int mode = modeOf(Files.getPosixFilePermissions(file)) & 0664;
+    int mode = FileModes.of(Files.getPosixFilePermissions(file)) & 0664;
     // With an ACL, the group's bits are only a limit for the users that it names.
     return (mode & 044) == 040 && hasAcl(file, file) ? mode & PRIVATE : mode;
   }
@@ -79,9 +77,9 @@ public final class FileAccess {
     int widest = PRIVATE | (folder.attributes(name).isPresent() ? 0 : mode & 0664);
     Optional<PosixFileAttributes> earlier = folder.attributes(draft);
     if (earlier.filter(PosixFileAttributes::isRegularFile).isPresent()) {
-      setMode(folder.view(draft), PRIVATE | (widest & modeOf(earlier.get().permissions())));
+      setMode(folder.view(draft), PRIVATE | (widest & FileModes.of(earlier.get().permissions())));
     }
-    return folder.write(draft, permissions(widest));
+    return folder.write(draft, FileModes.permissions(widest));
   }
 
   /**
@@ -95,7 +93,7 @@ public final class FileAccess {
     Optional<PosixFileAttributes> found =
         folder.attributes(name).filter(PosixFileAttributes::isRegularFile);
     if (found.isEmpty()) {
-      setMode(view, modeOf(view.readAttributes().permissions()) & (mode | 0400));
+      setMode(view, FileModes.of(view.readAttributes().permissions()) & (mode | 0400));
       return "";
     }
     PosixFileAttributes old = found.get();
@@ -103,10 +101,10 @@ public final class FileAccess {
     attempt(() -> view.setGroup(old.group()));
     attempt(() -> view.setOwner(old.owner()));
     PosixFileAttributes now = view.readAttributes();
-    int kept = keptMode(modeOf(old.permissions()), now.group().equals(old.group()));
+    int kept = keptMode(FileModes.of(old.permissions()), now.group().equals(old.group()));
     Path place = folder.path().resolve(name);
     boolean acl =
-        (modeOf(old.permissions()) & 060) != 0 && hasAcl(place, place.resolveSibling(draft));
+        (FileModes.of(old.permissions()) & 060) != 0 && hasAcl(place, place.resolveSibling(draft));
     if (acl && (kept & 060) != 0 && !copyAcl(place, now.fileKey())) {
       kept &= PRIVATE;
     }
@@ -121,8 +119,8 @@ public final class FileAccess {
 
   /** Returns the clause that names who could use the old file in a way that the new one denies. */
   static String loss(PosixFileAttributes old, PosixFileAttributes now, boolean acl) {
-    int before = modeOf(old.permissions());
-    int after = modeOf(now.permissions());
+    int before = FileModes.of(old.permissions());
+    int after = FileModes.of(now.permissions());
     List<String> losers = new ArrayList<>();
     if (!now.owner().equals(old.owner()) && ((before >> 6) & ~after & 6) != 0) {
       losers.add("user " + old.owner().getName());
@@ -185,7 +183,7 @@ public final class FileAccess {
   }
 
   private static void setMode(PosixFileAttributeView file, int mode) throws IOException {
-    attempt(() -> file.setPermissions(permissions(mode)));
+    attempt(() -> file.setPermissions(FileModes.permissions(mode)));
   }
 
   private static void attempt(FileStep change) throws IOException {
@@ -194,20 +192,5 @@ public final class FileAccess {
     } catch (FileSystemException e) {
       // Only root gives files away, and FAT has no modes. The draft then stays as private as it is.
     }
-  }
-
-  private static int modeOf(Set<PosixFilePermission> permissions) {
-    return permissions.stream().mapToInt(FileAccess::bit).sum();
-  }
-
-  static Set<PosixFilePermission> permissions(int mode) {
-    return Stream.of(PosixFilePermission.values())
-        .filter(one -> (mode & bit(one)) != 0)
-        .collect(Collectors.toSet());
-  }
-
-  private static int bit(PosixFilePermission permission) {
-    return 0400
-        >> PosixFilePermissions.toString(Set.of(permission)).replaceFirst("[rwx].*", "").length();
   }
 }

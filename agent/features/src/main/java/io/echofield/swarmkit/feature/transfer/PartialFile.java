@@ -2,9 +2,10 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.feature.OpenFolder;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.attribute.FileTime;
@@ -96,7 +97,7 @@ final class PartialFile implements Closeable {
     for (int at = 0; at < bytes.size() && !isComplete(); ) {
       long end = manifest.pieceEnd(verified);
       Bytes slice = bytes.slice(at, (int) Math.min(bytes.size(), at + end - written));
-      write(file, written, slice);
+      OpenFolder.writeAt(file, written, slice);
       slice.into(piece);
       at += slice.size();
       written += slice.size();
@@ -135,13 +136,6 @@ final class PartialFile implements Closeable {
   /** Returns who lost access by {@link #publish}, as the end of a result; usually empty. */
   String remark() {
     return remark;
-  }
-
-  static void write(FileChannel file, long offset, Bytes bytes) throws IOException {
-    ByteBuffer buffer = ByteBuffer.wrap(bytes.toArray());
-    while (buffer.hasRemaining()) {
-      file.write(buffer, offset + buffer.position());
-    }
   }
 
   @Override

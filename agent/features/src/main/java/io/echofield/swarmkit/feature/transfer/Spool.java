@@ -4,6 +4,8 @@ import io.echofield.swarmkit.core.id.BoundedMap;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.order.CommandInput;
+import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.feature.OpenFolder;
 import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.store.FolderSync;
@@ -79,7 +81,7 @@ final class Spool {
   synchronized void mark(Transfer transfer, String part) throws IOException {
     try (OpenFolder here = open();
         FileChannel mark = here.write(transfer.task().id() + MARK)) {
-      PartialFile.write(mark, 0, Bytes.copyOf(part.getBytes(StandardCharsets.UTF_8)));
+      OpenFolder.writeAt(mark, 0, Bytes.copyOf(part.getBytes(StandardCharsets.UTF_8)));
       mark.force(true);
       FolderSync.force(folder);
     }
@@ -125,7 +127,7 @@ final class Spool {
     try (OpenFolder here = open();
         FileChannel file = here.write(UPLOAD + name)) {
       OpenFolder.requireRoom(folder, size, builder.missing());
-      PartialFile.write(file, offset, bytes);
+      OpenFolder.writeAt(file, offset, bytes);
       builder.add(bytes);
       if (builder.missing() > 0) {
         return Optional.empty();
@@ -133,7 +135,7 @@ final class Spool {
       file.force(true);
       Manifest manifest = uploads.remove(name).build();
       try (FileChannel hashes = here.write(manifest.id().hex() + HASHES)) {
-        PartialFile.write(hashes, 0, manifest.hashes());
+        OpenFolder.writeAt(hashes, 0, manifest.hashes());
         hashes.force(true);
       }
       here.rename(UPLOAD + name, manifest.id().hex());

@@ -1,4 +1,4 @@
-package io.echofield.swarmkit.feature.transfer;
+package io.echofield.swarmkit.feature;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.ledger.SwarmHash;
@@ -13,13 +13,13 @@ import java.security.MessageDigest;
  * The size of a file and the SHA-256 hashes of its pieces. A piece has 128 KiB, doubled until there
  * are at most 1,024.
  */
-record Manifest(long size, Bytes hashes) {
+public record Manifest(long size, Bytes hashes) {
   private static final int HASH_BYTES = 32;
   private static final int PIECE_BYTES_MIN = 128 * 1_024;
   private static final int PIECES_MAX = 1_024;
 
   /** What can be read at any place. */
-  interface Content {
+  public interface Content {
     /**
      * Returns exactly these bytes.
      *
@@ -28,7 +28,7 @@ record Manifest(long size, Bytes hashes) {
     Bytes read(long offset, int length) throws IOException;
   }
 
-  static Content readable(FileChannel file) {
+  public static Content readable(FileChannel file) {
     return (offset, length) -> {
       ByteBuffer bytes = ByteBuffer.allocate(length);
       while (bytes.hasRemaining()) {
@@ -40,7 +40,7 @@ record Manifest(long size, Bytes hashes) {
     };
   }
 
-  static Manifest of(long size, Content content) throws IOException {
+  public static Manifest of(long size, Content content) throws IOException {
     Builder builder = new Builder(size);
     for (long at = 0; at < size; at += PIECE_BYTES_MIN) {
       builder.add(content.read(at, (int) Math.min(PIECE_BYTES_MIN, size - at)));
@@ -48,7 +48,7 @@ record Manifest(long size, Bytes hashes) {
     return builder.build();
   }
 
-  static int pieceBytes(long size) {
+  public static int pieceBytes(long size) {
     int bytes = PIECE_BYTES_MIN;
     while ((long) bytes * PIECES_MAX < size) {
       bytes *= 2;
@@ -57,11 +57,11 @@ record Manifest(long size, Bytes hashes) {
   }
 
   /** Returns the length of the list of hashes. */
-  static int hashesBytes(long size) {
+  public static int hashesBytes(long size) {
     return HASH_BYTES * (int) ((size + pieceBytes(size) - 1) / pieceBytes(size));
   }
 
-  Bytes id() {
+  public Bytes id() {
     MessageDigest digest = SwarmHash.sha256();
     digest.update(ByteBuffer.allocate(Long.BYTES).putLong(size).array());
     hashes.into(digest);
@@ -69,18 +69,18 @@ record Manifest(long size, Bytes hashes) {
   }
 
   /** Returns the end of the piece that has this byte. */
-  long pieceEnd(long offset) {
+  public long pieceEnd(long offset) {
     return Math.min(size, (offset / pieceBytes(size) + 1) * pieceBytes(size));
   }
 
   /** Whether the piece that has this byte has this hash. */
-  boolean matches(long offset, byte[] hash) {
+  public boolean matches(long offset, byte[] hash) {
     int at = HASH_BYTES * (int) (offset / pieceBytes(size));
     return hashes.slice(at, at + HASH_BYTES).equals(Bytes.copyOf(hash));
   }
 
   /** Whether a file has the piece that begins at this offset. */
-  boolean isIn(FileChannel file, long offset) throws IOException {
+  public boolean isIn(FileChannel file, long offset) throws IOException {
     long end = pieceEnd(offset);
     if (file.size() < end) {
       return false;
@@ -93,26 +93,26 @@ record Manifest(long size, Bytes hashes) {
   }
 
   /** Hashes a file while it passes. */
-  static final class Builder {
+  public static final class Builder {
     private final Manifest shape;
     private final MessageDigest piece = SwarmHash.sha256();
     private final ByteArrayOutputStream hashes = new ByteArrayOutputStream();
     private long offset;
 
-    Builder(long size) {
+    public Builder(long size) {
       this.shape = new Manifest(size, Bytes.EMPTY);
     }
 
-    long offset() {
+    public long offset() {
       return offset;
     }
 
-    long missing() {
+    public long missing() {
       return shape.size - offset;
     }
 
     /** Takes the next bytes, at most {@link #missing}. */
-    void add(Bytes bytes) {
+    public void add(Bytes bytes) {
       for (int at = 0; at < bytes.size(); ) {
         long end = shape.pieceEnd(offset);
         int length = (int) Math.min(bytes.size() - at, end - offset);
@@ -125,7 +125,7 @@ record Manifest(long size, Bytes hashes) {
       }
     }
 
-    Manifest build() {
+    public Manifest build() {
       return new Manifest(shape.size, Bytes.copyOf(hashes.toByteArray()));
     }
   }

@@ -1,10 +1,12 @@
-package io.echofield.swarmkit.feature.transfer;
+package io.echofield.swarmkit.feature;
 
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.FolderSync;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -26,7 +28,7 @@ import java.util.Set;
  * A folder that stays the same whatever happens to its path. No method follows a symbolic link in
  * it.
  */
-final class OpenFolder implements Closeable {
+public final class OpenFolder implements Closeable {
   /** The disk check warns at 10 %. */
   private static final int RESERVE_PERCENT = 15;
 
@@ -44,7 +46,7 @@ final class OpenFolder implements Closeable {
   }
 
   @SuppressWarnings("StreamResourceLeak") // the result closes it
-  static OpenFolder at(Path path) throws IOException {
+  public static OpenFolder at(Path path) throws IOException {
     DirectoryStream<Path> stream = Files.newDirectoryStream(path);
     if (stream instanceof SecureDirectoryStream<Path> secure) {
       return new OpenFolder(path, secure);
@@ -54,7 +56,7 @@ final class OpenFolder implements Closeable {
   }
 
   /** {@code creates}: whether a missing folder is created. */
-  OpenFolder below(String name, boolean creates) throws IOException {
+  public OpenFolder below(String name, boolean creates) throws IOException {
     if (creates && attributes(name).isEmpty()) {
       AtomicFile.createFolders(path.resolve(name));
     }
@@ -67,17 +69,17 @@ final class OpenFolder implements Closeable {
         path.resolve(name), stream.newDirectoryStream(Path.of(name), LinkOption.NOFOLLOW_LINKS));
   }
 
-  Path path() {
+  public Path path() {
     return path;
   }
 
   /** Returns what identifies the folder on its machine. */
-  Object fileKey() throws IOException {
+  public Object fileKey() throws IOException {
     return stream.getFileAttributeView(PosixFileAttributeView.class).readAttributes().fileKey();
   }
 
   /** Returns what identifies a file, also through a link; empty if this process cannot see it. */
-  static Optional<Object> fileKey(Path path) {
+  public static Optional<Object> fileKey(Path path) {
     try {
       return Optional.ofNullable(Files.readAttributes(path, BasicFileAttributes.class).fileKey());
     } catch (IOException e) {
@@ -86,16 +88,16 @@ final class OpenFolder implements Closeable {
   }
 
   /** Returns what is in it. Call it only once. */
-  Iterable<Path> entries() {
+  public Iterable<Path> entries() {
     return stream;
   }
 
-  PosixFileAttributeView view(String name) {
+  public PosixFileAttributeView view(String name) {
     return stream.getFileAttributeView(
         Path.of(name), PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
   }
 
-  Optional<PosixFileAttributes> attributes(String name) throws IOException {
+  public Optional<PosixFileAttributes> attributes(String name) throws IOException {
     try {
       return Optional.of(view(name).readAttributes());
     } catch (NoSuchFileException e) {
@@ -103,7 +105,7 @@ final class OpenFolder implements Closeable {
     }
   }
 
-  FileChannel read(String name) throws IOException {
+  public FileChannel read(String name) throws IOException {
     if (attributes(name).isEmpty()) {
       throw missing(name);
     }
@@ -111,11 +113,11 @@ final class OpenFolder implements Closeable {
   }
 
   /** Opens a file for reading and writing, and creates it as a private one if it is missing. */
-  FileChannel write(String name) throws IOException {
-    return write(name, FileAccess.permissions(FileAccess.PRIVATE));
+  public FileChannel write(String name) throws IOException {
+    return write(name, FileModes.permissions(0600));
   }
 
-  FileChannel write(String name, Set<PosixFilePermission> ofNew) throws IOException {
+  public FileChannel write(String name, Set<PosixFilePermission> ofNew) throws IOException {
     return open(
         name,
         Set.of(
@@ -141,12 +143,22 @@ final class OpenFolder implements Closeable {
   }
 
   /** Renames a file atomically and durably, in place of any other. */
-  void rename(String from, String to) throws IOException {
-    stream.move(Path.of(from), stream, Path.of(to));
+  public void rename(String from, String to) throws IOException {
+    move(from, this, to);
     FolderSync.force(path);
   }
 
-  void delete(String name) throws IOException {
+  /** Moves a file or folder atomically within its file system. The move is not synced. */
+  public void move(String name, OpenFolder target, String newName) throws IOException {
+    stream.move(Path.of(name), target.stream, Path.of(newName));
+  }
+
+  /** Deletes an empty folder. */
+  public void deleteFolder(String name) throws IOException {
+    stream.deleteDirectory(Path.of(name));
+  }
+
+  public void delete(String name) throws IOException {
     if (attributes(name).isPresent()) {
       stream.deleteFile(Path.of(name));
     }
@@ -155,15 +167,29 @@ final class OpenFolder implements Closeable {
   /**
    * Throws with the reason unless the disk keeps its reserve after so many further bytes of a file.
    */
-  static void requireRoom(Path folder, long size, long missing) throws IOException {
+  public static void requireRoom(Path folder, long size, long missing) throws IOException {
     long free = folder.toFile().getUsableSpace();
-    long usual = folder.toFile().getTotalSpace() / 100 * RESERVE_PERCENT;
-    long reserve = size <= SMALL_BYTES_MAX ? 2 * size : Math.min(RESERVE_BYTES_MAX, usual);
+
+    long reserve =
+        size <= SMALL_BYTES_MAX ? 2 * size : reserveBytes(folder.toFile().getTotalSpace());
     if (missing > 0 && free - missing < reserve) {
       throw new IOException(
           Texts.format(
               "no room for %s in %s: %s are free, and transfers leave %s",
               Texts.size(size), folder, Texts.size(free), Texts.size(reserve)));
+    }
+  }
+
+  /** Returns how much of a disk of this size stays free. */
+  public static long reserveBytes(long totalBytes) {
+    return Math.min(RESERVE_BYTES_MAX, totalBytes / 100 * RESERVE_PERCENT);
+  }
+
+  /** Writes all bytes at an offset of an open file. */
+  public static void writeAt(FileChannel file, long offset, Bytes bytes) throws IOException {
+    ByteBuffer buffer = ByteBuffer.wrap(bytes.toArray());
+    while (buffer.hasRemaining()) {
+      file.write(buffer, offset + buffer.position());
     }
   }
 
