@@ -1,18 +1,15 @@
 package io.echofield.swarmkit.feature.transfer;
 
+import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
-import io.echofield.swarmkit.core.order.TransferKind;
-import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.Manifest;
-import io.echofield.swarmkit.feature.transfer.StoredPuts.Stamp;
 import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
 import io.echofield.swarmkit.machine.FileStep;
 import io.echofield.swarmkit.wire.TransferMessage;
 import io.echofield.swarmkit.wire.TransferMessage.Content;
 import io.echofield.swarmkit.wire.TransferMessage.Offer;
 import io.echofield.swarmkit.wire.TransferMessage.Part;
-import io.echofield.swarmkit.wire.TransferMessage.Receipt;
 import io.echofield.swarmkit.wire.TransferMessage.Refusal;
 import io.echofield.swarmkit.wire.TransferMessage.Request;
 import java.io.IOException;
@@ -20,230 +17,217 @@ import java.nio.file.InvalidPathException;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /**
- * Reads the bytes of one attempt of a transfer, in their order. After a loss it requests everything
- * from the first missing byte again. One thread.
+ * Reads the stream of one file in order. After a loss it requests everything from the first missing
+ * byte again. Subclasses decide where the file goes. Not thread-safe.
  */
-final class Download {
-  /** Begins the result of a put that a later one has made needless. */
-  static final String REPLACED = "replaced by the later put ";
-
-  /** The shortest goes first, unless its source keeps ignoring it. */
-  static final Comparator<Download> FIRST =
+abstract class Download {
+  /** Orders downloads by priority: the shortest goes first, unless its source keeps ignoring it. */
+  static final Comparator<Download> PRIORITY =
       Comparator.comparingInt((Download one) -> Math.max(0, one.losses - (one.isOpen() ? 2 : 0)))
-          .thenComparingLong(Download::missing)
-          .thenComparingLong(one -> one.stamp.time());
+          .thenComparing(Download::isBackground)
+          .thenComparingLong(Download::missingBytes)
+          .thenComparingLong(Download::orderTime);
 
-  /** A piece that is wrong this often has changed at its source. */
-  private static final int WRONG_MAX = 3;
+  /** Number of hash mismatches after which the file is taken to have changed at its source. */
+  private static final int MISMATCHES_MAX = 3;
 
-  /** Some brokers do not keep the order. One more early part means that another is lost. */
-  private static final int EARLY_MAX = 3;
+  /** Maximum number of parts that may arrive early, as on some brokers. One more means a loss. */
+  private static final int EARLY_PARTS_MAX = 3;
 
-  /** A file up to this size comes with its hashes, which saves a request and a round trip. */
+  /** A file up to this size is requested with its hashes, which saves a round trip. */
   private static final int TINY_BYTES_MAX = 4_096;
 
-  /** How it ended. {@code text}: the result, or the reason of a failure. */
+  /** How a download ended; {@code text} is the result, or the reason for the failure. */
   record End(boolean done, String text) {}
 
-  // fixed
-  private final Transfer transfer;
   private final TaskKey key;
-  private final Stamp stamp;
   private final TransferRouter router;
-  private final Destinations destinations;
-  private final StoredPuts stored;
-  private final Predicate<Offer> isSigned;
 
-  // of the file; the ID is empty until it is known
-  private String place = "";
+  // State of the file. Its ID is empty until it is known.
   private Bytes id = Bytes.EMPTY;
   private long size;
   private Bytes hashes = Bytes.EMPTY;
   private Optional<PartialFile> file = Optional.empty();
   private boolean checked;
-  private int wrong;
-  private long movedMillis;
+  private int mismatches;
+  private long progressMillis;
 
-  // of the requests
-  private final TreeMap<Long, Bytes> early = new TreeMap<>();
-  private long requested;
+  // State of the requests.
+  private final TreeMap<Long, Bytes> earlyParts = new TreeMap<>();
+  private long requestedOffset;
   private int round;
   private int losses;
-  private boolean asked;
+  private boolean hasRequested;
   private Optional<Refusal> ownRefusal = Optional.empty();
   private Optional<Refusal> refusal = Optional.empty();
-  private long refusedMillis;
-  private long againMillis;
+  private long firstRefusalMillis;
+  private long retryMillis;
 
   private Optional<End> end = Optional.empty();
 
-  /** {@code isSigned}: whether the source has signed an offer. */
-  Download(
-      Transfer transfer,
-      Stamp stamp,
-      TransferRouter router,
-      Destinations destinations,
-      StoredPuts stored,
-      Predicate<Offer> isSigned) {
-    this.transfer = transfer;
-    this.key = transfer.key();
-    this.stamp = stamp;
+  Download(TaskKey key, TransferRouter router) {
+    this.key = key;
     this.router = router;
-    this.destinations = destinations;
-    this.stored = stored;
-    this.isSigned = isSigned;
-    guarded(this::begin);
   }
 
-  private void begin() throws IOException {
-    place = destinations.pathOf(transfer);
-    destinations.check(transfer, place);
-    if (transfer.kind() == TransferKind.PUT) {
-      id = transfer.file().orElseThrow(() -> new IOException("the task names no file"));
-      size = transfer.number(Transfer.SIZE, 0, TransferMessage.FILE_BYTES_MAX);
-    } else if (destinations.has(transfer)) {
-      destinations.completed(transfer);
-      end = Optional.of(new End(true, ""));
-    }
-  }
+  /** Returns the node that has the file. */
+  abstract Author source();
 
-  Transfer transfer() {
-    return transfer;
-  }
+  abstract TransferMessage toSource(Content content);
 
-  TaskKey key() {
+  abstract boolean mayUseMeteredLinks();
+
+  /** Whether this download yields to all that an operator has asked for. */
+  abstract boolean isBackground();
+
+  /** Returns the time that decides between downloads of equal size. */
+  abstract long orderTime();
+
+  /** Whether a file that the source offers replaces the expected one. */
+  abstract boolean accepts(Offer offer);
+
+  abstract PartialFile openFile(Manifest manifest) throws IOException;
+
+  /** Gives the complete file its name, and returns the result. */
+  abstract End publish(PartialFile complete) throws IOException;
+
+  /** Returns the reason for the failure if the source no longer has the file. */
+  abstract String goneReason();
+
+  final TaskKey key() {
     return key;
   }
 
-  /** Returns where a put stores its file; empty for a fetch. */
-  Optional<String> path() {
-    return transfer.isPutToPath() ? Optional.of(place) : Optional.empty();
+  final long size() {
+    return size;
   }
 
-  boolean isAfter(Download other) {
-    return stamp.isAfter(other.stamp);
-  }
-
-  Optional<End> end() {
+  final Optional<End> end() {
     return end;
   }
 
-  boolean isOpen() {
+  /** Sets which file is read. */
+  final void expect(Bytes fileId, long fileSize) {
+    id = fileId;
+    size = fileSize;
+    hashes = Bytes.EMPTY;
+  }
+
+  final void endWith(End result) {
+    end = Optional.of(result);
+    close();
+  }
+
+  /** Returns why this node or one on the way refuses to carry the bytes. */
+  final Optional<Refusal> refusal() {
+    return ownRefusal.or(() -> refusal);
+  }
+
+  /** Whether the download failed because the source no longer has the expected bytes. */
+  final boolean hasSourceChanged() {
+    return mismatches >= MISMATCHES_MAX || refusal.equals(Optional.of(Refusal.GONE));
+  }
+
+  final boolean isOpen() {
     return file.isPresent();
   }
 
-  boolean isChecking() {
+  final boolean isChecking() {
     return isOpen() && !checked;
   }
 
-  /** Whether its next step opens its file. */
-  boolean needsFile() {
+  /** Whether the next step opens the file. */
+  final boolean needsFile() {
     return !isOpen() && !id.isEmpty() && hashes.size() == Manifest.hashesBytes(size);
   }
 
-  /** Returns how many bytes it lacks, or a guess. */
-  long missing() {
-    return id.isEmpty() ? Transfer.UNASKED_BYTES_MAX : Manifest.hashesBytes(size) + size - next();
+  /** Returns how many bytes are missing, or an estimate while the size is unknown. */
+  final long missingBytes() {
+    return id.isEmpty()
+        ? Transfer.UNASKED_BYTES_MAX
+        : Manifest.hashesBytes(size) + size - nextOffset();
   }
 
-  long movedMillis() {
-    return movedMillis;
+  final long progressMillis() {
+    return progressMillis;
   }
 
-  void report(ProgressBoard board) {
-    board.update(key, written(), size, ownRefusal.or(() -> refusal));
-  }
-
-  /** Ends a put if a later one is stored at its path. */
-  void endIfReplaced() {
-    guarded(
-        () -> {
-          Optional<Stamp> later =
-              path().isPresent() ? stored.later(path().get(), stamp) : Optional.empty();
-          if (later.isPresent()) {
-            end = Optional.of(new End(true, REPLACED + later.get().task() + " of " + path().get()));
-            close();
-          }
-        });
-  }
-
-  /** Takes a message of the source. */
-  void take(Content content, RequestWindow window, long nowMillis) {
+  /** Handles a message from the source. */
+  final void receive(Content content, RequestWindow window, long nowMillis) {
     window.expect(nowMillis);
     losses = 0;
-    guarded(
+    runOrFail(
         () -> {
           if (content instanceof Part part) {
             window.arrived(key, part.round(), part.offset(), part.bytes().size(), nowMillis);
-            take(part, nowMillis);
+            onPart(part, nowMillis);
           } else if (content instanceof Offer offer) {
-            take(offer, window);
-          } else if (content == Refusal.GONE) {
-            throw new IOException(
-                transfer.isInput()
-                    ? "the sender no longer has it; run the command again"
-                    : transfer.kind() == TransferKind.PUT
-                        ? "the sender no longer has the file; put it again"
-                        : "it was removed or cut while it was sent; ask again");
-          } else if (content instanceof Refusal why) {
-            refusedMillis = refusal.isEmpty() ? nowMillis : refusedMillis;
-            againMillis = nowMillis + RequestWindow.pauseMillis(nowMillis - refusedMillis);
-            refusal = Optional.of(why);
-            window.forget(key);
-            restart();
+            onOffer(offer, window);
+          } else if (content instanceof Refusal reason) {
+            onRefusal(reason, window, nowMillis);
           }
         });
   }
 
-  /** A source that has restarted may offer a longer file. The pieces that both have stay. */
-  private void take(Offer offer, RequestWindow window) {
-    if (transfer.kind() != TransferKind.PUT && !offer.file().equals(id) && isSigned.test(offer)) {
-      id = offer.file();
-      size = offer.size();
-      hashes = Bytes.EMPTY;
+  private void onRefusal(Refusal reason, RequestWindow window, long nowMillis) throws IOException {
+    firstRefusalMillis = refusal.isEmpty() ? nowMillis : firstRefusalMillis;
+    retryMillis = nowMillis + RequestWindow.pauseMillis(nowMillis - firstRefusalMillis);
+    refusal = Optional.of(reason);
+    if (reason == Refusal.GONE) {
+      throw new IOException(goneReason());
+    }
+    window.forget(key);
+    restart();
+  }
+
+  /**
+   * Switches to the offered file, which may be longer after a restart. Matching pieces are kept.
+   */
+  private void onOffer(Offer offer, RequestWindow window) {
+    if (!offer.file().equals(id) && accepts(offer)) {
+      expect(offer.file(), offer.size());
       forgetRefusal();
       window.forget(key);
       close();
     }
   }
 
-  private void take(Part part, long nowMillis) throws IOException {
+  private void onPart(Part part, long nowMillis) throws IOException {
     if (id.isEmpty() || isChecking() || needsFile()) {
       return;
-    } else if (part.offset() > next()) {
-      if (part.round() == round && early.size() < EARLY_MAX) {
-        early.put(part.offset(), part.bytes());
+    } else if (part.offset() > nextOffset()) {
+      if (part.round() == round && earlyParts.size() < EARLY_PARTS_MAX) {
+        earlyParts.put(part.offset(), part.bytes());
       } else {
-        lost(part.round());
+        onLoss(part.round());
       }
       return;
     }
     forgetRefusal();
-    movedMillis = nowMillis;
+    progressMillis = nowMillis;
     append(part.offset(), part.bytes());
-    while (!early.isEmpty() && early.firstKey() <= next()) {
-      append(early.firstKey(), early.pollFirstEntry().getValue());
+    while (!earlyParts.isEmpty() && earlyParts.firstKey() <= nextOffset()) {
+      append(earlyParts.firstKey(), earlyParts.pollFirstEntry().getValue());
     }
   }
 
-  /** Takes bytes of the stream that begin at or before the first missing one. */
+  /** Appends bytes of the stream that begin at or before the first missing one. */
   private void append(long offset, Bytes bytes) throws IOException {
-    int all = Manifest.hashesBytes(size);
-    if (hashes.size() < all && offset + bytes.size() > next()) {
-      int end = (int) Math.min(bytes.size(), all - offset);
-      hashes = hashes.concat(bytes.slice((int) (next() - offset), end));
-      if (hashes.size() == all && size <= TINY_BYTES_MAX) {
+    int hashesBytes = Manifest.hashesBytes(size);
+    if (hashes.size() < hashesBytes && offset + bytes.size() > nextOffset()) {
+      int hashesEnd = (int) Math.min(bytes.size(), hashesBytes - offset);
+      hashes = hashes.concat(bytes.slice((int) (nextOffset() - offset), hashesEnd));
+      if (hashes.size() == hashesBytes && size <= TINY_BYTES_MAX) {
         open();
       }
     }
-    if (isOpen() && offset + bytes.size() > next()) {
-      if (!file.get().append(bytes.slice((int) (next() - offset), bytes.size()))) {
-        wrong();
+    if (isOpen() && offset + bytes.size() > nextOffset()) {
+      if (!file.get().append(bytes.slice((int) (nextOffset() - offset), bytes.size()))) {
+        onMismatch();
       }
-      completeIfWhole();
+      publishIfComplete();
     }
   }
 
@@ -251,153 +235,134 @@ final class Download {
     Manifest manifest = new Manifest(size, hashes);
     if (!manifest.id().equals(id)) {
       hashes = Bytes.EMPTY;
-      wrong();
+      onMismatch();
       return;
     }
-    file = Optional.of(destinations.open(transfer, place, manifest));
+    file = Optional.of(openFile(manifest));
     do {
       checked = file.get().check();
     } while (!checked && manifest.hashes().size() <= Manifest.hashesBytes(1));
-    completeIfWhole();
+    publishIfComplete();
   }
 
-  /** Checks one more piece of what is on the disk. */
-  void check(long nowMillis) {
-    guarded(
+  /** Verifies one more piece of what an earlier attempt left on the disk. */
+  final void check(long nowMillis) {
+    runOrFail(
         () -> {
           if (isChecking()) {
-            movedMillis = nowMillis;
+            progressMillis = nowMillis;
             checked = file.get().check();
-            completeIfWhole();
+            publishIfComplete();
           }
         });
   }
 
-  private void wrong() throws IOException {
-    if (++wrong >= WRONG_MAX || size == 0) {
+  private void onMismatch() throws IOException {
+    if (++mismatches >= MISMATCHES_MAX || size == 0) {
       throw new IOException("the file changed while it was sent; ask again");
     }
     restart();
   }
 
-  /** Returns the first byte of the stream that is missing. */
-  private long next() {
-    return hashes.size() + written();
+  /** Returns the offset of the first missing byte of the stream. */
+  private long nextOffset() {
+    return hashes.size() + writtenBytes();
   }
 
-  private long written() {
+  final long writtenBytes() {
     return file.isPresent() ? file.get().written() : 0;
   }
 
-  /** Takes note that a request of this round was not answered. */
-  void lost(int lostRound) {
+  /** Records that a request of this round was not answered. */
+  final void onLoss(int lostRound) {
     if (lostRound == round) {
       losses++;
       restart();
     }
   }
 
-  int losses() {
+  final int losses() {
     return losses;
   }
 
   private void restart() {
     round++;
-    requested = next();
-    asked = false;
-    early.clear();
+    requestedOffset = nextOffset();
+    hasRequested = false;
+    earlyParts.clear();
   }
 
-  private void completeIfWhole() throws IOException {
-    if (!checked || !file.orElseThrow().isComplete()) {
-      return;
-    }
-    endIfReplaced();
-    if (end.isEmpty()) {
-      PartialFile whole = file.get();
-      if (transfer.isPutToPath() && transfer.modified().isPresent()) {
-        whole.setModified(transfer.modified().get());
-      }
-      whole.publish();
-      destinations.completed(transfer);
-
-      if (path().isPresent()) {
-        stored.add(place, stamp);
-      }
-      String text = whole.isUnchanged() ? place + " was there already" : "stored " + place;
-      end = Optional.of(new End(true, text + " (" + Texts.size(size) + ")" + whole.remark()));
-      close();
+  private void publishIfComplete() throws IOException {
+    if (checked && file.orElseThrow().isComplete()) {
+      endWith(publish(file.get()));
     }
   }
 
-  void forgetRefusal() {
+  final void forgetRefusal() {
     refusal = Optional.empty();
   }
 
-  /** Whether a node on the way, or this one, does not let its bytes pass now. */
-  boolean isRefused(NextHop nextHop, long nowMillis) {
-    Optional<Refusal> before = ownRefusal;
-    ownRefusal = router.cost(nextHop, request(id.isEmpty() ? 0 : 1, nextHop));
-    if (ownRefusal.isPresent() && !ownRefusal.equals(before)) {
-      router.send(
-          Optional.of(nextHop), transfer.toSource(ownRefusal.get())); // so that people see it
+  /** Whether this node, or one on the way, refuses to carry the bytes now. */
+  final boolean isRefused(NextHop nextHop, long nowMillis) {
+    Optional<Refusal> previous = ownRefusal;
+    ownRefusal = router.cost(nextHop, newRequest(id.isEmpty() ? 0 : 1, nextHop));
+    if (ownRefusal.isPresent() && !ownRefusal.equals(previous)) {
+      // The source shows the reason to its operator.
+      router.send(Optional.of(nextHop), toSource(ownRefusal.get()));
     }
-    return ownRefusal.isPresent() || (refusal.isPresent() && nowMillis < againMillis);
+    return ownRefusal.isPresent() || (refusal.isPresent() && nowMillis < retryMillis);
   }
 
   /**
-   * Requests what the window has room for; returns whether that was anything. The content of all
-   * but tiny files is requested only when the hashes have shown what is there already.
+   * Requests what the window has room for, and returns whether that was anything. The content of
+   * all but tiny files is requested only when the hashes have shown what is on the disk already.
    */
-  boolean request(NextHop nextHop, RequestWindow window, RequestWindow.Limit link, long nowMillis) {
+  final boolean request(
+      NextHop nextHop, RequestWindow window, RequestWindow.Limit link, long nowMillis) {
     if (needsFile()) {
-      movedMillis = nowMillis;
-      guarded(this::open);
+      progressMillis = nowMillis;
+      runOrFail(this::open);
     }
     if (end.isPresent() || isChecking()) {
       return false;
     }
     long content = isOpen() || size <= TINY_BYTES_MAX ? size : 0;
     long streamEnd = Manifest.hashesBytes(size) + content;
-    requested = Math.max(requested, next());
+    requestedOffset = Math.max(requestedOffset, nextOffset());
     boolean any = false;
-    while ((id.isEmpty() ? !asked : requested < streamEnd) && window.next(link) > 0) {
-      int length = (int) Math.min(window.next(link), streamEnd - requested);
-      router.send(Optional.of(nextHop), transfer.toSource(request(length, nextHop)));
-      window.requested(link, key, round, requested, length, nowMillis);
-      requested += length;
-      asked = true;
+    while ((id.isEmpty() ? !hasRequested : requestedOffset < streamEnd) && window.next(link) > 0) {
+      int length = (int) Math.min(window.next(link), streamEnd - requestedOffset);
+      router.send(Optional.of(nextHop), toSource(newRequest(length, nextHop)));
+      window.requested(link, key, round, requestedOffset, length, nowMillis);
+      requestedOffset += length;
+      hasRequested = true;
       any = true;
-      streamEnd = refusal.isPresent() ? 0 : streamEnd; // one is enough to ask again
-      againMillis = nowMillis + RequestWindow.pauseMillis(nowMillis - refusedMillis);
+      // After a refusal, one request is enough to learn whether it still applies.
+      streamEnd = refusal.isPresent() ? 0 : streamEnd;
+      retryMillis = nowMillis + RequestWindow.pauseMillis(nowMillis - firstRefusalMillis);
     }
     return any;
   }
 
-  private Request request(int length, NextHop nextHop) {
+  private Request newRequest(int length, NextHop nextHop) {
     return new Request(
         id.slice(0, Math.min(id.size(), TransferMessage.FILE_PREFIX_BYTES)),
         round,
-        requested,
+        requestedOffset,
         length,
         nextHop.partBytesMax(),
-        size - written(),
-        transfer.isPaid() || size <= Transfer.UNASKED_BYTES_MAX);
+        size - writtenBytes(),
+        mayUseMeteredLinks());
   }
 
-  /** Tells the source of a fetch how it ended, which then ends the task. */
-  void sendReceipt() {
-    Receipt receipt = new Receipt(end.orElseThrow().done() ? "" : end.get().text());
-    router.send(router.to(transfer.source()), transfer.toSource(receipt));
-  }
-
-  private void guarded(FileStep work) {
+  /** Runs a step unless the download has ended, and fails the download if the step throws. */
+  final void runOrFail(FileStep work) {
     try {
       if (end.isEmpty()) {
         work.run();
       }
     } catch (IOException | InvalidPathException e) {
-      // An interrupt closes the file, but the next process continues.
+      // An interrupt closes the file, but the next process continues the download.
       if (!Thread.currentThread().isInterrupted()) {
         end = Optional.of(new End(false, TransferRunner.reason(e)));
       }
@@ -406,13 +371,13 @@ final class Download {
   }
 
   /** Closes the file and keeps what has arrived. */
-  void close() {
+  final void close() {
     try {
       if (file.isPresent()) {
         file.get().close();
       }
     } catch (IOException e) {
-      // Each complete piece is durable.
+      // Nothing is lost, because each complete piece has been synced.
     }
     file = Optional.empty();
     restart();

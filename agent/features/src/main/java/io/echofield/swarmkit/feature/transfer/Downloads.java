@@ -24,15 +24,17 @@ import java.util.function.Function;
  * One thread.
  */
 final class Downloads {
-  /** Most open files. Half of them are left to those of up to {@link #SHORT_BYTES_MAX}. */
+  /**
+   * Maximum number of open files. Half are reserved for files of up to {@link #SHORT_BYTES_MAX}.
+   */
   static final int OPEN_MAX = 16;
 
   private static final long SHORT_BYTES_MAX = 1 << 20;
 
-  /** A file that has not moved for this long is closed if another needs its place. */
+  /** A file without progress for this long is closed if another needs its place. */
   private static final long IDLE_MILLIS = 10_000;
 
-  private static final long LOOK_MILLIS = 500;
+  private static final long POLL_MILLIS = 500;
 
   // fixed
   private final Function<Author, Optional<NextHop>> nextHops;
@@ -42,12 +44,12 @@ final class Downloads {
   private final Set<Download> open = new HashSet<>();
   private final Map<Optional<Link>, RequestWindow.Limit> links = new HashMap<>();
 
-  /** The one whose turn is next comes first. */
+  /** The sources in round-robin order, starting with the next one to be served. */
   private final Map<Author, Source> sources = new LinkedHashMap<>();
 
   private record Source(Author author, RequestWindow window, List<Download> queue) {}
 
-  /** {@code changed} is told each download that may have moved or ended. */
+  /** {@code changed} is called with each download that may have progressed or ended. */
   Downloads(Function<Author, Optional<NextHop>> nextHops, Consumer<Download> changed) {
     this.nextHops = nextHops;
     this.changed = changed;
@@ -62,19 +64,21 @@ final class Downloads {
     Map<TaskKey, Download> before = new HashMap<>(all);
     all = new HashMap<>();
     sources.values().forEach(source -> source.queue().clear());
-    Map<String, List<Download>> puts = new HashMap<>();
+    Map<String, List<TaskDownload>> puts = new HashMap<>();
     for (Download download : downloads) {
       all.put(download.key(), download);
       Source source =
           sources.computeIfAbsent(
-              download.transfer().source(),
+              download.source(),
               author -> new Source(author, new RequestWindow(), new ArrayList<>()));
       if (!before.remove(download.key(), download)) {
         source.window().expect(nowMillis);
       }
-      download.endIfReplaced();
-      if (download.end().isEmpty() && download.path().isPresent()) {
-        puts.computeIfAbsent(download.path().get(), any -> new ArrayList<>()).add(download);
+      if (download instanceof TaskDownload task) {
+        task.endIfReplaced();
+      }
+      if (download instanceof TaskDownload put && put.end().isEmpty() && put.path().isPresent()) {
+        puts.computeIfAbsent(put.path().get(), path -> new ArrayList<>()).add(put);
       } else {
         source.queue().add(download);
       }
@@ -85,10 +89,10 @@ final class Downloads {
       open.remove(gone);
       sourceOf(gone).window().forget(gone.key());
     }
-    sources
-        .keySet()
-        .retainAll(downloads.stream().map(one -> one.transfer().source()).distinct().toList());
-    links.keySet().removeIf(any -> downloads.isEmpty());
+    sources.keySet().retainAll(downloads.stream().map(Download::source).distinct().toList());
+    if (downloads.isEmpty()) {
+      links.clear();
+    }
     return List.copyOf(before.values());
   }
 
@@ -96,10 +100,10 @@ final class Downloads {
    * Of the puts to one path, returns the last whose source is reachable. The others wait until it
    * has ended. If an earlier one has the same bytes, that continues instead.
    */
-  private Download choose(Collection<Download> puts) {
-    List<Download> reachable =
-        puts.stream().filter(one -> nextHops.apply(one.transfer().source()).isPresent()).toList();
-    Download last =
+  private Download choose(Collection<TaskDownload> puts) {
+    List<TaskDownload> reachable =
+        puts.stream().filter(one -> nextHops.apply(one.source()).isPresent()).toList();
+    TaskDownload last =
         (reachable.isEmpty() ? puts : reachable)
             .stream().reduce((one, other) -> one.isAfter(other) ? one : other).orElseThrow();
     return reachable.stream()
@@ -109,18 +113,20 @@ final class Downloads {
         .reduce(last, (one, other) -> one.isAfter(other) ? other : one);
   }
 
-  /** Whether a download has not ended. */
+  /** Whether the download of any task is unfinished. */
   boolean anyWaits() {
-    return sources.values().stream().anyMatch(source -> !source.queue().isEmpty());
+    return sources.values().stream()
+        .flatMap(source -> source.queue().stream())
+        .anyMatch(one -> !one.isBackground());
   }
 
   private Source sourceOf(Download download) {
-    return sources.get(download.transfer().source());
+    return sources.get(download.source());
   }
 
   /** Takes a message from the source of a download. */
   void take(Download download, Content content, long nowMillis) {
-    download.take(content, sourceOf(download).window(), nowMillis);
+    download.receive(content, sourceOf(download).window(), nowMillis);
     touch(download);
   }
 
@@ -136,7 +142,7 @@ final class Downloads {
         if (all.get(lost.task).losses() == 0) {
           source.window().hurry(nowMillis);
         }
-        all.get(lost.task).lost(lost.round);
+        all.get(lost.task).onLoss(lost.round);
       }
       source.queue().removeIf(one -> one.end().isPresent());
       Optional<NextHop> nextHop =
@@ -152,7 +158,7 @@ final class Downloads {
     if (open.stream().anyMatch(Download::isChecking)) {
       return nowMillis;
     }
-    return waits ? nowMillis + LOOK_MILLIS : Long.MAX_VALUE;
+    return waits ? nowMillis + POLL_MILLIS : Long.MAX_VALUE;
   }
 
   private void request(Source source, NextHop nextHop, long nowMillis) {
@@ -162,7 +168,7 @@ final class Downloads {
     if (source.window().next(link) == 0) {
       return;
     }
-    source.queue().sort(Download.FIRST);
+    source.queue().sort(Download.PRIORITY);
     for (Download download : source.queue()) {
       if (source.window().next(link) == 0) {
         break;
@@ -178,11 +184,11 @@ final class Downloads {
   }
 
   private boolean makeRoom(Download download, long nowMillis) {
-    int max = download.missing() <= SHORT_BYTES_MAX ? OPEN_MAX : OPEN_MAX / 2;
+    int max = download.missingBytes() <= SHORT_BYTES_MAX ? OPEN_MAX : OPEN_MAX / 2;
     if (open.size() >= max) {
       Download idle =
-          open.stream().min(Comparator.comparingLong(Download::movedMillis)).orElseThrow();
-      if (nowMillis - idle.movedMillis() >= IDLE_MILLIS) {
+          open.stream().min(Comparator.comparingLong(Download::progressMillis)).orElseThrow();
+      if (nowMillis - idle.progressMillis() >= IDLE_MILLIS) {
         idle.close();
         open.remove(idle);
       }

@@ -198,20 +198,19 @@ final class TransferRunner implements AutoCloseable {
     List<Transfer> allowed = all.stream().filter(one -> isAllowed(one, wallMillis)).toList();
     offers.keep(allowed.stream().filter(one -> one.source().equals(self)).toList());
     board.keep(all.stream().map(Transfer::key).collect(Collectors.toSet()));
-    List<Download> reading = new ArrayList<>();
+    List<TaskDownload> reading = new ArrayList<>();
     for (Transfer transfer : allowed.stream().filter(Transfer::runs).toList()) {
       if (transfer.source().equals(self) && transfer.kind() != TransferKind.PUT) {
         prepare(transfer);
       }
       if (transfer.reader().equals(self) && (!transfer.isInput() || isAwaited(transfer))) {
         reading.add(
-            downloads
-                .of(transfer.key())
+            taskDownload(transfer.key())
                 .filter(old -> old.transfer().attempt() == transfer.attempt())
                 .orElseGet(() -> begin(transfer)));
       }
     }
-    List<Download> stopped = downloads.keep(reading, LinkThread.monoMillis());
+    List<Download> stopped = downloads.keep(List.copyOf(reading), LinkThread.monoMillis());
     stopped.forEach(one -> receipts.remove(one.key()));
     reading.stream().filter(one -> one.end().isPresent()).forEach(this::finish);
     if (reading.isEmpty()) {
@@ -250,7 +249,7 @@ final class TransferRunner implements AutoCloseable {
           && later.task().body().after().isEmpty()
           && !later.file().equals(put.file())
           && node.client().ask(core -> new PeerAbilities(core, put.target()).isFirstRelease())) {
-        String reason = Download.REPLACED + later.key().brief();
+        String reason = TaskDownload.REPLACED + later.key().brief();
         ApiAnswer unused = node.client().command(new Command.CancelTask(put.key(), reason), "task");
       }
     }
@@ -314,7 +313,11 @@ final class TransferRunner implements AutoCloseable {
     }
   }
 
-  private Download begin(Transfer transfer) {
+  private Optional<TaskDownload> taskDownload(TaskKey task) {
+    return downloads.of(task).filter(TaskDownload.class::isInstance).map(TaskDownload.class::cast);
+  }
+
+  private TaskDownload begin(Transfer transfer) {
     Predicate<Offer> isSigned =
         offer -> {
           Bytes statement = transfer.statement(node.swarmId(), offer.file());
@@ -333,14 +336,13 @@ final class TransferRunner implements AutoCloseable {
             .flatMap(any -> node.client().ask(core -> GroupTasks.head(task, core.ledger()::task)))
             .orElse(task);
     StoredPuts.Stamp stamp = StoredPuts.Stamp.of(first.create(), first.id().key().brief());
-    return new Download(transfer, stamp, router, destinations, stored, isSigned);
+    return new TaskDownload(transfer, stamp, router, destinations, stored, isSigned);
   }
 
   private void deliver(TransferMessage message) {
     TaskKey task = message.task().key();
-    Optional<Download> download =
-        downloads
-            .of(task)
+    Optional<TaskDownload> download =
+        taskDownload(task)
             .filter(one -> one.transfer().attempt() == message.attempt())
             .filter(one -> one.transfer().source().equals(message.from()));
     if (message.content() instanceof Receipt receipt) {
@@ -375,6 +377,12 @@ final class TransferRunner implements AutoCloseable {
   }
 
   private void moved(Download download) {
+    if (download instanceof TaskDownload task) {
+      reportProgress(task);
+    }
+  }
+
+  private void reportProgress(TaskDownload download) {
     if (download.end().isEmpty()) {
       download.report(board);
     } else if (!receipts.containsKey(download.transfer().key())) {
@@ -383,7 +391,7 @@ final class TransferRunner implements AutoCloseable {
   }
 
   /** Reports the end of a download; again at each judgement until its task has ended. */
-  private void finish(Download download) {
+  private void finish(TaskDownload download) {
     Transfer transfer = download.transfer();
     if (!download.end().orElseThrow().done() && !receipts.containsKey(transfer.key())) {
       drop(transfer.task().id(), Optional.of(transfer)); // the task may stay open for long

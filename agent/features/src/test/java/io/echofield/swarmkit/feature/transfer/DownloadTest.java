@@ -129,7 +129,7 @@ class DownloadTest {
     Transfer put = node.put(number, source, maps.resolve(name), manifest.id(), content.size());
     streams.put(put.key(), manifest.hashes().concat(content));
     StoredPuts.Stamp stamp = StoredPuts.Stamp.of(put.task().create(), "n" + number);
-    Download download = new Download(put, stamp, router, destinations, stored, offer -> false);
+    Download download = new TaskDownload(put, stamp, router, destinations, stored, offer -> false);
     running.add(download);
     return download;
   }

@@ -95,7 +95,7 @@ class FetchTest {
 
   private void startReader() {
     download =
-        new Download(
+        new TaskDownload(
             fetch,
             StoredPuts.Stamp.of(fetch.task().create(), "fetch"),
             router,

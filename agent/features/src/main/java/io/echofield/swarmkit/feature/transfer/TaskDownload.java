@@ -1,0 +1,160 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.feature.transfer.StoredPuts.Stamp;
+import io.echofield.swarmkit.wire.TransferMessage;
+import io.echofield.swarmkit.wire.TransferMessage.Content;
+import io.echofield.swarmkit.wire.TransferMessage.Offer;
+import io.echofield.swarmkit.wire.TransferMessage.Receipt;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** The download of one attempt of a transfer task. Not thread-safe. */
+final class TaskDownload extends Download {
+  /** The beginning of the result of a put that a later one has superseded. */
+  static final String REPLACED = "replaced by the later put ";
+
+  private final Transfer transfer;
+  private final Stamp stamp;
+  private final TransferRouter router;
+  private final Destinations destinations;
+  private final StoredPuts storedPuts;
+  private final Predicate<Offer> isSigned;
+  private String destination = "";
+
+  /** Starts a download; {@code isSigned} checks the source's signature of an offer. */
+  TaskDownload(
+      Transfer transfer,
+      Stamp stamp,
+      TransferRouter router,
+      Destinations destinations,
+      StoredPuts storedPuts,
+      Predicate<Offer> isSigned) {
+    super(transfer.key(), router);
+    this.transfer = transfer;
+    this.stamp = stamp;
+    this.router = router;
+    this.destinations = destinations;
+    this.storedPuts = storedPuts;
+    this.isSigned = isSigned;
+    runOrFail(this::begin);
+  }
+
+  private void begin() throws IOException {
+    destination = destinations.pathOf(transfer);
+    destinations.check(transfer, destination);
+    if (transfer.kind() == TransferKind.PUT) {
+      expect(
+          transfer.file().orElseThrow(() -> new IOException("the task names no file")),
+          transfer.number(Transfer.SIZE, 0, TransferMessage.FILE_BYTES_MAX));
+    } else if (destinations.has(transfer)) {
+      destinations.completed(transfer);
+      endWith(new End(true, ""));
+    }
+  }
+
+  Transfer transfer() {
+    return transfer;
+  }
+
+  /** Returns where a put stores its file; empty for a fetch. */
+  Optional<String> path() {
+    return transfer.isPutToPath() ? Optional.of(destination) : Optional.empty();
+  }
+
+  boolean isAfter(TaskDownload other) {
+    return stamp.isAfter(other.stamp);
+  }
+
+  void report(ProgressBoard board) {
+    board.update(key(), writtenBytes(), size(), refusal());
+  }
+
+  /** Ends a put if a later one is stored at its path. */
+  void endIfReplaced() {
+    runOrFail(() -> replacedResult().ifPresent(this::endWith));
+  }
+
+  private Optional<End> replacedResult() throws IOException {
+    if (!transfer.isPutToPath()) {
+      return Optional.empty();
+    }
+    return storedPuts
+        .later(destination, stamp)
+        .map(later -> new End(true, REPLACED + later.task() + " of " + destination));
+  }
+
+  /** Reports the end of a fetch to its source, which then ends the task. */
+  void sendReceipt() {
+    End result = end().orElseThrow();
+    router.send(router.to(source()), toSource(new Receipt(result.done() ? "" : result.text())));
+  }
+
+  @Override
+  Author source() {
+    return transfer.source();
+  }
+
+  @Override
+  TransferMessage toSource(Content content) {
+    return transfer.toSource(content);
+  }
+
+  @Override
+  boolean mayUseMeteredLinks() {
+    return transfer.isPaid() || size() <= Transfer.UNASKED_BYTES_MAX;
+  }
+
+  @Override
+  boolean isBackground() {
+    return false;
+  }
+
+  @Override
+  long orderTime() {
+    return stamp.time();
+  }
+
+  @Override
+  boolean accepts(Offer offer) {
+    return transfer.kind() != TransferKind.PUT && isSigned.test(offer);
+  }
+
+  @Override
+  PartialFile openFile(Manifest manifest) throws IOException {
+    return destinations.open(transfer, destination, manifest);
+  }
+
+  @Override
+  End publish(PartialFile complete) throws IOException {
+    Optional<End> replaced = replacedResult();
+    if (replaced.isPresent()) {
+      return replaced.get();
+    }
+    if (transfer.isPutToPath() && transfer.modified().isPresent()) {
+      complete.setModified(transfer.modified().get());
+    }
+    complete.publish();
+    destinations.completed(transfer);
+    if (transfer.isPutToPath()) {
+      storedPuts.add(destination, stamp);
+    }
+    String text =
+        complete.isUnchanged() ? destination + " was there already" : "stored " + destination;
+    return new End(true, text + " (" + Texts.size(size()) + ")" + complete.remark());
+  }
+
+  @Override
+  String goneReason() {
+    if (transfer.isInput()) {
+      return "the sender no longer has it; run the command again";
+    }
+    return transfer.kind() == TransferKind.PUT
+        ? "the sender no longer has the file; put it again"
+        : "it was removed or cut while it was sent; ask again";
+  }
+}
