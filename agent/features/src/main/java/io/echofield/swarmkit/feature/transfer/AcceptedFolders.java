@@ -122,6 +122,11 @@ public final class AcceptedFolders {
     }
   }
 
+  /** Opens a folder. Without {@code needsConsent}, the owner's own settings have named it. */
+  OpenFolder openFolder(String path, boolean needsConsent, boolean writes) throws IOException {
+    return walk(path + "/", needsConsent ? require(path + "/-") : path, writes, false);
+  }
+
   private static IOException unreadable(String path, IOException cause) {
     return new IOException(
         Texts.format(
@@ -268,6 +273,11 @@ public final class AcceptedFolders {
 
   /** Opens the folder of a file, or the folder itself if the path ends with a slash. */
   private OpenFolder walk(String path, String accepted, boolean writes) throws IOException {
+    return walk(path, accepted, writes, writes);
+  }
+
+  private OpenFolder walk(String path, String accepted, boolean writes, boolean creates)
+      throws IOException {
     List<String> barred = writes ? SYSTEM : KERNEL;
     List<String> names =
         List.of(path.substring(accepted.length()).replaceFirst("^/", "").split("/", -1));
@@ -291,7 +301,7 @@ public final class AcceptedFolders {
       refuse(keys, Optional.of(folder.fileKey()), path);
       for (String name : names.subList(0, names.size() - 1)) {
         try (OpenFolder parent = folder) {
-          folder = parent.below(name, writes);
+          folder = parent.below(name, creates);
         }
         refuse(keys, Optional.of(folder.fileKey()), path);
       }
@@ -313,7 +323,7 @@ public final class AcceptedFolders {
   }
 
   /** Identifies them by inode, so that no mount or hard link gives them another name. */
-  private Set<Object> closedKeys() throws IOException {
+  Set<Object> closedKeys() throws IOException {
     Set<Object> keys = new HashSet<>();
     for (Path path : closed) {
       OpenFolder.fileKey(path).ifPresent(keys::add);

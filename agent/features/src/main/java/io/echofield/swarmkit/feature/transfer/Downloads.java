@@ -71,7 +71,8 @@ final class Downloads {
           sources.computeIfAbsent(
               download.source(),
               author -> new Source(author, new RequestWindow(), new ArrayList<>()));
-      if (!before.remove(download.key(), download)) {
+      boolean retries = download instanceof PieceDownload piece && piece.pollRetry();
+      if (!before.remove(download.key(), download) || retries) {
         source.window().expect(nowMillis);
       }
       if (download instanceof TaskDownload task) {
@@ -197,10 +198,10 @@ final class Downloads {
   }
 
   private void touch(Download download) {
+    changed.accept(download);
     boolean unused = download.isOpen() ? open.add(download) : open.remove(download);
     if (download.end().isPresent()) {
       sourceOf(download).window().forget(download.key());
     }
-    changed.accept(download);
   }
 }

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.Manifest;
 import io.echofield.swarmkit.feature.transfer.TransferRouter.NextHop;
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.Daemons;
@@ -11,9 +12,10 @@ import io.echofield.swarmkit.wire.TransferMessage.Part;
 import io.echofield.swarmkit.wire.TransferMessage.Refusal;
 import io.echofield.swarmkit.wire.TransferMessage.Request;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -42,12 +44,20 @@ final class Sender implements AutoCloseable {
   private final Offers offers;
   private final ProgressBoard board;
   private final ExecutorService thread = Daemons.onDemand("transfer-sender");
+
+  /** Reads pieces apart, so that a slow data disk delays neither logs nor forwarded packets. */
+  private final ExecutorService pieceThread = Daemons.onDemand("piece-sender");
+
   private final Semaphore room = new Semaphore(WAITING_BYTES_MAX);
 
   /**
    * For each node, until when messages for it are dropped, so that its dead link delays no others.
    */
-  private final Map<Author, Long> stuck = new HashMap<>();
+  private final Map<Author, Long> stuck = new ConcurrentHashMap<>();
+
+  private interface Work {
+    void run() throws InterruptedException;
+  }
 
   Sender(TransferRouter router, Offers offers, ProgressBoard board) {
     this.router = router;
@@ -57,27 +67,53 @@ final class Sender implements AutoCloseable {
 
   /** Takes a request for this node, or any message for another. Never blocks. */
   void take(TransferMessage message) {
+    submit(thread, message, () -> handle(message));
+  }
+
+  /** Queues a request for a piece. Never blocks. */
+  void servePiece(TransferMessage message, Manifest manifest, Manifest.Content content) {
+    submit(pieceThread, message, () -> answerPiece(message, manifest, content));
+  }
+
+  private void submit(Executor executor, TransferMessage message, Work work) {
     int bytes = MESSAGE_BYTES + (message.content() instanceof Part part ? part.bytes().size() : 0);
     if (room.tryAcquire(bytes)) {
-      thread.execute(
+      executor.execute(
           () -> {
             room.release(bytes);
-            handle(message);
+            run(work);
           });
     }
   }
 
-  private void handle(TransferMessage message) {
+  private static void run(Work work) {
     try {
-      if (router.isOwn(message)) {
-        serve(message, (Request) message.content());
-      } else if (message.hops() < HistoryWire.HOPS_MAX) {
-        pass(message);
-      }
+      work.run();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (RuntimeException e) {
-      LOG.debug("transfer=not-served reason=\"{}\"", e.toString()); // the node stops
+      // Queries fail while the node is stopping.
+      LOG.debug("transfer=not-served reason=\"{}\"", e.toString());
+    }
+  }
+
+  private void handle(TransferMessage message) throws InterruptedException {
+    if (router.isOwn(message)) {
+      serve(message, (Request) message.content());
+    } else if (message.hops() < HistoryWire.HOPS_MAX) {
+      pass(message);
+    }
+  }
+
+  private void answerPiece(TransferMessage message, Manifest manifest, Manifest.Content content)
+      throws InterruptedException {
+    Optional<NextHop> back = router.back(message.from());
+    try {
+      if (back.isPresent()) {
+        answer(message, manifest, content, back.get());
+      }
+    } catch (IOException e) {
+      refuseAsGone(message, back);
     }
   }
 
@@ -94,22 +130,29 @@ final class Sender implements AutoCloseable {
       long size = source.get().manifest().size();
       Optional<Refusal> refusal = router.cost(back.get(), request);
       board.update(message.task().key(), size - Math.min(size, request.missing()), size, refusal);
-      if (refusal.isPresent()) {
-        router.send(back, message.reply(refusal.get()));
-      } else {
-        sendParts(message, request.within(back.get().partBytesMax()), source.get(), back.get());
-      }
+      answer(message, source.get().manifest(), source.get().content(), back.get());
     } catch (IOException e) {
-      if (!Thread.currentThread().isInterrupted()) {
-        router.send(back, message.reply(Refusal.GONE));
-      }
+      refuseAsGone(message, back);
     }
   }
 
-  private void sendParts(
-      TransferMessage message, Request request, Offers.Source source, NextHop back)
+  private void refuseAsGone(TransferMessage message, Optional<NextHop> back) {
+    if (!Thread.currentThread().isInterrupted()) {
+      router.send(back, message.reply(Refusal.GONE));
+    }
+  }
+
+  /** Sends the requested parts, or the reason why the link may not carry them. */
+  private void answer(
+      TransferMessage message, Manifest manifest, Manifest.Content content, NextHop back)
       throws IOException, InterruptedException {
-    Bytes bytes = range(source, request.offset(), request.length());
+    Request request = ((Request) message.content()).within(back.partBytesMax());
+    Optional<Refusal> refusal = router.cost(back, request);
+    if (refusal.isPresent()) {
+      router.send(Optional.of(back), message.reply(refusal.get()));
+      return;
+    }
+    Bytes bytes = range(manifest, content, request.offset(), request.length());
     boolean sent = true;
     for (int at = 0; at < bytes.size() && sent; at += request.partBytes()) {
       Bytes slice = bytes.slice(at, Math.min(bytes.size(), at + request.partBytes()));
@@ -118,17 +161,16 @@ final class Sender implements AutoCloseable {
   }
 
   /** Returns a range of the stream, which has the hashes and then the content. */
-  private static Bytes range(Offers.Source source, long offset, int length) throws IOException {
-    Bytes hashes = source.manifest().hashes();
-    long end = Math.min(offset + length, hashes.size() + source.manifest().size());
+  private static Bytes range(Manifest manifest, Manifest.Content content, long offset, int length)
+      throws IOException {
+    Bytes hashes = manifest.hashes();
+    long end = Math.min(offset + length, hashes.size() + manifest.size());
     Bytes head =
         offset < hashes.size()
             ? hashes.slice((int) offset, (int) Math.min(end, hashes.size()))
             : Bytes.EMPTY;
     long from = Math.max(offset, hashes.size());
-    return end <= from
-        ? head
-        : head.concat(source.content().read(from - hashes.size(), (int) (end - from)));
+    return end <= from ? head : head.concat(content.read(from - hashes.size(), (int) (end - from)));
   }
 
   private void pass(TransferMessage message) throws InterruptedException {
@@ -176,5 +218,6 @@ final class Sender implements AutoCloseable {
   @Override
   public void close() {
     thread.shutdownNow();
+    pieceThread.shutdownNow();
   }
 }

@@ -8,28 +8,38 @@ import io.echofield.swarmkit.api.call.CallSignature;
 import io.echofield.swarmkit.api.call.CallSignature.Argument;
 import io.echofield.swarmkit.api.node.Overview;
 import io.echofield.swarmkit.api.task.TransferProgress;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.order.CommandInput;
+import io.echofield.swarmkit.core.sync.Hop;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.OpenFolder;
+import io.echofield.swarmkit.feature.PieceTransport;
+import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.Link;
 import io.echofield.swarmkit.wire.FrameCipher;
 import io.echofield.swarmkit.wire.FrameWire;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /** Joins transfers to the node. All their parts are made only when the first one is needed. */
-final class TransferFeature implements Feature, TransferProgress, ExecutionHook {
+final class TransferFeature implements Feature, TransferProgress, ExecutionHook, TransferServices {
   private final FeatureContext node;
   private final RunningOutputs running;
   private final Supplier<TransferParts> maker;
+  private volatile Optional<BiConsumer<Author, Bytes>> noteListener = Optional.empty();
 
   // guarded by this
   private Optional<TransferParts> parts = Optional.empty();
@@ -49,7 +59,10 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook 
       RunningOutputs running) {
     this.running = running;
     this.node = node;
-    this.maker = () -> TransferParts.of(node, frames.transfers(), dataUse, logs, secrets, running);
+    this.maker =
+        () ->
+            TransferParts.of(
+                node, frames.transfers(), dataUse, logs, secrets, running, this::onNote);
   }
 
   private synchronized TransferParts parts() {
@@ -91,8 +104,52 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook 
   private synchronized void subscribe() {
     boolean watches = parts.isPresent() && parts.get().watches().anyLeft();
     boolean expected =
-        expectsFiles || ((watches || running.any()) && node.swarmTitle().isPresent());
+        expectsFiles
+            || ((watches || running.any() || noteListener.isPresent())
+                && node.swarmTitle().isPresent());
     knownLinks.forEach(link -> link.expectPackets(expected));
+  }
+
+  @Override
+  public PieceTransport transport() {
+    return parts().pieces();
+  }
+
+  @Override
+  public Optional<PacketRoute> route(Author member, SwarmNode core) {
+    if (member.equals(core.self())) {
+      return Optional.of(new PacketRoute(Optional.empty(), false, false));
+    }
+    return parts()
+        .router()
+        .hop(member, core)
+        .map(
+            hop ->
+                new PacketRoute(
+                    Optional.of(hop.link()),
+                    hop.cost() == Hop.Cost.MONEY,
+                    core.isSlowToReach(member)));
+  }
+
+  @Override
+  public void setNoteListener(Optional<BiConsumer<Author, Bytes>> listener) {
+    noteListener = listener;
+    subscribe();
+  }
+
+  private void onNote(Author author, Bytes note) {
+    noteListener.ifPresent(listener -> listener.accept(author, note));
+  }
+
+  @Override
+  public OpenFolder openFolder(String path, boolean needsConsent, boolean writes)
+      throws IOException {
+    return parts().folders().openFolder(path, needsConsent, writes);
+  }
+
+  @Override
+  public Set<Object> protectedFileKeys() throws IOException {
+    return parts().folders().closedKeys();
   }
 
   @Override

@@ -9,6 +9,7 @@ import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.setting.Setting;
 import io.echofield.swarmkit.wire.FrameWire;
 import jakarta.inject.Singleton;
@@ -40,6 +41,11 @@ public final class TransferModule extends FeatureModule {
       SecretFiles secrets,
       RunningOutputs running) {
     return new TransferFeature(node, frames, dataUse, logs, secrets, running);
+  }
+
+  @Provides
+  TransferServices services(TransferFeature transfers) {
+    return transfers;
   }
 
   @ProvidesIntoSet

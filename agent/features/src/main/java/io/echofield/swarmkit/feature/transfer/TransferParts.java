@@ -1,6 +1,8 @@
 package io.echofield.swarmkit.feature.transfer;
 
 import io.echofield.swarmkit.api.DataUseSource;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.wire.TransferWire;
@@ -8,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /** The parts of the feature, and how they depend on each other. */
 record TransferParts(
@@ -19,14 +22,16 @@ record TransferParts(
     Sender sender,
     TransferRunner runner,
     LiveSender liveSender,
-    LiveWatches watches) {
+    LiveWatches watches,
+    PieceExchange pieces) {
   static TransferParts of(
       FeatureContext node,
       TransferWire wire,
       DataUseSource dataUse,
       LogSource logs,
       SecretFiles secrets,
-      RunningOutputs running) {
+      RunningOutputs running,
+      BiConsumer<Author, Bytes> noteListener) {
     List<Path> closed = new ArrayList<>(secrets.all());
     closed.addAll(node.setting(TransferModule.CONFIGURATION));
     closed.add(node.dataDir());
@@ -49,8 +54,11 @@ record TransferParts(
             watcher -> LiveWatches.mayWatch(node, watcher, node.signer().author()));
     LiveWatches watches = new LiveWatches(node, router);
     router.deliverLiveTo(liveSender::take, watches::take);
+    PieceExchange pieces =
+        new PieceExchange(node.signer().author(), router, sender, runner, noteListener);
+    router.deliverPiecesTo(pieces::receive);
     return new TransferParts(
-        folders, spool, texts, board, router, sender, runner, liveSender, watches);
+        folders, spool, texts, board, router, sender, runner, liveSender, watches, pieces);
   }
 
   /** Whether this process has taken part in a transfer. */

@@ -54,6 +54,7 @@ final class TransferRouter {
   private Consumer<TransferMessage> runner = message -> {};
   private Consumer<TransferMessage> liveSender = message -> {};
   private Consumer<TransferMessage> watches = message -> {};
+  private Consumer<TransferMessage> pieces = message -> {};
 
   private final Map<Author, Found> nextHops = new ConcurrentHashMap<>();
   private final Map<Author, NextHop> waysBack = new ConcurrentHashMap<>();
@@ -96,6 +97,11 @@ final class TransferRouter {
     watches = answers;
   }
 
+  /** Sets who handles this node's messages about pieces and notes. It must not block. */
+  void deliverPiecesTo(Consumer<TransferMessage> handler) {
+    pieces = handler;
+  }
+
   boolean isOwn(TransferMessage message) {
     return message.to().equals(self);
   }
@@ -119,7 +125,9 @@ final class TransferRouter {
 
   private void deliver(TransferMessage message) {
     boolean isRequest = message.content() instanceof Request;
-    if (isOwn(message) && RunningOutputs.concern(message)) {
+    if (isOwn(message) && PieceExchange.concerns(message)) {
+      pieces.accept(message);
+    } else if (isOwn(message) && RunningOutputs.concern(message)) {
       (isRequest ? liveSender : watches).accept(message);
     } else {
       (isOwn(message) && !isRequest ? runner : sender).accept(message);

@@ -26,15 +26,18 @@ import io.echofield.swarmkit.wire.TransferMessage.Part;
 import io.echofield.swarmkit.wire.TransferMessage.Receipt;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -82,6 +85,7 @@ final class TransferRunner implements AutoCloseable {
   private final AtomicBoolean changed = new AtomicBoolean(true);
   private volatile List<Transfer> open = List.of();
   private volatile boolean followed;
+  private final Map<Path, PieceDownload> pieceByFolder = new ConcurrentHashMap<>();
 
   // guarded by this
   private final Downloads downloads;
@@ -122,6 +126,18 @@ final class TransferRunner implements AutoCloseable {
       followed = true;
     }
     wake();
+  }
+
+  /** Starts to download a piece, in place of any other in its folder. Never blocks. */
+  void addPiece(Path folder, PieceDownload download) {
+    pieceByFolder.put(folder, download);
+    wake();
+  }
+
+  void removePiece(Path folder, PieceDownload download) {
+    if (pieceByFolder.remove(folder, download)) {
+      wake();
+    }
   }
 
   void wake() {
@@ -210,7 +226,7 @@ final class TransferRunner implements AutoCloseable {
                 .orElseGet(() -> begin(transfer)));
       }
     }
-    List<Download> stopped = downloads.keep(List.copyOf(reading), LinkThread.monoMillis());
+    List<Download> stopped = downloads.keep(withPieces(reading), LinkThread.monoMillis());
     stopped.forEach(one -> receipts.remove(one.key()));
     reading.stream().filter(one -> one.end().isPresent()).forEach(this::finish);
     if (reading.isEmpty()) {
@@ -313,6 +329,16 @@ final class TransferRunner implements AutoCloseable {
     }
   }
 
+  /**
+   * Adds the pieces to the downloads of tasks. A source chooses a piece's ID, so it may collide.
+   */
+  private List<Download> withPieces(List<TaskDownload> ofTasks) {
+    Map<TaskKey, Download> byKey = new LinkedHashMap<>();
+    ofTasks.forEach(download -> byKey.put(download.key(), download));
+    pieceByFolder.values().forEach(download -> byKey.putIfAbsent(download.key(), download));
+    return List.copyOf(byKey.values());
+  }
+
   private Optional<TaskDownload> taskDownload(TaskKey task) {
     return downloads.of(task).filter(TaskDownload.class::isInstance).map(TaskDownload.class::cast);
   }
@@ -341,6 +367,13 @@ final class TransferRunner implements AutoCloseable {
 
   private void deliver(TransferMessage message) {
     TaskKey task = message.task().key();
+    if (PieceExchange.concerns(message)) {
+      downloads
+          .of(task)
+          .filter(one -> one instanceof PieceDownload && one.source().equals(message.from()))
+          .ifPresent(piece -> downloads.take(piece, message.content(), LinkThread.monoMillis()));
+      return;
+    }
     Optional<TaskDownload> download =
         taskDownload(task)
             .filter(one -> one.transfer().attempt() == message.attempt())
@@ -379,6 +412,8 @@ final class TransferRunner implements AutoCloseable {
   private void moved(Download download) {
     if (download instanceof TaskDownload task) {
       reportProgress(task);
+    } else if (download instanceof PieceDownload piece) {
+      piece.reportIfEnded();
     }
   }
 

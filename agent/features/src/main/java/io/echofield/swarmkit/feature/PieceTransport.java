@@ -1,0 +1,68 @@
+package io.echofield.swarmkit.feature;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import java.nio.file.Path;
+import java.util.function.Consumer;
+
+/**
+ * Moves data that belongs to no task, with the packets, windows and limits of transfers.
+ * Thread-safe, but must not be called on the node's thread.
+ */
+public interface PieceTransport {
+  /** Maximum size of a note. */
+  int NOTE_BYTES_MAX = 2_048;
+
+  /** The name under which a fetched piece is stored. */
+  String PIECE_FILE = "piece";
+
+  /** Sends a short message, which may be lost, repeated or reordered. */
+  void send(Author to, Bytes note);
+
+  /**
+   * Answers the requests of one member for a piece.
+   *
+   * @param content is read on another thread
+   * @return stops serving the piece
+   */
+  Runnable serve(Author reader, Manifest manifest, Manifest.Content content);
+
+  /**
+   * Downloads a piece, continuing with what an earlier attempt left in the folder. Any other
+   * download into that folder stops.
+   *
+   * @param onEnd is called at most once, on another thread, and must not block
+   */
+  Fetching fetch(Wanted piece, Consumer<FetchResult> onEnd);
+
+  /**
+   * A piece to download.
+   *
+   * @param metered whether it may use metered links
+   * @param folder where it is stored as {@link #PIECE_FILE}
+   */
+  record Wanted(Author source, Bytes id, long size, boolean metered, Path folder) {}
+
+  /** A download. It must be closed even after it has ended. */
+  interface Fetching {
+    /** Ends the backoff, because the source is known to be reachable. */
+    void retry();
+
+    /** Stops the download, and keeps what has arrived. */
+    void close();
+  }
+
+  /** How a download ended; {@code detail} is the error message of {@link Kind#FAILED}. */
+  record FetchResult(Kind kind, String detail) {
+    /** The ways in which a download ends. */
+    public enum Kind {
+      COMPLETE,
+      /** The source no longer has these bytes. */
+      CHANGED,
+      METERED,
+      BUDGET,
+      /** The piece could not be written. */
+      FAILED
+    }
+  }
+}

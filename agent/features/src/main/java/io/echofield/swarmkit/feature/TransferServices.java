@@ -1,0 +1,39 @@
+package io.echofield.swarmkit.feature;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+
+/** What the feature of transfers offers to other features. Thread-safe. */
+public interface TransferServices {
+  /** The route of packets to a member; {@code link} is empty for this node itself. */
+  record PacketRoute(Optional<LinkName> link, boolean metered, boolean slow) {}
+
+  /** Returns the transport, and creates it at the first call. */
+  PieceTransport transport();
+
+  /** Returns the route to a member, if it is reachable. Must be called on the node's thread. */
+  Optional<PacketRoute> route(Author member, SwarmNode core);
+
+  /**
+   * Sets who receives notes, each with the author that it claims to have. While there is a
+   * listener, the links stay subscribed to packets. The listener must not block.
+   */
+  void setNoteListener(Optional<BiConsumer<Author, Bytes>> listener);
+
+  /**
+   * Opens a folder, unless it belongs to the system or to the node itself.
+   *
+   * @param needsConsent whether it must lie in a folder that the machine's owner has accepted
+   * @param writes whether files in it will be changed or deleted
+   */
+  OpenFolder openFolder(String path, boolean needsConsent, boolean writes) throws IOException;
+
+  /** Returns the file keys of the node's own files and folders, which must never be sent. */
+  Set<Object> protectedFileKeys() throws IOException;
+}

@@ -1,0 +1,83 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.BoundedMap;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.feature.PieceTransport;
+import io.echofield.swarmkit.wire.TransferMessage;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Splits notes into packets and joins them again (Y-11). They travel as the text of receipts, which
+ * released gateways forward unchanged. Thread-safe.
+ */
+final class NoteFragments {
+  /** Maximum number of incomplete notes. The oldest is dropped. */
+  private static final int INCOMPLETE_MAX = 256;
+
+  /** Enough for the longest note in the shortest packets. */
+  private static final int FRAGMENTS_MAX = 32;
+
+  @GuardedBy("this")
+  private final Map<Key, SortedMap<Integer, String>> incomplete = BoundedMap.fifo(INCOMPLETE_MAX);
+
+  private record Key(Author author, TaskId note, int count) {}
+
+  /** Returns the messages that carry a note over a link with parts of this size. */
+  static List<TransferMessage> split(Author from, Author to, Bytes note, int partBytesMax) {
+    if (note.size() > PieceTransport.NOTE_BYTES_MAX) {
+      throw new IllegalArgumentException("a note must not have " + note.size() + " bytes");
+    }
+    String text = note.base64Url();
+    int length = Math.min(Body.REASON_BYTES_MAX, partBytesMax);
+    int count = (text.length() + length - 1) / length;
+    TaskId id = PieceExchange.taskId(Bytes.copyOf(SwarmHash.sha256().digest(note.toArray())));
+    List<TransferMessage> messages = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      String fragment = text.substring(i * length, Math.min(text.length(), (i + 1) * length));
+      messages.add(
+          new TransferMessage(
+              from,
+              to,
+              0,
+              id,
+              PieceExchange.ATTEMPT | (count << 8) | i,
+              new TransferMessage.Receipt(fragment)));
+    }
+    return messages;
+  }
+
+  /** Adds the fragment in a message, and returns the note that it completes. */
+  synchronized Optional<Bytes> add(TransferMessage message, String fragment) {
+    int count = (message.attempt() >> 8) & 0xff;
+    int index = message.attempt() & 0xff;
+    if (index >= count || count > FRAGMENTS_MAX) {
+      return Optional.empty();
+    }
+    Key key = new Key(message.from(), message.task(), count);
+    SortedMap<Integer, String> fragments =
+        incomplete.computeIfAbsent(key, unused -> new TreeMap<>());
+    fragments.put(index, fragment);
+    if (fragments.size() < count) {
+      return Optional.empty();
+    }
+    incomplete.remove(key);
+    try {
+      return Optional.of(
+              Bytes.copyOf(Base64.getUrlDecoder().decode(String.join("", fragments.values()))))
+          .filter(note -> note.size() <= PieceTransport.NOTE_BYTES_MAX);
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+}

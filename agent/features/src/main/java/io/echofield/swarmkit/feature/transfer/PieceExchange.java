@@ -1,0 +1,103 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.feature.PieceTransport;
+import io.echofield.swarmkit.wire.TransferMessage;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** Carries pieces and notes in the packets of transfers (Y-10). Thread-safe. */
+final class PieceExchange implements PieceTransport {
+  /** The upper half of {@code attempt} in all its messages: a generation that no task reaches. */
+  static final int ATTEMPT = 0x7fff_0000;
+
+  private final Author self;
+  private final TransferRouter router;
+  private final Sender sender;
+  private final TransferRunner runner;
+  private final BiConsumer<Author, Bytes> noteListener;
+  private final NoteFragments fragments = new NoteFragments();
+  private final Map<TaskId, Served> servedById = new ConcurrentHashMap<>();
+
+  private record Served(Author reader, Manifest manifest, Manifest.Content content) {}
+
+  PieceExchange(
+      Author self,
+      TransferRouter router,
+      Sender sender,
+      TransferRunner runner,
+      BiConsumer<Author, Bytes> noteListener) {
+    this.self = self;
+    this.router = router;
+    this.sender = sender;
+    this.runner = runner;
+    this.noteListener = noteListener;
+  }
+
+  /** Whether a message is about a piece or a note, and not about a task. */
+  static boolean concerns(TransferMessage message) {
+    return message.attempt() >= ATTEMPT;
+  }
+
+  /** Returns what stands for a hash in the field {@code task} of a message. */
+  static TaskId taskId(Bytes hash) {
+    return new TaskId(hash.slice(0, TaskId.BYTES));
+  }
+
+  /** Handles a message for this node. Never blocks. */
+  void receive(TransferMessage message) {
+    if (message.content() instanceof TransferMessage.Receipt fragment) {
+      fragments
+          .add(message, fragment.fault())
+          .ifPresent(note -> noteListener.accept(message.from(), note));
+    } else if (message.content() instanceof TransferMessage.Request) {
+      Served piece = servedById.get(message.task());
+      if (piece != null && piece.reader().equals(message.from())) {
+        sender.servePiece(message, piece.manifest(), piece.content());
+      }
+    } else {
+      runner.take(message);
+    }
+  }
+
+  @Override
+  public void send(Author to, Bytes note) {
+    Optional<TransferRouter.NextHop> hop = router.to(to).or(() -> router.back(to));
+    if (hop.isPresent()) {
+      NoteFragments.split(self, to, note, hop.get().partBytesMax())
+          .forEach(message -> router.send(hop, message));
+    }
+  }
+
+  @Override
+  public Runnable serve(Author reader, Manifest manifest, Manifest.Content content) {
+    TaskId id = taskId(manifest.id());
+    Served piece = new Served(reader, manifest, content);
+    servedById.put(id, piece);
+    return () -> servedById.remove(id, piece);
+  }
+
+  @Override
+  public Fetching fetch(Wanted piece, Consumer<FetchResult> onEnd) {
+    PieceDownload download = new PieceDownload(self, piece, router, onEnd);
+    runner.addPiece(piece.folder(), download);
+    return new Fetching() {
+      @Override
+      public void retry() {
+        download.requestRetry();
+        runner.wake();
+      }
+
+      @Override
+      public void close() {
+        runner.removePiece(piece.folder(), download);
+      }
+    };
+  }
+}
