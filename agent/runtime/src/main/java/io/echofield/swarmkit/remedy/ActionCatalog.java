@@ -2,6 +2,7 @@ package io.echofield.swarmkit.remedy;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.core.text.FailureText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,7 @@ import java.util.function.Supplier;
  */
 public final class ActionCatalog {
   /** Reason with which a task for an unknown action fails. */
-  public static final String UNSUPPORTED = "unsupported";
+  public static final String UNSUPPORTED = FailureText.UNSUPPORTED;
 
   public static final String NOTIFY = "notify";
   public static final String COLLECT_DIAGNOSTICS = "collect-diagnostics";
@@ -117,18 +118,20 @@ public final class ActionCatalog {
       Optional<String> value =
           Optional.ofNullable(left.remove(parameter.name())).or(parameter::defaultValue);
       if (value.isEmpty()) {
-        return new Decoded.Rejected<>("parameter " + parameter.name() + " is missing");
+        return new Decoded.Rejected<>(FailureText.missingParameter(parameter.name()));
       }
       Optional<String> fault = parameter.kind().fault(value.get());
       if (fault.isPresent()) {
-        return new Decoded.Rejected<>("parameter " + parameter.name() + " " + fault.get());
+        return new Decoded.Rejected<>(FailureText.parameter(parameter.name(), fault.get()));
       }
       merged.put(parameter.name(), parameter.kind().canonical(value.get()));
     }
     if (!left.isEmpty()) {
       String other = left.firstKey();
-      String why = action.fixed().containsKey(other) ? " is fixed here" : " is not declared here";
-      return new Decoded.Rejected<>("parameter " + other + why);
+      return new Decoded.Rejected<>(
+          action.fixed().containsKey(other)
+              ? FailureText.parameter(other, "is fixed here")
+              : FailureText.undeclaredParameter(other));
     }
     return new Decoded.Accepted<>(merged);
   }

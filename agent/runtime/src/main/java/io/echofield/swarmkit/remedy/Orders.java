@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.remedy;
 
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.text.FailureText;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -33,12 +34,6 @@ public record Orders(boolean accepted, List<Action> actions, SortedMap<String, S
   /** Where an installed node has its scripts. */
   public static final String FOLDER = "/etc/echofield/actions.d";
 
-  // Reasons of refused tasks. The ledger stores them, so their wording never changes.
-  public static final String NOT_ACCEPTED = "the setting " + SETTING + " is not true";
-  public static final String NO_SERVICE = "its configuration names no service";
-  public static final String NOT_COVERED = "refused: repairs=* does not cover ";
-  public static final String BAD_SCRIPT = "its script is not run: ";
-
   public static final Orders NONE = new Orders(false, List.of(), new TreeMap<>());
 
   public Orders {
@@ -59,11 +54,11 @@ public record Orders(boolean accepted, List<Action> actions, SortedMap<String, S
   String refusal(ActionName missing) {
     String name = missing.text();
     if (isBuiltIn(name) && !accepted) {
-      return NOT_ACCEPTED;
+      return FailureText.NO_ORDERS;
     } else if (name.equals(RESTART)) {
-      return NO_SERVICE;
+      return FailureText.NO_SERVICE;
     }
-    return fault(missing).map(BAD_SCRIPT::concat).orElse(ActionCatalog.UNSUPPORTED);
+    return fault(missing).map(FailureText::badScript).orElse(ActionCatalog.UNSUPPORTED);
   }
 
   /** Returns why the script for an action is not run, also if its name has a suffix. */

@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.remedy;
 
 import io.echofield.swarmkit.core.health.NodeProfile;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.core.time.Spans;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -179,9 +180,7 @@ public record Parameter(String name, Kind kind, Optional<String> defaultValue, S
 
     @Override
     public Optional<String> fault(String value) {
-      return words.contains(value)
-          ? Optional.empty()
-          : Optional.of("must be one of " + String.join(", ", words));
+      return words.contains(value) ? Optional.empty() : Optional.of(FailureText.notListed(words));
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.order.RemoteCommands;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.core.time.WallTime;
@@ -38,18 +39,6 @@ import java.util.stream.Stream;
  * swarm no other tasks run. Pure for a given situation; any thread.
  */
 public final class SafetyGate implements ExecutionGate {
-
-  /** Why an expired task is refused. */
-  public static final String EXPIRED = "expired";
-
-  /**
-   * Start of the reason for refusing a task of another node in an open swarm, where anyone could
-   * write it.
-   */
-  public static final String OPEN_SWARM = "open swarm";
-
-  /** End of the reason for refusing a task of a stranger. */
-  public static final String NO_MEMBER = " is not a member";
 
   private static final Verdict RELOADS =
       new Wait(WaitCode.WAIT_MACHINE.reason().with("text", "it reloads its settings"));
@@ -370,7 +359,7 @@ public final class SafetyGate implements ExecutionGate {
       Author author, RiskClass risk, Author self, Roster roster, Situation situation) {
     boolean own = author.equals(self);
     if (roster.open() && !own) {
-      return Optional.of(OPEN_SWARM + ": nothing that others wrote is carried out");
+      return Optional.of(FailureText.OPEN_SWARM);
     }
     if (own && risk != RiskClass.R3) {
       // The owner decided by configuration or command line.
@@ -378,17 +367,14 @@ public final class SafetyGate implements ExecutionGate {
     }
     Optional<Member> member = roster.member(author).or(() -> roster.lost(author));
     if (member.isEmpty()) {
-      return Optional.of("key " + author.brief() + ".." + NO_MEMBER);
+      return Optional.of(FailureText.noMember(author.brief()));
     }
     boolean operator = member.get().may(Capability.OPERATOR);
     if (risk.needsOperator() && !operator) {
-      return Optional.of(
-          member.get().name()
-              + " is not an operator, and only operators may ask for "
-              + risk.actions());
+      return Optional.of(FailureText.noOperator(member.get().name().text(), risk.actions()));
     }
     if (!member.get().may(risk.capability())) {
-      return Optional.of(member.get().name() + " may not ask for " + risk.actions());
+      return Optional.of(FailureText.noCapability(member.get().name().text(), risk.actions()));
     }
     return operator ? Optional.empty() : notAccepted(member.get(), risk, situation.fromMembers());
   }
@@ -402,13 +388,8 @@ public final class SafetyGate implements ExecutionGate {
         .filter(least -> !setting.allows(risk))
         .map(
             least ->
-                "the setting %s is %s, which refuses %s of plain members like %s; %s allows them"
-                    .formatted(
-                        FromMembers.SETTING,
-                        setting.word(),
-                        risk.actions(),
-                        member.name(),
-                        least.word()));
+                FailureText.bySetting(
+                    setting.word(), risk.actions(), member.name().text(), least.word()));
   }
 
   private static Optional<Verdict> time(TaskView task, boolean dated, long wallMillis) {
@@ -416,7 +397,9 @@ public final class SafetyGate implements ExecutionGate {
     if (!WallTime.isPossible(wallMillis) && (notAfter != 0 || dated)) {
       return Optional.of(new Wait(WaitCode.WAIT_CLOCK.reason()));
     }
-    return task.spec().isExpired(wallMillis) ? Optional.of(new Refuse(EXPIRED)) : Optional.empty();
+    return task.spec().isExpired(wallMillis)
+        ? Optional.of(new Refuse(FailureText.EXPIRED))
+        : Optional.empty();
   }
 
   private static Optional<Verdict> brakes(

@@ -7,11 +7,9 @@ import java.util.regex.Pattern;
 
 /** Writes and reads the reason why a script failed. The ledger stores it, so it never changes. */
 public final class ScriptEnd {
-  /** Begins {@link #killed}. */
-  public static final String KILLED = "the script was killed after ";
+  private static final String KILLED = "the script was killed after ";
 
-  /** Begins {@link #exited}. */
-  public static final String ENDED = "the script ended with ";
+  private static final String ENDED = "the script ended with ";
 
   private static final String EXIT = ENDED + "exit code ";
 
@@ -30,6 +28,11 @@ public final class ScriptEnd {
         + "; to keep a program running, schedule a script with `# timeout: none`";
   }
 
+  /** Returns {@link #strays} as the last line of a script's result. */
+  public static String straysLine(List<String> names) {
+    return "(" + strays(names) + ")";
+  }
+
   /** Returns the text of {@link #strays} if it is the last line of a result, in brackets. */
   public static Optional<String> straysIn(String result) {
     return STRAYS_AT_END.matcher(result).results().map(found -> found.group(1)).findFirst();
@@ -37,6 +40,15 @@ public final class ScriptEnd {
 
   public static String killed(String timeout) {
     return KILLED + "its timeout of " + timeout;
+  }
+
+  public static boolean isKilled(String reason) {
+    return reason.startsWith(KILLED);
+  }
+
+  /** Whether a reason says that a script ended by itself, with an error. */
+  public static boolean isEnded(String reason) {
+    return reason.startsWith(ENDED);
   }
 
   public static String exited(int code) {

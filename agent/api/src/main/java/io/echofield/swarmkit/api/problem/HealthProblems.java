@@ -26,6 +26,7 @@ import io.echofield.swarmkit.core.node.context.IncarnationDetector;
 import io.echofield.swarmkit.core.node.context.ResourceLimits;
 import io.echofield.swarmkit.core.node.peer.PeerClocks;
 import io.echofield.swarmkit.core.order.RemoteCommands;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.remedy.Orders;
@@ -245,7 +246,7 @@ final class HealthProblems {
 
   /** Whether a repair lacked consent at its last attempt, and still does. */
   private boolean isRefused(RepairInProgress repair, Problem.Machine machine) {
-    return repair.failure().startsWith(Orders.NOT_COVERED)
+    return FailureText.read(repair.failure()).is(FailureText.Kind.NOT_COVERED)
         && MissingConsent.notCovered(repair.failure())
             .filter(word -> MissingConsent.isGiven(node, machine.id(), word, repair.failure()))
             .isEmpty();

@@ -6,18 +6,17 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.text.FailureText;
+import io.echofield.swarmkit.core.text.FailureText.Kind;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.machine.service.ManagedUnits;
-import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.Orders;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Finds the consent for lack of which a machine has refused a task. The ledger stores no code, so
- * this reads the stored reasons, whose wording never changes.
- */
+/** Finds the consent for lack of which a machine has refused a task. */
 public final class MissingConsent {
   private MissingConsent() {}
 
@@ -26,21 +25,22 @@ public final class MissingConsent {
     String reason = RepairNote.of(task).map(note -> note.outcome(stored).text()).orElse(stored);
     String service = task.spec().parameters().getOrDefault("service", "SERVICE");
     boolean restarts = task.body().action().text().equals(Orders.RESTART);
-    if (reason.startsWith(Orders.NOT_COVERED)) {
+    FailureText failure = FailureText.read(reason);
+    if (failure.is(Kind.NOT_COVERED)) {
       return notCovered(reason);
-    } else if (reason.equals(Orders.NO_SERVICE)
-        || (restarts && reason.startsWith("parameter service must be one of"))) {
+    } else if (failure.is(Kind.NO_SERVICE)
+        || (restarts && failure.is(Kind.PARAMETER_NOT_LISTED, "service"))) {
       return repairs(service, "");
-    } else if (reason.equals(Orders.NOT_ACCEPTED)) {
+    } else if (failure.is(Kind.NO_ORDERS)) {
       boolean given =
           task.target().filter(machine -> isGiven(node, machine, "orders", reason)).isPresent();
       return Optional.of(
           given ? "orders" : forOrder(task.body().action(), task.spec().parameters()));
-    } else if (!reason.equals(ActionCatalog.UNSUPPORTED)) {
+    } else if (!failure.is(Kind.UNSUPPORTED)) {
       return Optional.empty();
     }
     return switch (task.body().action().text()) {
-      case "upgrade" -> Optional.of("upgrades=KEY");
+      case "upgrade" -> Optional.of(UpgradeConsent.WORD);
       case "run-command" -> Optional.of("scripts");
       default -> task.target().flatMap(machine -> needed(node, machine, "scripts"));
     };
@@ -58,7 +58,7 @@ public final class MissingConsent {
   /** Whether a machine has accepted such a word since it refused a task for this reason. */
   static boolean isGiven(SwarmNode node, Author machine, String word, String reason) {
     String[] wanted = word.split("=", 2);
-    String all = reason.contains(Orders.NOT_COVERED) ? "" : "*";
+    String all = FailureText.containsNotCovered(reason) ? "" : "*";
     return node.profile(machine).flatMap(NodeProfile::consent).stream()
         .flatMap(consent -> consent.accepts().stream())
         .map(given -> List.of(given.split("[=,]")))
@@ -70,9 +70,9 @@ public final class MissingConsent {
                     || given.contains(wanted[wanted.length - 1]));
   }
 
-  /** Returns the word for a reason that begins with {@link Orders#NOT_COVERED}. */
+  /** Returns the word for a reason of {@link FailureText#notCovered}. */
   static Optional<String> notCovered(String reason) {
-    return repairs(reason.substring(Orders.NOT_COVERED.length()).split(": ", 2)[0], reason);
+    return repairs(FailureText.read(reason).subject(), reason);
   }
 
   private static Optional<String> repairs(String service, String refusal) {

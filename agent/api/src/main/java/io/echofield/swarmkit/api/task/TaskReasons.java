@@ -23,11 +23,11 @@ import io.echofield.swarmkit.core.node.context.NodeSettings;
 import io.echofield.swarmkit.core.order.CommandInput;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.core.sync.LinkView;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.remedy.ActionCatalog;
-import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.UpgradeConsent;
 import java.util.List;
@@ -184,7 +184,7 @@ final class TaskReasons {
 
     boolean isOver = task.spec().isExpired(nowMillis);
     StoredFailure lack =
-        stored.equals(Orders.NOT_ACCEPTED)
+        FailureText.read(stored).is(FailureText.Kind.NO_ORDERS)
             ? StoredFailure.FAILED_NO_ORDERS
             : StoredFailure.FAILED_NO_SERVICE;
     Reason kind =

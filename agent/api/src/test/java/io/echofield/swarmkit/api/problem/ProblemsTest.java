@@ -33,7 +33,6 @@ import io.echofield.swarmkit.lab.swarm.VirtualMachine;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.link.LinkStatus;
-import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.testing.Campaign;
 import io.echofield.swarmkit.testing.Gate;
 import io.echofield.swarmkit.testing.Needs;
@@ -354,7 +353,7 @@ class ProblemsTest {
   void aRepairThatConsentRefusesIsNoRecovery(String refusal, String word) {
     Term down = Term.down("web", Hold.USUAL);
     van.rules = List.of(new Rule("web", List.of(down), List.of(new ActionName("noop"))));
-    van.remedyText = Orders.NOT_COVERED + refusal;
+    van.remedyText = "refused: repairs=* does not cover " + refusal;
     van.machine =
         new VirtualMachine() {
           @Override

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.api.MessageCatalog;
 import io.echofield.swarmkit.api.ReasonParts;
 import io.echofield.swarmkit.api.rule.RuleCode;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
-import io.echofield.swarmkit.remedy.Orders;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
@@ -72,7 +72,7 @@ class ReasonWordsTest {
     String cancel = "; echofield task cancel 3f2a, so that it no longer counts as failed";
     assertThat(next("parameter port is missing"))
         .isEqualTo("add it again with this parameter: ADD --param port=VALUE" + cancel);
-    assertThat(next(Orders.NO_SERVICE))
+    assertThat(next(FailureText.NO_SERVICE))
         .startsWith("on van, type sudo echofield config accept repairs=SERVICE; then");
     assertThat(next("unsupported"))
         .isEqualTo(

@@ -23,7 +23,6 @@ import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.time.HybridTime;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
-import io.echofield.swarmkit.remedy.Orders;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -321,7 +320,7 @@ class TaskReasonsTest {
   void aRefusedTaskThatWillBeTriedAgainNamesItsConsent() {
     swarm.run(5_000);
     second.remedyMillis = MINUTE;
-    second.remedyText = Orders.NOT_COVERED + "web: it is transient";
+    second.remedyText = "refused: repairs=* does not cover web: it is transient";
     Spec once = new Spec(1, Spec.PRIORITY_DEFAULT, 0, 1, new TreeMap<>());
     TaskId task = id(new Command.AddTask(new ActionName("broken"), second.author(), once, false));
     swarm.run(2 * MINUTE);

@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.links;
 
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.link.mqtt.MqttLink;
 import io.echofield.swarmkit.notice.DeliveryException;
 import io.echofield.swarmkit.remedy.AlertTopic;
@@ -99,7 +100,7 @@ public final class LinkAlerts {
       throw new IllegalStateException("a link answers or does not", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RemedyException("interrupted", e);
+      throw new RemedyException(FailureText.INTERRUPTED, e);
     }
   }
 }

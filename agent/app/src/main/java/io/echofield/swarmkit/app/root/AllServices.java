@@ -3,10 +3,10 @@ package io.echofield.swarmkit.app.root;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.settings.rules.OwnServices;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.machine.network.Interfaces;
 import io.echofield.swarmkit.machine.service.ManagedUnits;
 import io.echofield.swarmkit.remedy.Action;
-import io.echofield.swarmkit.remedy.Orders;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.RemedyMode;
 import io.echofield.swarmkit.remedy.host.RestartHandler;
@@ -67,10 +67,10 @@ final class AllServices {
       String unit = ManagedUnits.require(Path.of("/"), service, deadlineNanos);
       return order ? action : OwnServices.restart(unit, known);
     } catch (IOException e) {
-      throw RemedyException.untried(Orders.NOT_COVERED + service + ": " + e.getMessage());
+      throw RemedyException.untried(FailureText.notCovered(service, e.getMessage()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RemedyException("interrupted", e);
+      throw new RemedyException(FailureText.INTERRUPTED, e);
     }
   }
 

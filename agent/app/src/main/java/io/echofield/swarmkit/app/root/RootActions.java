@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.root;
 
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.machine.RootFiles;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.mount.Mounts;
@@ -90,7 +91,7 @@ public final class RootActions {
       Optional<Path> missing =
           Optional.ofNullable(action.fixed().get("path")).map(Path::of).flatMap(mounts::missing);
       if (missing.isPresent()) {
-        throw new RemedyException("refused to clean: " + missing.get() + " is not mounted");
+        throw new RemedyException(FailureText.notCleaned("", missing.get() + " is not mounted"));
       }
       Optional<RootCall> call = RootCall.find(deadlineNanos);
       if (call.isPresent()) {

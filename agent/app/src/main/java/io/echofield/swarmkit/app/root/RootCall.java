@@ -2,6 +2,7 @@ package io.echofield.swarmkit.app.root;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.remedy.RemedyException;
@@ -55,7 +56,7 @@ record RootCall(boolean hasSocket) {
           "cannot call the process with root's rights: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RemedyException("interrupted", e);
+      throw new RemedyException(FailureText.INTERRUPTED, e);
     }
   }
 

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.feature.transfer.TaskOutputs;
 import io.echofield.swarmkit.feature.upgrade.UpgradeGuard;
 import io.echofield.swarmkit.machine.KernelFiles;
@@ -196,12 +197,14 @@ public record RootResults(Path root) {
             return RootAnswer.read(lines.get(1));
           }
         } catch (IOException e) {
-          throw new RemedyException("interrupted: cannot read " + file + ", outcome unknown", e);
+          throw new RemedyException(
+              FailureText.INTERRUPTED + ": cannot read " + file + ", outcome unknown", e);
         }
       }
     }
     throw new RemedyException(
-        "interrupted: the machine or root's process stopped while it ran, outcome unknown");
+        FailureText.INTERRUPTED
+            + ": the machine or root's process stopped while it ran, outcome unknown");
   }
 
   /** Returns the complete lines: a power failure may have cut the last one. */

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.security.PrivateText;
 import io.echofield.swarmkit.security.UnixPermissions;
 import java.io.IOException;
@@ -79,11 +80,9 @@ public record RootUsageCounter(Path folder, InstantSource clock) {
     }
   }
 
-  /**
-   * Returns why an action is refused. The ledger stores this text, so its wording never changes.
-   */
+  /** Returns why an action is refused. */
   public static String refusal(ActionName action, Allowance limit) {
-    return "refused: the limit of " + action + " is " + limit.text();
+    return FailureText.limit(action.text(), limit.text());
   }
 
   private static Optional<Allowance> reached(List<Long> uses, List<Allowance> limits, long millis) {

@@ -13,6 +13,7 @@ import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.context.NextStep;
 import io.echofield.swarmkit.core.node.context.NodeContext;
 import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.Optional;
 
@@ -106,12 +107,7 @@ record TargetedTasks(
     int meant = task.body().targetEpoch();
     return meant == 0 || meant == epoch
         ? Optional.empty()
-        : Optional.of(
-            "stale epoch: made for log "
-                + Integer.toHexString(meant)
-                + " of this node, which was restored or copied since and writes "
-                + Integer.toHexString(epoch)
-                + "; issue it again");
+        : Optional.of(FailureText.staleEpoch(meant, epoch));
   }
 
   /** Uses up the remaining attempts, so that the refusal is final. */

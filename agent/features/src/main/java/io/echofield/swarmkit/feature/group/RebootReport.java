@@ -11,6 +11,7 @@ import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.machine.FileErrors;
@@ -102,7 +103,9 @@ record RebootReport(FeatureContext context) implements ExecutionHook {
           .client()
           .ask(node -> node.ledger().task(key))
           .filter(
-              task -> task.status() != TaskStatus.FAILED || task.reason().startsWith("interrupted"))
+              task ->
+                  task.status() != TaskStatus.FAILED
+                      || FailureText.read(task.reason()).is(FailureText.Kind.INTERRUPTED))
           .isPresent()) {
         context.client().write(new Command.AddNote(key, BACK + words[1]));
       }

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.order.CommandInput;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,9 @@ public final class CommandInputs {
     Optional<Path> file = file(dataDir, command.id(), command.spec().parameters());
     String failure = failures.get(command.id().key());
     if (file.isEmpty()) {
-      return Optional.of(new ExecutionGate.Refuse("parameter stdin must be set by run --stdin"));
+      return Optional.of(
+          new ExecutionGate.Refuse(
+              FailureText.parameter(CommandInput.PARAMETER, "must be set by run --stdin")));
     } else if (failure != null) {
       return Optional.of(new ExecutionGate.Refuse("its input did not arrive: " + failure));
     }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.remedy.host;
 
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.core.time.WallTime;
 import io.echofield.swarmkit.machine.mount.Mounts;
 import io.echofield.swarmkit.remedy.RemediationHandler;
@@ -156,7 +157,8 @@ public record CleanDirectoryHandler(Path dataFolder, Path home, InstantSource cl
   private void refuseWithoutDisk(Path path, Path folder) throws RemedyException {
     Optional<Path> missing = mounts.missing(path).or(() -> mounts.missing(folder));
     if (missing.isPresent()) {
-      throw OneLine.failure("refused to clean " + path + ": " + missing.get() + " is not mounted");
+      throw OneLine.failure(
+          FailureText.notCleaned(path.toString(), missing.get() + " is not mounted"));
     }
   }
 

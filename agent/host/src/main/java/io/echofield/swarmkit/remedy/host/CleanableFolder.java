@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.remedy.host;
 
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.YesNo;
 import java.io.IOException;
@@ -211,7 +212,7 @@ public final class CleanableFolder {
     try {
       return Path.of(text);
     } catch (InvalidPathException e) {
-      throw new RemedyException(OneLine.result("refused to clean " + text + ": not a path"), e);
+      throw new RemedyException(OneLine.result(FailureText.notCleaned(text, "not a path")), e);
     }
   }
 
@@ -224,6 +225,6 @@ public final class CleanableFolder {
   }
 
   private static RemedyException refused(String text, String why) {
-    return OneLine.failure("refused to clean " + text + ": " + why);
+    return OneLine.failure(FailureText.notCleaned(text, why));
   }
 }

@@ -5,6 +5,7 @@ import io.echofield.swarmkit.machine.FolderListing;
 import io.echofield.swarmkit.machine.process.TopProcesses;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.remedy.ReportTexts;
 import io.echofield.swarmkit.store.AtomicFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -64,7 +65,7 @@ public record CollectDiagnosticsHandler(
     Parameters.only(parameters);
     Path folder = dataFolder.resolve(FOLDER);
     Instant now = clock.instant();
-    Path file = folder.resolve("diagnostics-" + STAMP.format(now) + ".txt");
+    Path file = folder.resolve(ReportTexts.FILE_PREFIX + STAMP.format(now) + ".txt");
     if (dryRun) {
       return OneLine.result("would write " + file);
     }
@@ -151,7 +152,7 @@ public record CollectDiagnosticsHandler(
 
   private static void dropOldest(Path folder) throws IOException {
     // The names start with the time, so this sorts them by age.
-    List<Path> files = FolderListing.of(folder, "diagnostics-*.txt");
+    List<Path> files = FolderListing.of(folder, ReportTexts.FILE_PREFIX + "*.txt");
     for (Path old : files.subList(0, Math.max(0, files.size() - FILES_MAX))) {
       Files.deleteIfExists(old);
     }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.remedy.host;
 
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.machine.process.Program;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.io.IOException;
@@ -23,7 +24,7 @@ interface MachineCall<T> {
       throw new RemedyException(OneLine.result(e.getMessage()), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new RemedyException("interrupted", e);
+      throw new RemedyException(FailureText.INTERRUPTED, e);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.remedy.host;
 
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.remedy.TimeSpan;
 import io.echofield.swarmkit.remedy.YesNo;
@@ -14,7 +15,7 @@ final class Parameters {
   static void only(SortedMap<String, String> parameters, String... known) throws RemedyException {
     for (String name : parameters.keySet()) {
       if (!List.of(known).contains(name)) {
-        throw new RemedyException("parameter " + name + " is not known to this handler");
+        throw new RemedyException(FailureText.parameter(name, "is not known to this handler"));
       }
     }
   }
@@ -22,19 +23,21 @@ final class Parameters {
   static String required(SortedMap<String, String> parameters, String name) throws RemedyException {
     String value = parameters.get(name);
     if (value == null) {
-      throw new RemedyException("parameter " + name + " is missing");
+      throw new RemedyException(FailureText.missingParameter(name));
     }
     return value;
   }
 
   static long spanMillis(SortedMap<String, String> parameters, String name) throws RemedyException {
     OptionalLong millis = TimeSpan.millis(required(parameters, name));
-    return millis.orElseThrow(() -> new RemedyException("parameter " + name + " is no time span"));
+    return millis.orElseThrow(
+        () -> new RemedyException(FailureText.parameter(name, "is no time span")));
   }
 
   static boolean flag(SortedMap<String, String> parameters, String name) throws RemedyException {
     return YesNo.of(parameters.getOrDefault(name, "false"))
-        .orElseThrow(() -> new RemedyException("parameter " + name + " must be true or false"));
+        .orElseThrow(
+            () -> new RemedyException(FailureText.parameter(name, "must be true or false")));
   }
 
   static int count(SortedMap<String, String> parameters, String name, int defaultCount, int max)
@@ -45,7 +48,7 @@ final class Parameters {
     }
     int count = value.matches("[0-9]{1,9}") ? Integer.parseInt(value) : 0;
     if (count < 1 || count > max) {
-      throw new RemedyException("parameter " + name + " must be 1 to " + max);
+      throw new RemedyException(FailureText.parameter(name, "must be 1 to " + max));
     }
     return count;
   }

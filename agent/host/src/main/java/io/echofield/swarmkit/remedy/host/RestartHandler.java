@@ -6,6 +6,7 @@ import io.echofield.swarmkit.machine.service.ServiceLog;
 import io.echofield.swarmkit.machine.service.Services;
 import io.echofield.swarmkit.remedy.RemediationHandler;
 import io.echofield.swarmkit.remedy.RemedyException;
+import io.echofield.swarmkit.remedy.ReportTexts;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -43,7 +44,7 @@ public record RestartHandler(Services services, Interfaces interfaces, Consumer<
         isInterface
             ? MachineCall.within(deadlineNanos, end -> interfaces.restart(name, end))
             : process(MachineCall.within(deadlineNanos, end -> services.restart(name, end)));
-    return OneLine.result("restarted " + name + " (" + kind + "), " + how);
+    return OneLine.result(ReportTexts.restarted(name) + " (" + kind + "), " + how);
   }
 
   private String kind(String name, long deadlineNanos) throws RemedyException {

@@ -110,10 +110,10 @@ public final class ScriptHandler implements RemediationHandler {
     if (ended.strays().isEmpty()) {
       return ended.output();
     }
-    String notice = ScriptEnd.strays(ended.strays());
     if (!isCommand) {
-      return withLine(ended.output(), "(" + notice + ")");
+      return withLine(ended.output(), ScriptEnd.straysLine(ended.strays()));
     }
+    String notice = ScriptEnd.strays(ended.strays());
     CommandOutput output = CommandOutput.read(ended.output());
     return new CommandOutput(
             output.out(), withLine(output.errors(), "echofield: " + notice), output.complete())

@@ -15,7 +15,10 @@ public final class ManagedUnits {
   /** Excludes a unit if the value of a property matches a regular expression. */
   private record Exclusion(String property, String values, String why) {}
 
-  /** Units whose restart can open or stop the machine. {@code Id} is never an alias. */
+  /**
+   * Units whose restart can open or stop the machine. {@code Id} is never an alias. The ledger
+   * stores these reasons and other nodes read them, so their words must not change.
+   */
   private static final List<Exclusion> DANGEROUS =
       List.of(
           new Exclusion("Id", ".*(?<!\\.service)", "it is no service"),
