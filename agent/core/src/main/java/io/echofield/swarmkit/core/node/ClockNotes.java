@@ -48,12 +48,12 @@ public final class ClockNotes {
   static Stream<Answer> answers(TaskView task) {
     return task.remarks().stream()
         .filter(remark -> remark.author().equals(task.creator()))
-        .flatMap(
-            remark ->
-                match(ANSWER, remark)
-                    .map(
-                        found -> new Answer(remark, found.group(1), Long.parseLong(found.group(2))))
-                    .stream());
+        .flatMap(remark -> answerIn(remark).stream());
+  }
+
+  static Optional<Answer> answerIn(Entry entry) {
+    return match(ANSWER, entry)
+        .map(found -> new Answer(entry, found.group(1), Long.parseLong(found.group(2))));
   }
 
   /** Whether a node has asked for the time because of this task. */

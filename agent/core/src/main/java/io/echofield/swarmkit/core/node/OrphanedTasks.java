@@ -10,6 +10,7 @@ import io.echofield.swarmkit.core.node.claim.BacklogGate;
 import io.echofield.swarmkit.core.node.claim.ClaimPlanner;
 import io.echofield.swarmkit.core.node.context.NextStep;
 import io.echofield.swarmkit.core.node.context.NodeContext;
+import io.echofield.swarmkit.core.text.CancelReason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -21,12 +22,6 @@ import java.util.stream.Stream;
  * so, since every release accepts their cancels. One thread.
  */
 public final class OrphanedTasks {
-  /** The stored reason of a task whose target was removed. */
-  public static final String TARGET_REMOVED = "its machine was removed before it reported a result";
-
-  static final String AUTHOR_REMOVED = "the machine that asked for it was removed; add it again";
-  static final String HOLDER_REMOVED = "the machine that took it was removed, outcome unknown";
-  static final String EARLIER_LOST = "the task before it cannot run: a machine was removed";
 
   /** One operator's turn. The first also lets {@code swarm replace} move the tasks. */
   private static final long TURN_MILLIS = 10_000;
@@ -103,26 +98,28 @@ public final class OrphanedTasks {
   private Optional<String> reason(TaskView task) {
 
     if (isRemoved(task.target())) {
-      return Optional.of(TARGET_REMOVED);
+      return Optional.of(CancelReason.TARGET_REMOVED.text());
     } else if (task.isTaken()
         && isRemoved(task.holder())
         && ClaimPlanner.whyNoTakeover(task).isPresent()) {
-      return Optional.of(HOLDER_REMOVED);
+      return Optional.of(CancelReason.HOLDER_REMOVED.text());
     } else if (task.target().isEmpty() && isOfRemoved(task)) {
-      return Optional.of(AUTHOR_REMOVED); // a target refuses such a task itself
+      return Optional.of(CancelReason.AUTHOR_REMOVED.text()); // a target refuses such a task itself
     }
     return task.after()
         .filter(any -> !task.isTaken())
         .flatMap(after -> node.ledger.task(after.key()))
         .filter(this::isLost)
-        .map(earlier -> EARLIER_LOST);
+        .map(earlier -> CancelReason.EARLIER_LOST.text());
   }
 
   /** Whether a task has not succeeded, and neither a retry nor a reopen can change that. */
   private boolean isLost(TaskView task) {
     return task.status() != TaskStatus.DONE
         && (task.settled() || !task.counts())
-        && (isRemoved(task.target()) || isOfRemoved(task) || task.reason().equals(EARLIER_LOST));
+        && (isRemoved(task.target())
+            || isOfRemoved(task)
+            || CancelReason.read(task.reason()) == CancelReason.EARLIER_LOST);
   }
 
   private boolean isOfRemoved(TaskView task) {

@@ -33,7 +33,7 @@ public record RepairNote(String condition, List<String> steps, String reading, S
   public static final String DRY_RUN = "dry run: ";
 
   /** Begins the note that a task waits until somebody approves its next action. */
-  public static final String ASKS = "waits for approval";
+  private static final String ASKS = "waits for approval";
 
   private static final String OF = " of ";
 
@@ -84,6 +84,11 @@ public record RepairNote(String condition, List<String> steps, String reading, S
     return worded + seen.substring(reading.end());
   }
 
+  /** Returns a reading that has no value, as it is stored. */
+  static String unread(String name) {
+    return name + " was not read";
+  }
+
   /** Returns the reason why an attempt failed although its action ran. */
   static String useless(String seen) {
     return USELESS + seen;
@@ -102,6 +107,16 @@ public record RepairNote(String condition, List<String> steps, String reading, S
   /** Returns the reading in a note, if that says that the trouble returned. */
   public static Optional<String> backIn(String note) {
     return after(BACK, note);
+  }
+
+  /** Returns what an action would have done, if this is the result of a dry run. */
+  public static Optional<String> dryRunIn(String result) {
+    return after(DRY_RUN, result);
+  }
+
+  /** Whether a note asks for an approval. */
+  public static boolean isAsking(String note) {
+    return note.startsWith(ASKS);
   }
 
   private static Optional<String> after(String begin, String note) {
@@ -243,8 +258,7 @@ public record RepairNote(String condition, List<String> steps, String reading, S
     return task.results()
         .map(Body.Result::text)
         .reduce((first, second) -> second)
-        .filter(text -> text.startsWith(DRY_RUN))
-        .map(text -> text.substring(DRY_RUN.length()));
+        .flatMap(RepairNote::dryRunIn);
   }
 
   /**

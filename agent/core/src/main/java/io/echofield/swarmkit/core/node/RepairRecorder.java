@@ -27,6 +27,7 @@ import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.core.node.event.Event;
 import io.echofield.swarmkit.core.node.event.Now;
 import io.echofield.swarmkit.core.node.event.Write;
+import io.echofield.swarmkit.core.text.CancelReason;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import java.util.ArrayList;
@@ -139,7 +140,9 @@ final class RepairRecorder {
     }
     long run = run(now);
     List<EpisodeState> before = episodeStates();
-    healer.takeOrphans().forEach(key -> tasks.cancel(key, RepairTasks.RULE_CHANGED, writer));
+    healer
+        .takeOrphans()
+        .forEach(key -> tasks.cancel(key, CancelReason.RULE_CHANGED.text(), writer));
     healer.episodes().forEach(episode -> tasks.follow(episode, writer, run));
     long begunRun = run - (now.monoMillis() - begunMono);
     List<Decision> decisions = healer.observe(fresh, late, begunRun, run, now.monoMillis());
@@ -175,7 +178,8 @@ final class RepairRecorder {
           .ifPresent(task -> failed(task, RepairNote.of(useless.action(), reason), writer));
     } else if (decision instanceof Decision.Over over) {
       boolean seen = over.episode().trouble().isPresent();
-      tasks.cancel(over.task(), seen ? RepairTasks.WELL_AGAIN : RepairTasks.UNSEEN, writer);
+      tasks.cancel(
+          over.task(), seen ? CancelReason.WELL_AGAIN.text() : CancelReason.UNSEEN.text(), writer);
     }
   }
 
@@ -224,7 +228,7 @@ final class RepairRecorder {
     String value =
         DisruptionGuard.reading(found, name)
             .map(reading -> name + " " + Reading.decimal(reading.milli()))
-            .orElse(name + " was not read");
+            .orElse(RepairNote.unread(name));
     return Optional.ofNullable(found.reasons().get(name))
         .map(reason -> value + ", " + reason)
         .orElse(value);

@@ -10,7 +10,7 @@ import io.echofield.swarmkit.core.ledger.TaskSteps;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.context.ExecutionGate;
 import io.echofield.swarmkit.core.node.context.NodeContext;
-import java.util.List;
+import io.echofield.swarmkit.core.text.CancelReason;
 import java.util.Optional;
 
 /**
@@ -21,14 +21,6 @@ import java.util.Optional;
  * the rule starts again. One thread.
  */
 final class RepairTasks {
-  // The stored reasons with which a node cancels its own repairs. All releases must agree on them.
-  static final String RULE_CHANGED = "its rule was changed or removed";
-  static final String WELL_AGAIN = "well again without an action";
-  static final String UNSEEN = "nothing more was seen of it";
-  static final String REPLACED = "its outcome is unknown, so its rule starts again";
-
-  private static final List<String> OWN_REASONS =
-      List.of(RULE_CHANGED, WELL_AGAIN, UNSEEN, REPLACED);
 
   private final NodeContext node;
   private final Healer healer;
@@ -57,7 +49,8 @@ final class RepairTasks {
         };
     if (!continues) {
       // Without an episode, it would run outside of the rule's condition and limits.
-      task.filter(one -> !one.settled()).ifPresent(one -> cancel(key.get(), REPLACED, writer));
+      task.filter(one -> !one.settled())
+          .ifPresent(one -> cancel(key.get(), CancelReason.REPLACED.text(), writer));
       healer.again(episode, run);
     }
   }
@@ -112,7 +105,7 @@ final class RepairTasks {
   /** Ignores a task from before a restore: its fault may have ended long ago. */
   private boolean isCancelledByPerson(TaskView task) {
     return task.status() == TaskStatus.CANCELLED
-        && !OWN_REASONS.contains(task.reason())
+        && !CancelReason.read(task.reason()).isOfOwnRepair()
         && task.create().log().equals(node.own.id());
   }
 

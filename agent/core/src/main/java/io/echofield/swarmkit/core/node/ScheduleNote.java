@@ -3,34 +3,47 @@ package io.echofield.swarmkit.core.node;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.Peer;
 import io.echofield.swarmkit.core.health.ScheduleReading;
-import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Writes and reads the note by which a task names the schedule that it is a run of. Pure. */
-public final class ScheduleNote {
-  /** Follows the times of a schedule that holds up no other job. */
+/**
+ * The note by which a task names the schedule that it is a run of. Released nodes parse its text,
+ * so the words must not change.
+ *
+ * @param parallel whether the schedule holds up no other job
+ */
+public record ScheduleNote(String name, boolean parallel) {
+
   private static final String PARALLEL = ", parallel";
 
   private static final Pattern TEXT = Pattern.compile("schedule ([a-z0-9-]{1,32}): .*");
-
-  private ScheduleNote() {}
 
   /** Returns {@code schedule update-maps: at 03:00}. */
   public static String text(String schedule, String when, boolean parallel) {
     return "schedule " + schedule + ": " + when + (parallel ? PARALLEL : "");
   }
 
-  /** Returns the name of a task's schedule; only its creator can give one. */
-  public static Optional<String> schedule(TaskView task) {
+  /** Reads a {@link #text}; empty for any other note. */
+  static Optional<ScheduleNote> read(String text) {
+    Matcher found = TEXT.matcher(text);
+    return found.matches()
+        ? Optional.of(new ScheduleNote(found.group(1), text.endsWith(PARALLEL)))
+        : Optional.empty();
+  }
+
+  /** Returns a task's notes of this kind; only those of its creator apply. */
+  private static Stream<ScheduleNote> of(TaskView task) {
     return task.remarks().stream()
         .filter(remark -> remark.author().equals(task.creator()))
-        .map(remark -> TEXT.matcher(remark.noteText()))
-        .filter(Matcher::matches)
-        .map(found -> found.group(1))
-        .findFirst();
+        .flatMap(remark -> read(remark.noteText()).stream());
+  }
+
+  /** Returns the name of a task's schedule. */
+  public static Optional<String> schedule(TaskView task) {
+    return of(task).map(ScheduleNote::name).findFirst();
   }
 
   /** Whether the machine that wrote a task reports that the task's schedule is failing. */
@@ -52,9 +65,6 @@ public final class ScheduleNote {
     return !task.approved()
         && task.term() == 1
         && task.gen() == 0
-        && task.remarks().stream()
-            .anyMatch(
-                remark ->
-                    remark.body() instanceof Body.Note note && note.text().endsWith(PARALLEL));
+        && of(task).anyMatch(ScheduleNote::parallel);
   }
 }

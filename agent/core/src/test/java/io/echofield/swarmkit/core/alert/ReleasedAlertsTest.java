@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -48,5 +49,16 @@ class ReleasedAlertsTest {
             "joined 0a0b0c0d0e00",
             "back 0a0b0c0d0e00 0a0b0c0d0e01; shut down 0a0b0c0d0e00; back",
             "lasts; still");
+  }
+
+  @Test
+  void aSentAlertIsRecordedAsBefore() {
+    RuleAlert alert =
+        new RuleAlert(RuleAlert.Cause.NOTIFY, KEY, VAN, "hot", "", HybridTime.ofWall(MILLIS));
+
+    assertThat(UnsentAlerts.records(List.of(alert)))
+        .containsExactly(new Command.AddNote(KEY, "alert sent"));
+    assertThat(UnsentAlerts.records(List.of(alert, alert)))
+        .containsExactly(new Command.AddNote(KEY, "alert sent, with all earlier ones"));
   }
 }

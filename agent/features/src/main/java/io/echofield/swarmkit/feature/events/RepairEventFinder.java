@@ -40,7 +40,7 @@ final class RepairEventFinder {
       cursor = Math.max(cursor, stored.arrival());
       if (stored.entry().body() instanceof Body.Note
           || (stored.entry().body() instanceof Body.Result result
-              && result.text().startsWith(RepairNote.DRY_RUN))
+              && RepairNote.dryRunIn(result.text()).isPresent())
           || stored.entry().body() instanceof Body.Cancel) {
         happening(stored.entry(), node).ifPresent(found::add);
       }
@@ -75,10 +75,10 @@ final class RepairEventFinder {
       String text =
           name
               + " only simulated its repair: "
-              + result.text().substring(RepairNote.DRY_RUN.length())
+              + RepairNote.dryRunIn(result.text()).orElseThrow()
               + ".";
       return Optional.of(FleetEvent.of(at, REHEARSED, List.of(name), text, false));
-    } else if (entry.body() instanceof Body.Note note && note.text().startsWith(RepairNote.ASKS)) {
+    } else if (entry.body() instanceof Body.Note note && RepairNote.isAsking(note.text())) {
       return Optional.of(
           FleetEvent.of(at, "degraded", List.of(name), name + " " + note.text() + ".", false));
     }

@@ -10,12 +10,11 @@ import io.echofield.swarmkit.core.ledger.Phase;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
-import io.echofield.swarmkit.core.node.OrphanedTasks;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.order.GroupTasks;
 import io.echofield.swarmkit.core.order.RollStop;
+import io.echofield.swarmkit.core.text.CancelReason;
 import io.echofield.swarmkit.feature.GroupHook;
-import io.echofield.swarmkit.feature.Groups;
 import io.echofield.swarmkit.feature.group.GroupMember.Contact;
 import io.echofield.swarmkit.feature.group.GroupMember.State;
 import java.util.ArrayList;
@@ -270,10 +269,10 @@ final class GroupReader {
   }
 
   private State cancelled(String reason) {
-    return switch (reason) {
-      case Groups.EXPIRED -> State.EXPIRED;
-      case Groups.REMOVED, OrphanedTasks.TARGET_REMOVED -> State.REMOVED;
-      case Groups.BLOCKED -> plan.after().isPresent() ? State.BLOCKED : State.CANCELLED;
+    return switch (CancelReason.read(reason)) {
+      case EXPIRED -> State.EXPIRED;
+      case REMOVED, TARGET_REMOVED -> State.REMOVED;
+      case BLOCKED -> plan.after().isPresent() ? State.BLOCKED : State.CANCELLED;
       default -> State.CANCELLED;
     };
   }

@@ -7,8 +7,8 @@ import io.echofield.swarmkit.core.ledger.TaskStatus;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.text.CancelReason;
 import io.echofield.swarmkit.core.time.HybridTime;
-import io.echofield.swarmkit.feature.Groups;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,14 +55,14 @@ final class DeadTasks {
       return;
     }
     if (task.target().filter(target -> node.roster().revoked().containsKey(target)).isPresent()) {
-      add(task.id().key(), Groups.REMOVED);
+      add(task.id().key(), CancelReason.REMOVED.text());
     } else if (task.isTaken()) {
       return;
     } else if (task.spec().isExpired(surelyMillis)
         && node.isExpired(task, node.now().wallMillis())) {
-      add(task.id().key(), Groups.EXPIRED);
+      add(task.id().key(), CancelReason.EXPIRED.text());
     } else if (earlier(task).flatMap(node.ledger()::task).filter(this::blocks).isPresent()) {
-      add(task.id().key(), Groups.BLOCKED);
+      add(task.id().key(), CancelReason.BLOCKED.text());
     }
   }
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.echofield.swarmkit.core.id.TaskId;
 import io.echofield.swarmkit.core.ledger.Body;
 import io.echofield.swarmkit.core.ledger.TaskStatus;
+import io.echofield.swarmkit.core.text.CancelReason;
 import io.echofield.swarmkit.lab.swarm.VirtualCell;
 import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
@@ -39,10 +40,10 @@ class OrphanedTasksTest {
     TaskId task = addLabelled(gone, "role=none");
     TaskId other = addLabelled(van, "role=none");
     remove();
-    assertCancelled(task, OrphanedTasks.AUTHOR_REMOVED);
+    assertCancelled(task, CancelReason.AUTHOR_REMOVED.text());
     assertThat(view(base, other).status()).isEqualTo(TaskStatus.OPEN);
     base.reopen(task);
-    assertCancelled(task, OrphanedTasks.AUTHOR_REMOVED);
+    assertCancelled(task, CancelReason.AUTHOR_REMOVED.text());
   }
 
   @Test
@@ -54,7 +55,7 @@ class OrphanedTasksTest {
     assertThat(view(base, task).status()).isEqualTo(TaskStatus.RUNNING);
     van.crash();
     swarm.run(2 * MINUTE);
-    assertThat(view(base, task).reason()).isEqualTo(OrphanedTasks.AUTHOR_REMOVED);
+    assertThat(view(base, task).reason()).isEqualTo(CancelReason.AUTHOR_REMOVED.text());
   }
 
   @Test
@@ -66,10 +67,10 @@ class OrphanedTasksTest {
     TaskId third = after(second, Optional.empty());
     remove();
     base.restart();
-    assertCancelled(running, OrphanedTasks.TARGET_REMOVED);
-    assertCancelled(open, OrphanedTasks.TARGET_REMOVED);
-    assertCancelled(second, OrphanedTasks.EARLIER_LOST);
-    assertCancelled(third, OrphanedTasks.EARLIER_LOST);
+    assertCancelled(running, CancelReason.TARGET_REMOVED.text());
+    assertCancelled(open, CancelReason.TARGET_REMOVED.text());
+    assertCancelled(second, CancelReason.EARLIER_LOST.text());
+    assertCancelled(third, CancelReason.EARLIER_LOST.text());
     assertThat(base.core().dueTasks()).isZero();
   }
 
@@ -80,7 +81,7 @@ class OrphanedTasksTest {
     swarm.run(MINUTE);
     TaskId task = van.add(gone, "wait").orElseThrow();
     van.heal(lan);
-    assertCancelled(task, OrphanedTasks.TARGET_REMOVED);
+    assertCancelled(task, CancelReason.TARGET_REMOVED.text());
   }
 
   @Test
@@ -92,7 +93,7 @@ class OrphanedTasksTest {
     gone.remedyMillis = 60 * MINUTE;
     TaskId task = SwarmTasks.add(base, "noop", 1, true);
     remove();
-    assertCancelled(task, OrphanedTasks.HOLDER_REMOVED);
+    assertCancelled(task, CancelReason.HOLDER_REMOVED.text());
     assertThat(runs(swarm, task)).isEqualTo(1);
   }
 
