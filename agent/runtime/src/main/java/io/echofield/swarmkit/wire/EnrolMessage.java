@@ -61,9 +61,22 @@ public sealed interface EnrolMessage {
       List<String> links,
       List<Bytes> roster,
       boolean encrypted) {
+    /** The error of {@link #refusedKey}, whatever its cause. Released nodes compare this text. */
+    private static final String NEEDS_NEW_KEY =
+        "this machine was an operator and was removed, so it needs a new key";
+
     public Grant {
       links = List.copyOf(links);
       roster = List.copyOf(roster);
+    }
+
+    /** Creates the refusal after which a machine asks again with a new key. */
+    public static Grant refusedKey(String next) {
+      return refused(NEEDS_NEW_KEY, next);
+    }
+
+    public boolean needsNewKey() {
+      return error.equals(NEEDS_NEW_KEY);
     }
 
     /** Creates a refusal. */

@@ -1,5 +1,6 @@
 package io.echofield.swarmkit.app.jobs;
 
+import io.echofield.swarmkit.check.CheckFault;
 import io.echofield.swarmkit.check.HealthCheck;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthState;
@@ -159,7 +160,7 @@ final class HealthCycles {
       SortedMap<String, String> reasons = new TreeMap<>(Map.of(failed.name(), why));
       return new Look(
           new Findings(List.of(failed), List.of(), reasons),
-          Optional.of("check " + name + ": " + why),
+          Optional.of(new CheckFault(name, why).text()),
           0);
     }
   }

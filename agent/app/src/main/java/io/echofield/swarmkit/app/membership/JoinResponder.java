@@ -32,12 +32,6 @@ import org.slf4j.LoggerFactory;
  * an answer arrives, so a lost message does no harm.
  */
 public final class JoinResponder implements AutoCloseable {
-  /**
-   * The refusal after which a machine asks again with a new key. Released versions compare this
-   * text, so it serves for every cause.
-   */
-  public static final String NEEDS_NEW_KEY =
-      "this machine was an operator and was removed, so it needs a new key";
 
   private static final Logger LOG = LoggerFactory.getLogger(JoinResponder.class);
   private static final int WAITING_MAX = 64;
@@ -181,8 +175,7 @@ public final class JoinResponder implements AutoCloseable {
     boolean hasCopiedKey = wish.swarm().isEmpty() && otherName(author, wanted).isPresent();
     // As a plain member, an operator's key would make all nodes drop what it shared and cancelled.
     if (hasCopiedKey || authority.wasOperator(author)) {
-      return EnrolMessage.Grant.refused(
-          NEEDS_NEW_KEY, "upgrade this machine, then join with the same code");
+      return EnrolMessage.Grant.refusedKey("upgrade this machine, then join with the same code");
     }
     Optional<NodeId> known = invitation.node().or(() -> authority.member(author).map(Member::name));
     if (known.isEmpty() && !NodeId.isLegal(wish.name())) {

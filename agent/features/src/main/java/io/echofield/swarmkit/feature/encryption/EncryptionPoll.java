@@ -11,6 +11,9 @@ import java.util.function.Function;
 
 /** The question whether members can read encrypted messages (K-17). */
 public final class EncryptionPoll {
+  /** The note by which a member answers. */
+  public static final String ANSWER = "reads encrypted";
+
   static final RecordType<Boolean> TYPE =
       RecordType.released(
               "swarm-encrypt",
@@ -28,7 +31,7 @@ public final class EncryptionPoll {
   }
 
   public static MemberPoll of(SwarmNode node) {
-    return new MemberPoll(node, TYPE, "reads encrypted");
+    return new MemberPoll(node, TYPE, ANSWER);
   }
 
   public static Command question() {

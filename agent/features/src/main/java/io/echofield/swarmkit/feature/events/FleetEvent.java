@@ -26,6 +26,9 @@ record FleetEvent(
     String text,
     String rule,
     boolean over) {
+  /** Ends the text about a new machine. It is stored, and the dashboard looks for it. */
+  static final String ARRIVED = " is new here.";
+
   FleetEvent {
     nodes = List.copyOf(nodes);
   }

@@ -69,7 +69,8 @@ final class OverviewDiff {
       unannounced.add(key); // an invitation, an entry or a beacon without health may come first
       return Optional.empty();
     } else if (before == null || (isThere && unannounced.remove(key))) {
-      return Optional.of(FleetEvent.of(now, state, List.of(name), name + " is new here.", false));
+      return Optional.of(
+          FleetEvent.of(now, state, List.of(name), name + FleetEvent.ARRIVED, false));
     } else if (state.equals("ok")) {
       return well(name, before, now);
     }

@@ -7,7 +7,6 @@ import io.echofield.swarmkit.app.LinkSetting;
 import io.echofield.swarmkit.app.Settings;
 import io.echofield.swarmkit.app.folder.NodeFolders;
 import io.echofield.swarmkit.app.jobs.StartHold;
-import io.echofield.swarmkit.app.membership.JoinResponder;
 import io.echofield.swarmkit.app.membership.answers.FormerSwarm;
 import io.echofield.swarmkit.app.membership.answers.JoinProgress;
 import io.echofield.swarmkit.app.membership.answers.MovedTasks;
@@ -125,7 +124,7 @@ public final class SwarmJoin {
     Ed25519Signer key = belongs ? before.identity().signer() : applicantKey(before, folders);
     JoinRoutes routes = JoinRoutes.of(code, invitation, key, before, agent.configured(), typed);
     JoinClient.Answer answer = ask(before, key, member, invitation, routes);
-    if (answer.grant().error().equals(JoinResponder.NEEDS_NEW_KEY)) {
+    if (answer.grant().needsNewKey()) {
       if (belongs) {
         before.authority().toldRemoved();
       }

@@ -12,6 +12,7 @@ import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.app.Surroundings;
 import io.echofield.swarmkit.app.node.LocalChecks;
 import io.echofield.swarmkit.app.settings.explain.RuleEvaluation;
+import io.echofield.swarmkit.check.CheckFault;
 import io.echofield.swarmkit.check.host.HostChecks;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.health.Findings;
@@ -176,10 +177,7 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
       SettingsResult.Loaded loaded, SortedMap<String, String> used, NodeHealth health) {
     Map<String, String> silent = new LinkedHashMap<>();
     for (String fault : health.faults().orElse(List.of())) {
-      String[] parts = fault.replaceFirst("^check ", "").split(": ", 2);
-      if (parts.length == 2) {
-        silent.put(parts[0], "failed: " + parts[1]);
-      }
+      CheckFault.read(fault).ifPresent(read -> silent.put(read.check(), "failed: " + read.why()));
     }
     SortedMap<String, String> given = given(loaded);
     for (NamedCheck check : loaded.settings().checks().named()) {
