@@ -65,7 +65,7 @@ final class HttpProbe {
       socket.getOutputStream().write(request(target).getBytes(StandardCharsets.US_ASCII));
       return status(socket, deadlineNanos);
     } catch (SocketTimeoutException e) {
-      throw new IOException((connected ? "connected, " : "") + NamedFindings.NO_ANSWER, e);
+      throw new NoAnswerException(connected, e);
     }
   }
 

@@ -62,7 +62,7 @@ final class PortProbe {
       while (open > 0) {
         long left = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
         if (left <= 0 || Thread.currentThread().isInterrupted()) {
-          throw new IOException(NamedFindings.NO_ANSWER);
+          throw new NoAnswerException();
         }
         selector.select(left);
         for (SelectionKey key : selector.selectedKeys()) {

@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /**
  * Checks whether a service runs and does its work: {@code NAME_up}. Only this node sees {@code
@@ -24,8 +23,6 @@ import java.util.regex.Pattern;
  * knows its processes.
  */
 final class ServiceCheck implements DetailedCheck {
-  /** Beginning of a fault if the service did not answer, or even accept, in time. */
-  private static final Pattern LATE = Pattern.compile("(connected, )?" + NamedFindings.NO_ANSWER);
 
   /**
    * Time that the service's manager gets beyond the check's timeout, before the probe and after it.
@@ -167,8 +164,7 @@ final class ServiceCheck implements DetailedCheck {
     if ((!starts.isProven() && age < wanted.startMillis()) || seen.tooEarly()) {
       return detail("_starting", seen.fault());
     }
-    Optional<String> cause =
-        LATE.matcher(seen.fault()).lookingAt() ? shortage.since(before, service) : Optional.empty();
+    Optional<String> cause = seen.timedOut() ? shortage.since(before, service) : Optional.empty();
     if (cause.isEmpty()) {
       String loop = service.loop().map(often -> often + "; ").orElse("");
       return up(ServiceProber.Seen.fault(loop + seen.fault()));

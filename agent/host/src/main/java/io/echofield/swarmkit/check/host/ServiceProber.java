@@ -36,10 +36,15 @@ final class ServiceProber {
    *
    * @param fault why the service does not work; empty if it does
    * @param tooEarly whether the service has not run long enough to tell
+   * @param timedOut whether the service did not answer, or even accept, in time
    */
-  record Seen(String fault, boolean tooEarly) {
+  record Seen(String fault, boolean tooEarly, boolean timedOut) {
     static Seen fault(String fault) {
-      return new Seen(fault, false);
+      return new Seen(fault, false, false);
+    }
+
+    static Seen timeout(String fault) {
+      return new Seen(fault, false, true);
     }
   }
 
@@ -52,8 +57,10 @@ final class ServiceProber {
   Seen look(long ageMillis, long begunNanos, long deadlineNanos)
       throws IOException, InterruptedException {
     if (proof instanceof ServiceProbe.Answer answer) {
-      String fault = answerFault(answer.target(), deadlineNanos);
-      return Seen.fault(NamedFindings.timed(fault, deadlineNanos - begunNanos));
+      Seen seen = answerFault(answer.target(), deadlineNanos);
+      return seen.timedOut()
+          ? Seen.timeout(NamedFindings.timed(seen.fault(), deadlineNanos - begunNanos))
+          : seen;
     }
     if (proof instanceof ServiceProbe.WrittenFile written) {
       return writtenFault(written, ageMillis, deadlineNanos);
@@ -61,26 +68,28 @@ final class ServiceProber {
     return Seen.fault("");
   }
 
-  private String answerFault(Target target, long deadlineNanos)
+  private Seen answerFault(Target target, long deadlineNanos)
       throws IOException, InterruptedException {
     try {
       return patience.call(() -> ask(target, deadlineNanos), deadlineNanos + HangGuard.GRACE_NANOS);
     } catch (TimeoutException e) {
-      return NamedFindings.NO_ANSWER;
+      return Seen.timeout(NamedFindings.NO_ANSWER);
     }
   }
 
-  private static String ask(Target target, long deadlineNanos) {
+  private static Seen ask(Target target, long deadlineNanos) {
     try {
       if (target.kind() == Target.Kind.TCP) {
         List<Integer> port = List.of(target.port());
         PortProbe.any(target.host(), port, target.via(), false, deadlineNanos);
-        return "";
+        return Seen.fault("");
       }
       int status = HttpProbe.status(target, deadlineNanos);
-      return status >= 200 && status < 400 ? "" : "HTTP " + status;
+      return Seen.fault(status >= 200 && status < 400 ? "" : "HTTP " + status);
+    } catch (NoAnswerException e) {
+      return Seen.timeout(e.getMessage());
     } catch (IOException e) {
-      return String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
+      return Seen.fault(String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT));
     }
   }
 
@@ -121,6 +130,6 @@ final class ServiceProber {
                 seen ->
                     seen.newest().map(name -> name + " silent for " + Spans.about(seen.millis())))
             .orElse("no file " + file);
-    return new Seen(fault, tooEarly);
+    return new Seen(fault, tooEarly, false);
   }
 }

@@ -98,8 +98,9 @@ record HarmWarnings(
 
   /** The same term about the other direction; empty if no reading can have such a value. */
   private static Optional<String> opposite(Term term) {
-    if (term.text().endsWith(" up")) {
-      return Optional.of(term.text().replaceFirst(" up$", " down"));
+    Optional<CheckTerm> up = CheckTerm.of(term).filter(CheckTerm::isUp);
+    if (up.isPresent()) {
+      return Optional.of(Term.down(up.get().check(), term.hold()).text());
     }
     Comparison turned =
         switch (term.comparison()) {

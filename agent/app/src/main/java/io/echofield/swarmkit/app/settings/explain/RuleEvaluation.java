@@ -92,12 +92,11 @@ public final class RuleEvaluation {
   }
 
   private static boolean isOfCheck(Term term) {
-    return term.reading().endsWith(Term.UP)
-        && (term.text().endsWith(" down") || term.text().endsWith(" up"));
+    return CheckTerm.of(term).isPresent();
   }
 
   private static String check(Term term) {
-    return term.reading().substring(0, term.reading().length() - Term.UP.length());
+    return CheckTerm.of(term).orElseThrow().check();
   }
 
   /** {@code web is down (no process)}, {@code disk_free_pct is 7}. */

@@ -189,17 +189,14 @@ public final class RuleSentences {
         : subject(term) + " has been " + state(term) + " " + text(term.hold());
   }
 
-  private static boolean isNamed(Term term) {
-    return term.text().endsWith(" down") || term.text().endsWith(" up");
-  }
-
   private static String subject(Term term) {
-    return isNamed(term) ? term.text().split(" ", 2)[0] : term.reading();
+    return CheckTerm.of(term).map(CheckTerm::check).orElse(term.reading());
   }
 
   private static String state(Term term) {
-    if (isNamed(term)) {
-      return term.text().split(" ", 2)[1];
+    Optional<CheckTerm> check = CheckTerm.of(term);
+    if (check.isPresent()) {
+      return check.get().isUp() ? "up" : "down";
     }
     String limit = Reading.decimal(term.thresholdMilli());
     return switch (term.comparison()) {
