@@ -14,6 +14,7 @@ public final class ReadingText {
   private static final String UP = "_up";
   private static final String LINKS_UP = "links_up";
   private static final String DISK = "the disk";
+  private static final String NETWORK = "the network";
 
   /** A clock that is 20 years behind has started from its default, in 1970 or 2000. */
   private static final long UNSET_CLOCK_MILLIS = 20 * 365 * 86_400_000L;
@@ -72,7 +73,7 @@ public final class ReadingText {
           new Form("undervoltage", "the voltage", "is too low"),
           new Form("repair_turn", "a repair", "is under way"),
           new Form("repairs_week", "the same repair", "was needed # times in a week"),
-          new Form(LINKS_UP, "the network", "has # of its links up"),
+          new Form(LINKS_UP, NETWORK, "has # of its links up"),
           new Form(UP, "", "is up"),
           new Form("_stopped", "", "was stopped"),
           new Form("_starting", "", "is starting"),
@@ -125,6 +126,11 @@ public final class ReadingText {
                         : form.subject())
             .orElse(name);
     return subject.equals("disk") ? DISK : subject;
+  }
+
+  /** Whether a reading is about the main disk or the links. */
+  public static boolean isOfDiskOrNetwork(String name) {
+    return List.of(DISK, NETWORK).contains(subject(name));
   }
 
   /** Returns whether a reading says only that something is up (1) or down (0). */

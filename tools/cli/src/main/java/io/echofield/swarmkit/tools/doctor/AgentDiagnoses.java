@@ -84,7 +84,8 @@ public final class AgentDiagnoses {
             problem -> {
               String command = problem.command().orElse("");
               String next = problem.next().orElse("").replace(": " + command, "");
-              return Diagnosis.fix(BROKER, problem.what(), next, command);
+              return Diagnosis.fix(BROKER, problem.what(), next, command)
+                  .withIndependent(problem.code().startsWith(BROKER + "-port-"));
             })
         .orElseGet(() -> Diagnosis.fix(BROKER, state, otherwise, "echofield status"));
   }
@@ -259,11 +260,17 @@ public final class AgentDiagnoses {
             .filter(reading -> !reading.isOk())
             .map(HealthFormatter::clause)
             .collect(Collectors.joining(", "));
+    boolean onlyDiskOrNetwork =
+        !bad.isEmpty()
+            && answer.readings().stream()
+                .allMatch(
+                    reading -> reading.isOk() || ReadingText.isOfDiskOrNetwork(reading.name()));
     return new Diagnosis(
         "health",
         state.equals("critical") ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE,
         state + Texts.afterColon(bad),
         "",
-        "echofield why health");
+        "echofield why health",
+        !onlyDiskOrNetwork);
   }
 }

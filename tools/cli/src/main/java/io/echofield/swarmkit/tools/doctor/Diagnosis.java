@@ -2,7 +2,6 @@ package io.echofield.swarmkit.tools.doctor;
 
 import io.echofield.swarmkit.api.ApiAnswer;
 import io.echofield.swarmkit.api.Exit;
-import io.echofield.swarmkit.api.JsonRecords;
 import io.echofield.swarmkit.api.Row;
 import java.util.List;
 import java.util.Locale;
@@ -15,8 +14,14 @@ import java.util.Map;
  * @param found the finding, as one phrase
  * @param next what to do; empty if all is well
  * @param command the command for that, or empty
+ * @param independent whether a full disk or a lost link cannot explain the finding
  */
-public record Diagnosis(String what, Verdict verdict, String found, String next, String command) {
+public record Diagnosis(
+    String what, Verdict verdict, String found, String next, String command, boolean independent) {
+  public Diagnosis(String what, Verdict verdict, String found, String next, String command) {
+    this(what, verdict, found, next, command, false);
+  }
+
   /** Result of a check. */
   public enum Verdict {
     /** All is well. */
@@ -43,6 +48,10 @@ public record Diagnosis(String what, Verdict verdict, String found, String next,
     return new Diagnosis(what, Verdict.FIX, found, next, command);
   }
 
+  Diagnosis withIndependent(boolean value) {
+    return new Diagnosis(what, verdict, found, next, command, value);
+  }
+
   /** Ends a document of {@code doctor} with the results. It fails if the user must fix one. */
   public static ApiAnswer answer(Row document, List<Diagnosis> exams) {
     boolean good = exams.stream().noneMatch(exam -> exam.verdict == Verdict.FIX);
@@ -52,6 +61,11 @@ public record Diagnosis(String what, Verdict verdict, String found, String next,
 
   /** Returns the result as a part of {@code echofield.doctor/1}. */
   public Map<String, Object> document() {
-    return JsonRecords.write(this).with("verdict", verdict.word());
+    return new Row()
+        .with("what", what)
+        .with("verdict", verdict.word())
+        .with("found", found)
+        .with("next", next)
+        .with("command", command);
   }
 }

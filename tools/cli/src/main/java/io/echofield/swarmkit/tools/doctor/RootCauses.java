@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /** Separates causes from their consequences, so that each thing to fix counts once. */
 public final class RootCauses {
@@ -13,10 +12,6 @@ public final class RootCauses {
 
   /** The link to the node's own broker. */
   private static final String OWN_LINK = "link local";
-
-  /** Readings that are bad because a disk is full or links are down. */
-  private static final Pattern FOLLOWS =
-      Pattern.compile("[a-z]+: (?:the (?:disk|network) [^,]*(?:, |$))+");
 
   private RootCauses() {}
 
@@ -32,11 +27,10 @@ public final class RootCauses {
       boolean follows =
           switch (exam.what()) {
             case "disk" -> fixes.contains("data folder");
-            // A taken port is a cause of its own.
-            case BROKER ->
-                fixes.stream().anyMatch(PLACES::contains) && !exam.found().contains(": port ");
+
+            case BROKER -> fixes.stream().anyMatch(PLACES::contains) && !exam.independent();
             case OWN_LINK -> isBad(exams, BROKER);
-            case "health" -> !fixes.isEmpty() && FOLLOWS.matcher(exam.found()).matches();
+            case "health" -> !fixes.isEmpty() && !exam.independent();
             // Several links may be down because of the same broker or network.
             default -> exam.what().startsWith("link ") && links.contains(exam.found());
           };

@@ -35,10 +35,11 @@ class RootCausesTest {
                 Diagnosis.fix("link ridge", "down: connection refused", "", "show"),
                 Diagnosis.fix("link coast", "down: wrong password", "", "show"),
                 Diagnosis.fix(
-                    "health",
-                    "critical: the network has no link up, the battery is at 2 %",
-                    "",
-                    "why")))
+                        "health",
+                        "critical: the network has no link up, the battery is at 2 %",
+                        "",
+                        "why")
+                    .withIndependent(true)))
         .containsExactly("link mast", "link coast", "health");
   }
 
