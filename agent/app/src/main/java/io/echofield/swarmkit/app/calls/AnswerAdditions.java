@@ -54,7 +54,6 @@ final class AnswerAdditions {
 
   /** Returns the commands of an answer with options that choose this node among several. */
   private static Optional<Commands> commands(Record core, String options) {
-
     Optional<String> undo = Optional.empty();
     List<? extends HasCommands> problems;
     if (core instanceof NodeStatus status) {

@@ -133,10 +133,7 @@ final class RunOutput {
 
   RunOutcome result() {
     transfer.ifPresent(this::await);
-    CommandOutput output =
-        known.stored()
-            ? CommandOutput.read(known.text())
-            : lacksResult() ? CommandOutput.plain("", false) : CommandOrder.ofResult(known.text());
+    CommandOutput output = collected();
     Optional<String> error =
         exitCode().isEmpty()
             ? Optional.of(whyNoExitCode())
@@ -149,6 +146,13 @@ final class RunOutput {
         exitCode(),
         output,
         error);
+  }
+
+  private CommandOutput collected() {
+    if (known.stored()) {
+      return CommandOutput.read(known.text());
+    }
+    return lacksResult() ? CommandOutput.plain("", false) : CommandOrder.ofResult(known.text());
   }
 
   private String whyNoExitCode() {
