@@ -30,6 +30,7 @@ public final class SwarmHash {
   private static final String BUNDLE = "echofield bundle v1";
   private static final String HISTORY = "echofield history v1";
   private static final String OFFER = "echofield offer v1";
+  private static final String COLLECT = "echofield collect v1";
   private static final String FLOOR = "echofield floor v1";
   private static final String FLOOR_PART = "echofield floor part v1";
   private static final String RANK = "echofield rank v1";
@@ -87,6 +88,11 @@ public final class SwarmHash {
   /** Returns the bytes that the source of a transfer signs. */
   public Bytes offerSignInput(Bytes offer) {
     return input(OFFER, offer);
+  }
+
+  /** Returns the bytes that the author of a note about collected files signs. */
+  public Bytes collectSignInput(Author addressee, Bytes note) {
+    return input(COLLECT, addressee.bytes().concat(note));
   }
 
   /** Returns the bytes that the authority signs in the head of a floor. */

@@ -1,0 +1,64 @@
+package io.echofield.swarmkit.feature.collect;
+
+import io.echofield.swarmkit.core.time.Spans;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One item of the setting {@code collect}: a folder whose files are sent to the base.
+ *
+ * @param only globs of the file names to send; empty for all
+ * @param settleMillis how long a file must stay unchanged before it is sent
+ * @param deleteMillis how long a file must stay unchanged before it is deleted; empty to keep it
+ * @param maxWaitMillis how long data may wait before that is a problem
+ * @param expectMillis how long the folder may produce nothing before that is a problem
+ * @param metered whether the data may use metered links
+ * @param shared whether the item comes from shared settings, and so needs the owner's consent
+ */
+public record CollectSource(
+    String name,
+    String folder,
+    List<String> only,
+    long settleMillis,
+    Optional<Long> deleteMillis,
+    long maxWaitMillis,
+    Optional<Long> expectMillis,
+    boolean metered,
+    boolean shared) {
+  /** Maximum number of sources on one machine. */
+  public static final int COUNT_MAX = 16;
+
+  /** Maximum length of a name, which leaves room for the suffixes of readings. */
+  static final int NAME_CHARACTERS_MAX = 20;
+
+  public CollectSource {
+    only = List.copyOf(only);
+  }
+
+  static boolean isLegalName(String name) {
+    return name.length() <= NAME_CHARACTERS_MAX && name.matches("[a-z][a-z0-9-]*");
+  }
+
+  /** Returns a copy that needs the owner's consent. */
+  public CollectSource asShared() {
+    return new CollectSource(
+        name, folder, only, settleMillis, deleteMillis, maxWaitMillis, expectMillis, metered, true);
+  }
+
+  /** Returns the item as {@code config show} prints it. */
+  String text() {
+    List<String> parts = new ArrayList<>(List.of(folder));
+    if (!only.isEmpty()) {
+      parts.add("only " + String.join(" ", only));
+    }
+    parts.add("settle " + Spans.text(settleMillis));
+    deleteMillis.ifPresent(millis -> parts.add("delete " + Spans.text(millis)));
+    parts.add("max_wait " + Spans.text(maxWaitMillis));
+    expectMillis.ifPresent(millis -> parts.add("expect " + Spans.text(millis)));
+    if (metered) {
+      parts.add("metered");
+    }
+    return String.join(", ", parts);
+  }
+}

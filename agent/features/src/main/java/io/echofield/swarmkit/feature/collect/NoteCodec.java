@@ -1,0 +1,59 @@
+package io.echofield.swarmkit.feature.collect;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.SwarmId;
+import io.echofield.swarmkit.core.ledger.Signer;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.security.Ed25519Verifier;
+import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.PieceOffer;
+import java.util.Optional;
+
+/** Signs and verifies the notes that sources and the receiver exchange. Thread-safe. */
+final class NoteCodec {
+  private static final int SIGNATURE_BYTES = 64;
+
+  private final SwarmHash hash;
+  private final Signer signer;
+
+  NoteCodec(SwarmId swarm, Signer signer) {
+    this.hash = new SwarmHash(swarm);
+    this.signer = signer;
+  }
+
+  Bytes encode(Author to, CollectNote note) {
+    Bytes message = Bytes.copyOf(note.toByteArray());
+    return message.concat(signer.sign(hash.collectSignInput(to, message)));
+  }
+
+  /** Returns a note if it is well-formed, is meant for this node, and was signed with this key. */
+  Optional<CollectNote> decode(Bytes publicKey, Bytes signed) {
+    if (signed.size() <= SIGNATURE_BYTES) {
+      return Optional.empty();
+    }
+    Bytes message = signed.slice(0, signed.size() - SIGNATURE_BYTES);
+    Bytes signature = signed.slice(message.size(), signed.size());
+    if (!new Ed25519Verifier()
+        .verify(publicKey, hash.collectSignInput(signer.author(), message), signature)) {
+      return Optional.empty();
+    }
+    try {
+      return Optional.of(CollectNote.parseFrom(message.toArray())).filter(NoteCodec::isValid);
+    } catch (InvalidProtocolBufferException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isValid(CollectNote note) {
+    return CollectSource.isLegalName(note.getSource())
+        && (!note.getReport().hasOffer() || isValid(note.getReport().getOffer()));
+  }
+
+  private static boolean isValid(PieceOffer offer) {
+    return offer.getId().size() == PieceFormat.HASH_BYTES
+        && offer.getSize() > 0
+        && offer.getSize() <= PieceFormat.BYTES_MAX;
+  }
+}

@@ -1,0 +1,104 @@
+package io.echofield.swarmkit.feature.collect;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.wire.collect.FileSegment;
+import io.echofield.swarmkit.wire.collect.PieceHeader;
+import io.echofield.swarmkit.wire.collect.PlannedPiece;
+import io.echofield.swarmkit.wire.collect.StreamPosition;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/** The layout and limits of a piece, as {@code collect.proto} defines them. */
+final class PieceFormat {
+  static final int CONTENT_BYTES_MAX = 16 << 20;
+  static final int HEADER_BYTES_MAX = 128 * 1_024;
+  static final int BYTES_MAX = Integer.BYTES + HEADER_BYTES_MAX + CONTENT_BYTES_MAX;
+  static final int SEGMENTS_MAX = 1_000;
+  static final int HASH_BYTES = 32;
+
+  private PieceFormat() {}
+
+  /** Returns the bytes of a piece that precede its segments. */
+  static Bytes prefix(PieceHeader header) {
+    return SwarmHash.number(header.getSerializedSize()).concat(Bytes.copyOf(header.toByteArray()));
+  }
+
+  static long contentBytes(PieceHeader header) {
+    return header.getSegmentsList().stream().mapToLong(FileSegment::getLength).sum();
+  }
+
+  /** Returns the header of an untrusted piece; empty if the piece breaks any rule of the format. */
+  static Optional<PieceHeader> readHeader(Manifest.Content piece, long size) throws IOException {
+    int length = size < Integer.BYTES ? -1 : piece.read(0, Integer.BYTES).intAt(0);
+    if (length < 0 || length > Math.min(HEADER_BYTES_MAX, size - Integer.BYTES)) {
+      return Optional.empty();
+    }
+    try {
+      PieceHeader header = PieceHeader.parseFrom(piece.read(Integer.BYTES, length).toArray());
+      List<FileSegment> segments = header.getSegmentsList();
+      boolean valid =
+          segments.size() <= SEGMENTS_MAX
+              && segments.stream().allMatch(PieceFormat::isValid)
+              && segments.stream().map(FileSegment::getPath).distinct().count() == segments.size()
+              && (segments.size() == 1 || segments.stream().noneMatch(PieceFormat::isSplit))
+              && contentBytes(header) + Integer.BYTES + length == size;
+      return valid ? Optional.of(header) : Optional.empty();
+    } catch (InvalidProtocolBufferException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static boolean isValid(FileSegment segment) {
+    return TreePaths.isLegal(segment.getPath())
+        && segment.getHash().size() == HASH_BYTES
+        && 0 <= segment.getBase()
+        && segment.getBase() <= segment.getOffset()
+        && segment.getOffset() <= end(segment)
+        && segment.getLength() >= 0
+        && end(segment) <= segment.getSize();
+  }
+
+  /** Returns the offset in its file at which a segment ends. */
+  static long end(FileSegment segment) {
+    return segment.getOffset() + segment.getLength();
+  }
+
+  static boolean completesFile(FileSegment segment) {
+    return end(segment) == segment.getSize();
+  }
+
+  /** Whether the file of a segment is spread over several pieces. */
+  static boolean isSplit(FileSegment segment) {
+    return segment.getOffset() > segment.getBase() || !completesFile(segment);
+  }
+
+  static Manifest manifest(PlannedPiece piece) {
+    return new Manifest(piece.getSize(), bytes(piece.getHashes()));
+  }
+
+  /** Returns the position of a receiver that has stored a piece. */
+  static StreamPosition positionOf(PlannedPiece piece) {
+    return next(piece.getHeader().getAfter(), proto(manifest(piece).id()));
+  }
+
+  /** Returns the position after one more piece. */
+  static StreamPosition next(StreamPosition position, ByteString pieceId) {
+    return StreamPosition.newBuilder()
+        .setNumber(position.getNumber() + 1)
+        .setPiece(pieceId)
+        .build();
+  }
+
+  static Bytes bytes(ByteString proto) {
+    return Bytes.copyOf(proto.toByteArray());
+  }
+
+  static ByteString proto(Bytes bytes) {
+    return ByteString.copyFrom(bytes.toArray());
+  }
+}
