@@ -1,0 +1,99 @@
+package io.echofield.swarmkit.feature.collect;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.Manifest;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * The files below one folder. All disk access of this feature goes through it, so that tests can
+ * discard what was not synced.
+ *
+ * <p>Paths are relative, and the empty one is the folder itself. No file is opened through a
+ * symbolic link. Not thread-safe.
+ */
+interface FileTree extends Closeable {
+  /** The mode of a file that only the node's user may read. */
+  int PRIVATE = 0600;
+
+  /** {@code OTHER} stands for links, devices, pipes and whatever must not be touched. */
+  enum Kind {
+    FILE,
+    FOLDER,
+    OTHER
+  }
+
+  /**
+   * The attributes of a file.
+   *
+   * @param fingerprint changes with every write, even if size and modification time stay; never 0
+   */
+  record Stat(Kind kind, long size, long modifiedNanos, long fingerprint, int mode) {
+    boolean isFile() {
+      return kind == Kind.FILE;
+    }
+
+    boolean isFolder() {
+      return kind == Kind.FOLDER;
+    }
+  }
+
+  /** The size of a disk, and how much more may be stored there without touching its reserve. */
+  record Space(long totalBytes, long spareBytes) {}
+
+  /** An open file. */
+  interface Handle extends Manifest.Content, Closeable {
+    long size() throws IOException;
+
+    void write(long offset, Bytes bytes) throws IOException;
+
+    void truncate(long size) throws IOException;
+
+    /** Makes the content and attributes durable, but not the name. */
+    void sync() throws IOException;
+  }
+
+  /** Receives the paths in a folder. */
+  interface Visitor {
+    void visit(String path) throws IOException;
+  }
+
+  /** Returns the attributes of a file; empty if it does not exist. */
+  Optional<Stat> stat(String path) throws IOException;
+
+  /** Visits the entries of a folder in any order, without holding their list in memory. */
+  void list(String folder, Visitor visitor) throws IOException;
+
+  Handle openToRead(String path) throws IOException;
+
+  /** Opens a file for reading and writing, and creates it with this mode if it is missing. */
+  Handle openToWrite(String path, int mode) throws IOException;
+
+  void setModified(String path, long nanos) throws IOException;
+
+  /** Creates a folder whose parent exists. */
+  void createFolder(String path) throws IOException;
+
+  /** Renames a file or folder atomically, replacing any file of the new name. */
+  void rename(String from, String to) throws IOException;
+
+  /** Deletes a file or an empty folder if it exists. */
+  void delete(String path) throws IOException;
+
+  /** Throws unless this process may create and delete files in a folder. */
+  void requireWritable(String folder) throws IOException;
+
+  /** Makes the names in a folder durable. */
+  void syncFolder(String path) throws IOException;
+
+  Space space() throws IOException;
+
+  /** Returns the absolute form of a path. */
+  Path locate(String path);
+
+  /** Releases the folder, so that its disk can be unmounted. The next call opens it again. */
+  @Override
+  void close() throws IOException;
+}
