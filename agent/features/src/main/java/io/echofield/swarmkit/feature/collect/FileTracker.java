@@ -1,0 +1,402 @@
+package io.echofield.swarmkit.feature.collect;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.echofield.swarmkit.feature.collect.FileTree.Stat;
+import io.echofield.swarmkit.feature.collect.TrackedFile.Delivered;
+import io.echofield.swarmkit.feature.collect.TrackedFile.Stage;
+import io.echofield.swarmkit.wire.collect.SourceFault;
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+/**
+ * Follows each file of a source from its appearance to its deletion. Not thread-safe.
+ *
+ * <p>Each stage has a queue, which may hold stale paths: the record in the index decides. Errors of
+ * single files are reported as faults; errors of the source's own state are thrown as {@link
+ * UncheckedIOException}.
+ */
+final class FileTracker implements Closeable {
+  /** A file that never settles is sent after this many settle times. */
+  private static final int GROWING_SETTLE_TIMES = 4;
+
+  /**
+   * Each new version is hashed in full, so it waits a millisecond for this many delivered bytes.
+   */
+  private static final int REHASHED_BYTES_PER_MILLI = 2_000;
+
+  private static final int SWEEPS_PER_DELAY = 10;
+  private static final long RETRY_MILLIS_MIN = 10_000;
+  private static final long RETRY_MILLIS_MAX = 3_600_000;
+
+  /** The backoff of failed files grows with their number, by this much for each. */
+  private static final long RETRY_MILLIS_PER_FILE = 50;
+
+  private final CollectSource source;
+  private final NameFilter filter;
+  private final FileTree folder;
+  private final FileTree state;
+  private final FileIndex index;
+  private final LongSupplier clock;
+  private final RandomGenerator random;
+  private long producedMillis;
+  private String readError = "";
+  private String deleteError = "";
+
+  // Replaced by reset().
+  private int generation;
+  private FileTally tally;
+  private DueQueue settling;
+  private PathQueue ready;
+  private DueQueue aging;
+  private DueQueue undeletable;
+  private boolean indexFull;
+  private boolean marking;
+
+  /** A file that is ready to be sent; {@code settled} is false if it is still changing. */
+  record Candidate(String path, Stat stat, Delivered delivered, boolean settled) {}
+
+  FileTracker(
+      CollectSource source,
+      FileTree folder,
+      FileTree state,
+      LongSupplier clock,
+      RandomGenerator random)
+      throws IOException {
+    this.source = source;
+    this.filter = new NameFilter(source.only());
+    this.folder = folder;
+    this.state = state;
+    this.clock = clock;
+    this.random = random;
+    createQueues();
+    this.index = new FileIndex(state);
+  }
+
+  private void createQueues() throws IOException {
+    PathQueue.deleteAll(state);
+    generation = random.nextInt() | 1;
+    tally = new FileTally();
+    settling = new DueQueue(state, "settling", source.settleMillis() / SWEEPS_PER_DELAY);
+    ready = new PathQueue(state, "ready");
+    aging = new DueQueue(state, "aging", source.deleteMillis().orElse(0L) / SWEEPS_PER_DELAY);
+    undeletable = new DueQueue(state, "undeletable", RETRY_MILLIS_MIN);
+  }
+
+  /** Empties all queues. A scan of the folder must follow. */
+  void reset() throws IOException {
+    createQueues();
+    indexFull = false;
+    index.retryGrowth();
+  }
+
+  /** Durably forgets the deliveries after a piece. A scan of the folder must follow. */
+  void rewindTo(long piece) throws IOException {
+    index.retain(file -> file.delivered().piece() <= piece);
+    reset();
+  }
+
+  /** Runs a scan and, if it returns true, forgets the files that it did not find. */
+  void purge(BooleanSupplier scan) throws IOException {
+    reset();
+    marking = true;
+    boolean complete = scan.getAsBoolean();
+    marking = false;
+    if (complete) {
+      index.retain(file -> file.generation() == generation);
+    }
+  }
+
+  /** Records the present attributes of a path, and returns whether it is a file of this source. */
+  @CanIgnoreReturnValue
+  boolean observe(String path, Optional<Stat> stat) {
+    TrackedFile known = index.get(path);
+    if (stat.filter(Stat::isFile).isEmpty() || !filter.includesFile(TreePaths.name(path))) {
+      forget(path, known);
+      return false;
+    }
+    Stage stage = stageOf(known);
+    TrackedFile file = known.observed(stat.get(), clock.getAsLong());
+    if (file.fingerprint() != known.fingerprint()) {
+      producedMillis = clock.getAsLong();
+    } else if (stage != Stage.IDLE) {
+      return true;
+    }
+    if (stage == Stage.SETTLING || stage == Stage.READY) {
+      store(path, known, file, stage);
+    } else {
+      enqueue(path, known, file);
+    }
+    return true;
+  }
+
+  /** Puts a file that is in no queue into the one that fits it. */
+  private void enqueue(String path, TrackedFile old, TrackedFile file) {
+    if (!file.isDelivered()) {
+      if (store(path, old, file, Stage.SETTLING)) {
+        settling.add(path, sendMillis(file));
+      }
+    } else if (source.deleteMillis().isPresent()) {
+      store(path, old, file, Stage.AGING);
+      aging.add(path, file.changedMillis() + source.deleteMillis().get());
+    } else if (marking || old.stage() != Stage.IDLE || !old.isDelivered()) {
+      store(path, old, file, Stage.IDLE);
+    }
+  }
+
+  private long sendMillis(TrackedFile file) {
+    long settled = file.changedMillis() + source.settleMillis();
+    long overdue = file.waitingSinceMillis() + GROWING_SETTLE_TIMES * source.settleMillis();
+    long affordable =
+        file.waitingSinceMillis() + file.delivered().size() / REHASHED_BYTES_PER_MILLI;
+    return Math.max(affordable, Math.min(settled, overdue));
+  }
+
+  /** Moves the files that have settled to the queue of ready ones. */
+  void settle() {
+    settling.sweep(clock.getAsLong(), this::settle);
+  }
+
+  private void settle(String path) {
+    TrackedFile known = index.get(path);
+    if (stageOf(known) == Stage.SETTLING || stageOf(known) == Stage.UNREADABLE) {
+      checkReady(path, known).ifPresent(file -> ready.add(new PathQueue.Item(file.path(), 0)));
+    }
+  }
+
+  /** Returns a file if it can be sent now. Otherwise it is forgotten, or checked again later. */
+  private Optional<Candidate> checkReady(String path, TrackedFile known) {
+    try {
+      Optional<Stat> stat = folder.stat(path).filter(Stat::isFile);
+      if (stat.isEmpty()) {
+        forget(path, known);
+        return Optional.empty();
+      }
+      long now = clock.getAsLong();
+      TrackedFile file = known.observed(stat.get(), now);
+      if (now < sendMillis(file)) {
+        enqueue(path, known, file);
+        return Optional.empty();
+      }
+      if (known.stage() != Stage.READY) {
+        // This reveals missing permissions even while the receiver is away.
+        folder.openToRead(path).close();
+      }
+      store(path, known, file, Stage.READY);
+      boolean settled = now >= file.changedMillis() + source.settleMillis();
+      return Optional.of(new Candidate(path, stat.get(), file.delivered(), settled));
+    } catch (IOException e) {
+      markUnreadable(path, e);
+      return Optional.empty();
+    }
+  }
+
+  /** Returns the file that has been ready for the longest time, without removing it. */
+  Optional<Candidate> peekReady() {
+    for (; ready.peek().isPresent(); ready.remove()) {
+      String path = ready.peek().orElseThrow().path();
+      TrackedFile known = index.get(path);
+      Optional<Candidate> candidate =
+          stageOf(known) == Stage.READY ? checkReady(path, known) : Optional.empty();
+      if (candidate.isPresent()) {
+        return candidate;
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Removes the file that {@link #peekReady} has returned. The caller must report its fate. */
+  void takeReady() {
+    ready.remove();
+  }
+
+  boolean hasReady() {
+    return ready.size() > 0;
+  }
+
+  void markUnreadable(String path, IOException error) {
+    TrackedFile known = index.get(path);
+    store(path, known, known, Stage.UNREADABLE);
+    readError = SourceFaults.detail(path, error);
+    settling.add(path, retryMillis(Stage.UNREADABLE));
+  }
+
+  private long retryMillis(Stage stage) {
+    return clock.getAsLong()
+        + Math.min(RETRY_MILLIS_MAX, RETRY_MILLIS_MIN + RETRY_MILLIS_PER_FILE * tally.count(stage));
+  }
+
+  /** Records a version for which the receiver has signed. It is durable after {@link #sync}. */
+  void markDelivered(String path, Delivered version) {
+    TrackedFile known = index.get(path);
+    long now = clock.getAsLong();
+    enqueue(
+        path,
+        known,
+        new TrackedFile(
+            Stage.IDLE,
+            generation,
+            known.fingerprint(),
+            known.size(),
+            Math.min(now, known.changedMillis()),
+            now,
+            version));
+  }
+
+  /**
+   * Queues a file again because its piece was discarded.
+   *
+   * @param whole whether the receiver lacks the version that was delivered before
+   */
+  void requeue(String path, boolean whole) {
+    TrackedFile known = index.get(path);
+    if (!known.equals(TrackedFile.UNKNOWN)) {
+      TrackedFile file = whole ? known.withDelivered(Delivered.NOTHING) : known;
+      store(path, known, file, Stage.SETTLING);
+      // A file that keeps changing must not be retried in a tight loop.
+      settling.add(path, clock.getAsLong() + source.settleMillis() / 2);
+    }
+  }
+
+  void sync() {
+    index.sync();
+  }
+
+  /**
+   * Deletes the files that are due. Call this only when the receiver has just confirmed its
+   * position.
+   */
+  void deleteDue() {
+    aging.sweep(clock.getAsLong(), path -> delete(path, Stage.AGING));
+    undeletable.sweep(clock.getAsLong(), path -> delete(path, Stage.UNDELETABLE));
+  }
+
+  private void delete(String path, Stage expected) {
+    TrackedFile file = index.get(path);
+    // A file that has changed since it was queued has been queued again.
+    if (stageOf(file) != expected
+        || clock.getAsLong() < file.changedMillis() + source.deleteMillis().orElseThrow()) {
+      return;
+    }
+    try {
+      if (!isUnchanged(path, file)) {
+        return;
+      }
+      folder.requireWritable(TreePaths.parent(path));
+      if (!hasContent(path, file.delivered())) {
+        requeue(path, true);
+      } else if (isUnchanged(path, file)) {
+        folder.delete(path);
+        forget(path, file);
+      }
+    } catch (IOException e) {
+      store(path, file, file, Stage.UNDELETABLE);
+      deleteError = SourceFaults.detail(path, e);
+      undeletable.add(
+          path, retryMillis(Stage.UNDELETABLE) + file.size() / REHASHED_BYTES_PER_MILLI);
+    }
+  }
+
+  /** Whether a file still has the known attributes. If not, the new ones are recorded. */
+  private boolean isUnchanged(String path, TrackedFile file) throws IOException {
+    Optional<Stat> stat = folder.stat(path);
+    boolean unchanged = stat.isPresent() && stat.get().fingerprint() == file.fingerprint();
+    if (!unchanged) {
+      observe(path, stat);
+    }
+    return unchanged;
+  }
+
+  /**
+   * Compares the content itself, because a write through a memory mapping may change no attribute.
+   */
+  private boolean hasContent(String path, Delivered version) throws IOException {
+    try (FileTree.Handle file = folder.openToRead(path)) {
+      return file.size() == version.size()
+          && ByteRanges.hash(file, version.size()).equals(version.hash());
+    }
+  }
+
+  private Stage stageOf(TrackedFile file) {
+    return file.generation() == generation ? file.stage() : Stage.IDLE;
+  }
+
+  /** Replaces a record, and returns false if the index has no room for it. */
+  @CanIgnoreReturnValue
+  private boolean store(String path, TrackedFile old, TrackedFile file, Stage stage) {
+    TrackedFile staged = file.withStage(stage, generation);
+    if (!staged.equals(old) && !index.put(path, staged)) {
+      indexFull = true;
+      return false;
+    }
+    uncount(old);
+    tally.add(staged);
+    return true;
+  }
+
+  private void forget(String path, TrackedFile known) {
+    if (!known.equals(TrackedFile.UNKNOWN)) {
+      index.remove(path);
+      uncount(known);
+    }
+  }
+
+  private void uncount(TrackedFile file) {
+    if (file.generation() == generation) {
+      tally.remove(file);
+    }
+  }
+
+  long nextSettleMillis() {
+    return settling.nextSweepMillis();
+  }
+
+  long nextDeleteMillis() {
+    return Math.min(aging.nextSweepMillis(), undeletable.nextSweepMillis());
+  }
+
+  /** Returns when a file last appeared or changed; 0 if none has since this tracker was created. */
+  long producedMillis() {
+    return producedMillis;
+  }
+
+  long indexedFiles() {
+    return index.count();
+  }
+
+  FileTally tally() {
+    return tally;
+  }
+
+  /** Whether files were passed over for lack of room. {@link #reset} and a scan find them again. */
+  boolean hasOverflowed() {
+    return indexFull
+        || settling.hasOverflowed()
+        || ready.hasOverflowed()
+        || aging.hasOverflowed()
+        || undeletable.hasOverflowed();
+  }
+
+  List<SourceFault> faults() {
+    return Stream.of(
+            SourceFaults.of(SourceFault.Kind.UNREADABLE, tally.count(Stage.UNREADABLE), readError),
+            SourceFaults.of(
+                SourceFault.Kind.UNDELETABLE, tally.count(Stage.UNDELETABLE), deleteError),
+            SourceFaults.of(
+                SourceFault.Kind.NOT_RECORDED,
+                indexFull ? 1 : 0,
+                "the disk is full, or the folder has over a million files"))
+        .filter(fault -> fault.getAmount() > 0)
+        .toList();
+  }
+
+  @Override
+  public void close() throws IOException {
+    index.close();
+  }
+}
