@@ -1,0 +1,266 @@
+package io.echofield.swarmkit.feature.collect;
+
+import io.echofield.swarmkit.core.id.Utf8;
+import io.echofield.swarmkit.core.ledger.SwarmHash;
+import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.feature.collect.FileTree.Handle;
+import io.echofield.swarmkit.feature.collect.FileTree.Stat;
+import io.echofield.swarmkit.wire.collect.FileSegment;
+import io.echofield.swarmkit.wire.collect.PieceHeader;
+import java.io.IOException;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Stores the files of one piece. It checks all of them before it stores any, and may be repeated
+ * after a crash at any point. No stored version is overwritten, except by one that begins with it.
+ */
+final class PieceUnpacker {
+  private static final DateTimeFormatter SUFFIX =
+      DateTimeFormatter.ofPattern("'~'uuuuMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
+  private static final Pattern STEM_AND_EXTENSION = Pattern.compile("(?s)(.+?)(\\.\\w{1,8})?");
+
+  /** Length to which a name is cut, so that a suffix and the extension still fit into 255 bytes. */
+  private static final int STEM_BYTES_MAX = 215;
+
+  private final FileTree tree;
+  private final SourceInbox inbox;
+  private final StationQuota quota;
+
+  /** Where the segments of a file that needs several pieces are joined. */
+  private final String partialPath;
+
+  private final String draftPath;
+  private final Set<String> foldersToSync = new LinkedHashSet<>();
+
+  PieceUnpacker(FileTree tree, SourceInbox inbox, StationQuota quota) {
+    this.tree = tree;
+    this.inbox = inbox;
+    this.quota = quota;
+    this.partialPath = inbox.path("file.part");
+    this.draftPath = inbox.path("draft.part");
+  }
+
+  /**
+   * Stores a piece with a valid header, and returns when that is durable.
+   *
+   * @return the segments whose files do not have their hash; if there are any, nothing was stored
+   */
+  BitSet unpack(PieceHeader header, Handle piece) throws IOException {
+    List<FileSegment> segments = header.getSegmentsList();
+    List<Manifest.Content> contents = new ArrayList<>();
+    long start = piece.size() - PieceFormat.contentBytes(header);
+    for (FileSegment segment : segments) {
+      contents.add(ByteRanges.shifted(piece, start, segment.getOffset()));
+      start += segment.getLength();
+    }
+    BitSet rejected = new BitSet();
+    if (segments.size() == 1 && PieceFormat.isSplit(segments.get(0))) {
+      rejected.set(0, !join(segments.get(0), contents.get(0)));
+    } else {
+      tree.delete(partialPath);
+      for (int i = 0; i < segments.size(); i++) {
+        rejected.set(i, !hasHash(segments.get(i), contents.get(i)));
+      }
+      for (int i = 0; i < segments.size() && rejected.isEmpty(); i++) {
+        store(segments.get(i), contents.get(i));
+      }
+    }
+    for (String folder : foldersToSync) {
+      tree.syncFolder(folder);
+    }
+    return rejected;
+  }
+
+  /**
+   * Adds a segment to the partial file, and stores the file after its last one. False: rejected.
+   */
+  private boolean join(FileSegment segment, Manifest.Content content) throws IOException {
+    long joined = segment.getOffset() - segment.getBase();
+    if (joined == 0) {
+      tree.delete(partialPath);
+    } else if (sizeOf(partialPath) < joined) {
+      return PieceFormat.completesFile(segment) && confirmStored(segment);
+    }
+    if (sizeOf(destination(segment)) < segment.getBase()) {
+      return false;
+    }
+    quota.chargeFile(segment.getLength());
+    try (Handle partial = tree.openToWrite(partialPath, mode(segment))) {
+      partial.truncate(joined);
+      ByteRanges.copy(
+          ByteRanges.shifted(content, segment.getOffset(), joined),
+          partial,
+          joined,
+          joined + segment.getLength());
+      tree.setModified(partialPath, segment.getModified());
+      partial.sync();
+      if (!PieceFormat.completesFile(segment)) {
+        foldersToSync.add(TreePaths.parent(partialPath));
+        return true;
+      }
+      Manifest.Content newBytes = ByteRanges.shifted(partial, 0, segment.getBase());
+      boolean valid = hasHash(segment, newBytes);
+      if (valid) {
+        store(segment, newBytes);
+      }
+      tree.delete(partialPath);
+      return valid;
+    }
+  }
+
+  /** Whether a process that crashed before its receipt has stored this version already. */
+  private boolean confirmStored(FileSegment version) throws IOException {
+    String path = destination(version);
+    if (sizeOf(path) != version.getSize()) {
+      return false;
+    }
+    prepareFolder(TreePaths.parent(path));
+    try (Handle stored = tree.openToRead(path)) {
+      stored.sync();
+      return ByteRanges.hash(stored, version.getSize())
+          .equals(PieceFormat.bytes(version.getHash()));
+    }
+  }
+
+  /** Whether the beginning of the stored file and the new bytes together have a version's hash. */
+  private boolean hasHash(FileSegment version, Manifest.Content newBytes) throws IOException {
+    MessageDigest digest = SwarmHash.sha256();
+    if (version.getBase() > 0) {
+      if (sizeOf(destination(version)) < version.getBase()) {
+        return false;
+      }
+      try (Handle stored = tree.openToRead(destination(version))) {
+        ByteRanges.digest(stored, 0, version.getBase(), digest);
+      }
+    }
+    ByteRanges.digest(newBytes, version.getBase(), version.getSize(), digest);
+    return Arrays.equals(digest.digest(), version.getHash().toByteArray());
+  }
+
+  private void store(FileSegment version, Manifest.Content newBytes) throws IOException {
+    String path = destination(version);
+    prepareFolder(TreePaths.parent(path));
+    Optional<Stat> old = tree.stat(path);
+    if (old.isPresent() && isBeginningOf(version, old.get(), newBytes)) {
+      append(version, old.get().size(), newBytes);
+      return;
+    }
+    boolean partialIsWhole = PieceFormat.isSplit(version) && version.getBase() == 0;
+    if (!partialIsWhole) {
+      writeDraft(version, newBytes);
+    }
+    if (old.isPresent()) {
+      setAside(path, old.get());
+    }
+    tree.rename(partialIsWhole ? partialPath : draftPath, path);
+  }
+
+  private boolean isBeginningOf(FileSegment version, Stat old, Manifest.Content newBytes)
+      throws IOException {
+    if (!old.isFile() || old.size() < version.getBase() || old.size() > version.getSize()) {
+      return false;
+    }
+    try (Handle stored = tree.openToRead(destination(version))) {
+      return ByteRanges.equal(stored, newBytes, version.getBase(), old.size());
+    }
+  }
+
+  /** Appends in place, so that a reader such as {@code tail -f} can follow the file. */
+  private void append(FileSegment version, long oldSize, Manifest.Content newBytes)
+      throws IOException {
+    String path = destination(version);
+    quota.chargeBytes(version.getSize() - oldSize);
+    try (Handle file =
+        oldSize == version.getSize()
+            ? tree.openToRead(path)
+            : tree.openToWrite(path, mode(version))) {
+      if (file.size() != oldSize) {
+        throw new IOException(tree.locate(path) + " was changed by another program");
+      }
+      ByteRanges.copy(newBytes, file, oldSize, version.getSize());
+      tree.setModified(path, version.getModified());
+      file.sync();
+    }
+  }
+
+  private void writeDraft(FileSegment version, Manifest.Content newBytes) throws IOException {
+    quota.chargeFile(version.getSize());
+    tree.delete(draftPath);
+    try (Handle draft = tree.openToWrite(draftPath, mode(version))) {
+      if (version.getBase() > 0) {
+        try (Handle stored = tree.openToRead(destination(version))) {
+          ByteRanges.copy(stored, draft, 0, version.getBase());
+        }
+      }
+      ByteRanges.copy(newBytes, draft, version.getBase(), version.getSize());
+      tree.setModified(draftPath, version.getModified());
+      draft.sync();
+    }
+  }
+
+  /**
+   * Creates a folder and its parents. Existing ones are synced too: a killed process may have made
+   * them.
+   */
+  private void prepareFolder(String folder) throws IOException {
+    if (!foldersToSync.add(folder) || folder.isEmpty()) {
+      return;
+    }
+    prepareFolder(TreePaths.parent(folder));
+    Optional<Stat> old = tree.stat(folder);
+    if (old.filter(Stat::isFolder).isPresent()) {
+      return;
+    }
+    quota.chargeFile(0);
+    if (old.isPresent()) {
+      setAside(folder, old.get());
+    }
+    tree.createFolder(folder);
+  }
+
+  /** Durably renames an older version: {@code a.jpg} becomes {@code a~20270115-093000.jpg}. */
+  private void setAside(String path, Stat old) throws IOException {
+    if (old.kind() == FileTree.Kind.OTHER) {
+      throw new IOException(tree.locate(path) + " is a link or a special file; remove it");
+    }
+    Matcher name = STEM_AND_EXTENSION.matcher(TreePaths.name(path));
+    String extension = name.matches() ? Objects.requireNonNullElse(name.group(2), "") : "";
+    String suffix = SUFFIX.format(Instant.ofEpochSecond(0, old.modifiedNanos()));
+    String stem =
+        TreePaths.child(TreePaths.parent(path), Utf8.clip(name.group(1), STEM_BYTES_MAX) + suffix);
+    String aside = stem + extension;
+    for (int number = 2; tree.stat(aside).isPresent(); number++) {
+      aside = stem + "-" + number + extension;
+    }
+    tree.rename(path, aside);
+    tree.syncFolder(TreePaths.parent(path));
+  }
+
+  private String destination(FileSegment segment) {
+    return inbox.destination(segment.getPath());
+  }
+
+  /** Returns the size of a regular file, or 0. */
+  private long sizeOf(String path) throws IOException {
+    return tree.stat(path).filter(Stat::isFile).map(Stat::size).orElse(0L);
+  }
+
+  /** A copy is no more readable than its source, and never executable. */
+  private static int mode(FileSegment segment) {
+    return FileTree.PRIVATE | (segment.getMode() & 0064);
+  }
+}

@@ -1,0 +1,130 @@
+package io.echofield.swarmkit.feature.collect;
+
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.PieceTransport;
+import io.echofield.swarmkit.wire.collect.StreamPosition;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The receiver's hidden folder for one source, with its position and the data that is still
+ * arriving. Not thread-safe.
+ *
+ * <p>It lies beside the collected files, so a restored or replaced disk takes the position back
+ * with them. The position is the name of an empty folder, so that a job which moves all files away
+ * leaves it alone.
+ */
+final class SourceInbox {
+  private static final String ROOT = ".echofield";
+  private static final Pattern MARKER = Pattern.compile("stored-([0-9]{1,18})-([0-9a-f]{64})");
+
+  private final FileTree tree;
+  private final String station;
+  private final String source;
+  private final String folder;
+
+  SourceInbox(FileTree tree, String station, String source) {
+    this.tree = tree;
+    this.station = station;
+    this.source = source;
+    this.folder = workFolder(station) + "/" + source;
+  }
+
+  /** Returns the parent of all inboxes of a station. */
+  static String workFolder(String station) {
+    return ROOT + "/" + station;
+  }
+
+  /** Whether a path is that of a piece. Its files are what counts towards the quota. */
+  static boolean isDownload(String path) {
+    return path.startsWith(ROOT)
+        && path.chars().filter(c -> c == '/').count() > 2
+        && TreePaths.name(path).startsWith(PieceTransport.PIECE_FILE);
+  }
+
+  /** Returns the path of a file in this inbox. */
+  String path(String name) {
+    return folder + "/" + name;
+  }
+
+  /** Returns where a file of the source is finally stored. */
+  String destination(String sourcePath) {
+    return station + "/" + source + "/" + sourcePath;
+  }
+
+  /** Durably creates the inbox if it is missing, and returns its absolute path. */
+  Path create(StationQuota quota) throws IOException {
+    for (String path : List.of(ROOT, workFolder(station), folder)) {
+      if (tree.stat(path).isEmpty()) {
+        quota.chargeFile(0);
+        tree.createFolder(path);
+        tree.syncFolder(TreePaths.parent(path));
+      }
+    }
+    return tree.locate(folder);
+  }
+
+  /**
+   * Returns the position. A backup that was unpacked over the folder adds one; the earliest
+   * applies.
+   */
+  StreamPosition position() throws IOException {
+    return markers().stream()
+        .min(Comparator.comparingLong(StreamPosition::getNumber))
+        .orElse(StreamPosition.getDefaultInstance());
+  }
+
+  /** Durably replaces the position. */
+  void advanceTo(StreamPosition next) throws IOException {
+    List<StreamPosition> old = markers();
+    for (int i = 1; i < old.size(); i++) {
+      tree.delete(markerPath(old.get(i)));
+    }
+    if (old.isEmpty()) {
+      tree.createFolder(markerPath(next));
+    } else {
+      tree.rename(markerPath(old.get(0)), markerPath(next));
+    }
+    tree.syncFolder(folder);
+  }
+
+  /** Deletes all data that has not arrived completely. The position stays. */
+  void deletePartialData() throws IOException {
+    for (String path : entries()) {
+      if (tree.stat(path).filter(FileTree.Stat::isFile).isPresent()) {
+        tree.delete(path);
+      }
+    }
+  }
+
+  private List<StreamPosition> markers() throws IOException {
+    return entries().stream()
+        .map(path -> MARKER.matcher(TreePaths.name(path)))
+        .filter(Matcher::matches)
+        .map(
+            name ->
+                StreamPosition.newBuilder()
+                    .setNumber(Long.parseLong(name.group(1)))
+                    .setPiece(PieceFormat.proto(Bytes.ofHex(name.group(2))))
+                    .build())
+        .toList();
+  }
+
+  private List<String> entries() throws IOException {
+    List<String> paths = new ArrayList<>();
+    if (tree.stat(folder).isPresent()) {
+      tree.list(folder, paths::add);
+    }
+    return paths;
+  }
+
+  private String markerPath(StreamPosition position) {
+    return path(
+        "stored-" + position.getNumber() + "-" + PieceFormat.bytes(position.getPiece()).hex());
+  }
+}
