@@ -1,0 +1,44 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.testing.Shows;
+import io.echofield.swarmkit.wire.TransferMessage;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class NoteFragmentsTest {
+  private static final Author AUTHOR = new Author(TestNode.random(1, 6));
+
+  @ParameterizedTest(name = "{0} bytes in parts of {1}")
+  @CsvSource({"1, 128", "192, 32768", "193, 32768", "2048, 128"})
+  @Shows({"Y-10", "Y-11"})
+  void aNoteTravelsInReleasedReceiptsInAnyOrder(int size, int partBytes) {
+    Bytes note = TestNode.random(size, size);
+    List<TransferMessage> messages =
+        new ArrayList<>(NoteFragments.split(AUTHOR, AUTHOR, note, partBytes));
+    Collections.reverse(messages);
+    NoteFragments fragments = new NoteFragments();
+    List<Bytes> joined = new ArrayList<>();
+    for (TransferMessage message : messages) {
+      String text = ((TransferMessage.Receipt) message.content()).fault();
+      assertThat(text).hasSizeLessThanOrEqualTo(Math.min(partBytes, Body.REASON_BYTES_MAX));
+      assertThat(PieceExchange.concerns(message)).isTrue();
+      fragments.add(message, text).ifPresent(joined::add);
+    }
+    assertThat(joined).containsExactly(note);
+  }
+
+  @Test
+  void junkIsIgnored() {
+    TransferMessage only = NoteFragments.split(AUTHOR, AUTHOR, TestNode.random(1, 9), 128).get(0);
+    assertThat(new NoteFragments().add(only, "not Base64!")).isEmpty();
+  }
+}
