@@ -3,6 +3,7 @@ package io.echofield.swarmkit.app.features;
 import io.echofield.swarmkit.feature.FeatureModule;
 import io.echofield.swarmkit.feature.alerts.AlertsModule;
 import io.echofield.swarmkit.feature.carry.CarryModule;
+import io.echofield.swarmkit.feature.collect.CollectModule;
 import io.echofield.swarmkit.feature.dashboard.DashboardModule;
 import io.echofield.swarmkit.feature.encryption.EncryptionModule;
 import io.echofield.swarmkit.feature.events.EventsModule;
@@ -39,6 +40,7 @@ public final class Features {
         new RetentionModule(),
         new GroupModule(),
         new TransferModule(),
+        new CollectModule(),
         new SchedulesModule(), // after history, which would record the times of runs as
         // measurements
         new SharedSettingsModule(),

@@ -25,6 +25,7 @@ import io.echofield.swarmkit.feature.Timers;
 import io.echofield.swarmkit.feature.alerts.AlertOptions;
 import io.echofield.swarmkit.feature.carry.CarryKeys;
 import io.echofield.swarmkit.feature.carry.InboxStore;
+import io.echofield.swarmkit.feature.collect.CollectSettings;
 import io.echofield.swarmkit.feature.encryption.EncryptionSwitch;
 import io.echofield.swarmkit.feature.homeassistant.Brokers;
 import io.echofield.swarmkit.feature.pause.PauseTargets;
@@ -106,6 +107,11 @@ final class FeaturePorts extends AbstractModule {
   @Provides
   NodeConfiguration configuration() {
     return new SharedConfiguration(node);
+  }
+
+  @Provides
+  CollectSettings collectSettings() {
+    return () -> node.settings().features();
   }
 
   @Provides

@@ -1,0 +1,96 @@
+package io.echofield.swarmkit.feature.collect;
+
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.id.NodeId;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.OpenFolder;
+import io.echofield.swarmkit.feature.PieceTransport;
+import io.echofield.swarmkit.feature.TransferServices;
+import io.echofield.swarmkit.wire.collect.CollectNote;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** What sources and the receiver need of their node. Thread-safe, but not for the node's thread. */
+final class CollectEnvironment implements NoteSender {
+  private final FeatureContext node;
+  private final TransferServices transfers;
+  private final CollectSettings settings;
+  private final NoteCodec codec;
+
+  /** A note with a valid signature of a present member. */
+  record Verified(Member author, CollectNote note) {}
+
+  CollectEnvironment(FeatureContext node, TransferServices transfers, CollectSettings settings) {
+    this.node = node;
+    this.transfers = transfers;
+    this.settings = settings;
+    this.codec = new NoteCodec(node.swarmId(), node.signer());
+  }
+
+  /** Returns the folder that has a subfolder with the state of each source. */
+  Path stateFolder() {
+    return node.dataDir().resolve(CollectModule.STATE_FOLDER);
+  }
+
+  /** Returns the file in which the receiver keeps its {@link SourceRegistry}. */
+  Path registryFile() {
+    return node.dataDir().resolve(CollectModule.REGISTRY_FILE);
+  }
+
+  Path collectedFolder() {
+    return Path.of(settings.current().get(CollectModule.FOLDER));
+  }
+
+  Optional<Long> quotaBytes() {
+    return settings.current().get(CollectModule.QUOTA);
+  }
+
+  PieceTransport transport() {
+    return transfers.transport();
+  }
+
+  /**
+   * Returns the keys of what no source sends: the node's own files, and collected ones, which would
+   * loop.
+   */
+  Set<Object> protectedKeys() throws IOException {
+    Set<Object> keys = new HashSet<>(transfers.protectedFileKeys());
+    OpenFolder.fileKey(collectedFolder()).ifPresent(keys::add);
+    return keys;
+  }
+
+  OpenFolder openFolder(CollectSource source) throws IOException {
+    if (Files.exists(collectedFolder())
+        && Path.of(source.folder()).toRealPath().startsWith(collectedFolder().toRealPath())) {
+      throw new IOException(source.folder() + " holds files that were collected already");
+    }
+    return transfers.openFolder(
+        source.folder(), source.shared(), source.deleteMillis().isPresent());
+  }
+
+  @Override
+  public void send(Author to, CollectNote note) {
+    transport().send(to, codec.encode(to, note));
+  }
+
+  Optional<Verified> verify(Author author, Bytes signed) {
+    return node.client()
+        .ask(core -> core.roster().member(author))
+        .flatMap(
+            member ->
+                codec.decode(member.publicKey(), signed).map(note -> new Verified(member, note)));
+  }
+
+  Map<Author, NodeId> members() {
+    return node.client().ask(core -> core.roster().members()).stream()
+        .collect(Collectors.toMap(Member::author, Member::name));
+  }
+}

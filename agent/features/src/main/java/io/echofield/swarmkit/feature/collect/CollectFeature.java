@@ -1,0 +1,122 @@
+package io.echofield.swarmkit.feature.collect;
+
+import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.TransferServices;
+import io.echofield.swarmkit.setting.SettingValues;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Future;
+
+/**
+ * Connects {@code collect} to the node. The {@link CollectService} and its classes are loaded only
+ * once the node has a source, or a source reports to it.
+ */
+final class CollectFeature implements Feature {
+  private final FeatureContext node;
+  private final TransferServices transfers;
+  private final CollectSettings settings;
+  private volatile boolean running;
+  private volatile Optional<CollectService> service = Optional.empty();
+
+  // Confined to the node's thread.
+  private long rosterVersion = -1;
+  private List<Author> bases = List.of();
+  private boolean listening;
+
+  CollectFeature(FeatureContext node, TransferServices transfers, CollectSettings settings) {
+    this.node = node;
+    this.transfers = transfers;
+    this.settings = settings;
+  }
+
+  @Override
+  public void start() {
+    running = node.isLive();
+    if (Files.exists(node.dataDir().resolve(CollectModule.STATE_FOLDER))
+        || Files.exists(node.dataDir().resolve(CollectModule.REGISTRY_FILE))) {
+      activate();
+    }
+    followSoon();
+  }
+
+  private synchronized void activate() {
+    if (running && service.isEmpty()) {
+      service = Optional.of(new CollectService(new CollectEnvironment(node, transfers, settings)));
+    }
+  }
+
+  private void followSoon() {
+    Future<?> unused =
+        node.driver()
+            .query(
+                core -> {
+                  follow(core);
+                  return true;
+                });
+  }
+
+  /** Follows the settings, the roster and the route to the base. Called on the node's thread. */
+  void follow(SwarmNode core) {
+    if (!running) {
+      return;
+    }
+    if (rosterVersion != core.roster().version()) {
+      rosterVersion = core.roster().version();
+      bases =
+          core.roster().members().stream()
+              .filter(Member::hasAuthority)
+              .map(Member::author)
+              .toList();
+    }
+    SettingValues values = settings.current();
+    if (!values.get(CollectModule.SOURCES).isEmpty()) {
+      activate();
+    }
+    // The base always listens, because gateways and feeds pass on only a part of each beacon.
+    boolean isBase = bases.contains(core.self());
+    if (listening != (isBase || service.isPresent())) {
+      listening = !listening;
+      transfers.setNoteListener(listening ? Optional.of(this::onNote) : Optional.empty());
+    }
+    if (service.isPresent()) {
+      service
+          .get()
+          .update(new CollectService.Situation(values, rosterVersion, isBase, contact(core)));
+    }
+  }
+
+  private Optional<BaseContact> contact(SwarmNode core) {
+    for (Author base : bases) {
+      Optional<TransferServices.PacketRoute> route = transfers.route(base, core);
+      if (route.isPresent()) {
+        return Optional.of(
+            new BaseContact(
+                base, core.board().peer(base).map(Peer::session).orElse(0L), route.get()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private void onNote(Author author, Bytes note) {
+    if (service.isEmpty()) {
+      activate();
+      followSoon();
+    }
+    service.ifPresent(active -> active.onNote(author, note));
+  }
+
+  @Override
+  public void stop() {
+    synchronized (this) {
+      running = false;
+    }
+    service.ifPresent(CollectService::close);
+  }
+}

@@ -1,0 +1,64 @@
+package io.echofield.swarmkit.feature.collect;
+
+import com.google.inject.Provides;
+import com.google.inject.multibindings.ProvidesIntoSet;
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.driver.AfterCommitHook;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.feature.TransferServices;
+import io.echofield.swarmkit.setting.Setting;
+import jakarta.inject.Singleton;
+import java.util.List;
+import java.util.Optional;
+
+/** Sends the files that appear in a station's folders to the base. */
+public final class CollectModule extends FeatureModule {
+  /** The machine's own sources, then shared ones. */
+  public static final Setting.Structured<CollectSource> SOURCES =
+      new Setting.Structured<>(
+          "collect",
+          CollectSource.COUNT_MAX,
+          CollectSourceReader::read,
+          CollectSource::name,
+          CollectSource::text);
+
+  /** Where the base stores what arrives. */
+  public static final Setting<String> FOLDER =
+      Setting.string("collected.folder", "/srv/echofield/collected", CollectSourceReader::folder);
+
+  /** How many bytes one station may have there; empty for half of the disk. */
+  static final Setting<Optional<Long>> QUOTA =
+      new Setting.Single<>(
+          "collected.quota",
+          Optional.empty(),
+          CollectSourceReader::quota,
+          bytes -> bytes.map(Texts::size).orElse(CollectSourceReader.HALF));
+
+  // Names in the data folder: of the state of sources, and of the receiver's list of sources.
+  static final String STATE_FOLDER = "collect";
+  static final String REGISTRY_FILE = "collected-sources";
+
+  @Override
+  public List<Setting<?>> settings() {
+    return List.of(SOURCES, FOLDER, QUOTA);
+  }
+
+  @Provides
+  @Singleton
+  CollectFeature collect(
+      FeatureContext node, TransferServices transfers, CollectSettings settings) {
+    return new CollectFeature(node, transfers, settings);
+  }
+
+  @ProvidesIntoSet
+  Feature feature(CollectFeature collect) {
+    return collect;
+  }
+
+  @ProvidesIntoSet
+  AfterCommitHook followNode(CollectFeature collect) {
+    return AfterCommitHook.following((node, now) -> collect.follow(node));
+  }
+}

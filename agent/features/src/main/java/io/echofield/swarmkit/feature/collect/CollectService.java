@@ -1,0 +1,174 @@
+package io.echofield.swarmkit.feature.collect;
+
+import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.Bytes;
+import io.echofield.swarmkit.feature.OnDemandTimer;
+import io.echofield.swarmkit.setting.SettingValues;
+import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/** Starts and stops a node's sources and its receiver, and hands notes to them. Thread-safe. */
+final class CollectService implements AutoCloseable {
+  /** Further notes are dropped, and their reports are repeated. */
+  private static final int NOTES_MAX = 1_024;
+
+  private final CollectEnvironment environment;
+  private final OnDemandTimer timer = new OnDemandTimer("collect", this::run);
+  private final Queue<SignedNote> notes = new LinkedBlockingQueue<>(NOTES_MAX);
+  private final Map<String, SourceRunner> runnerByName = new ConcurrentSkipListMap<>();
+  private volatile Optional<ReceiverRunner> receiver = Optional.empty();
+  private volatile Optional<Situation> situation = Optional.empty();
+
+  @GuardedBy("this")
+  private final RetiredSources retired;
+
+  @GuardedBy("this")
+  private Optional<Situation> applied = Optional.empty();
+
+  @GuardedBy("this")
+  private boolean closed;
+
+  /**
+   * The facts about a node that decide what runs.
+   *
+   * @param base empty while the base is unreachable
+   */
+  record Situation(
+      SettingValues settings, long rosterVersion, boolean isBase, Optional<BaseContact> base) {}
+
+  private record SignedNote(Author author, Bytes bytes) {}
+
+  CollectService(CollectEnvironment environment) {
+    this.environment = environment;
+    this.retired = new RetiredSources(environment);
+  }
+
+  /** Adapts to the present situation. Never blocks. */
+  void update(Situation now) {
+    if (!situation.equals(Optional.of(now))) {
+      situation = Optional.of(now);
+      timer.plan(0);
+    }
+  }
+
+  /** Queues an unverified note. Never blocks. */
+  void onNote(Author author, Bytes signed) {
+    if (notes.offer(new SignedNote(author, signed))) {
+      timer.plan(0);
+    }
+  }
+
+  /** Returns the state of each source of this node, in the order of their names. Never blocks. */
+  Map<CollectSource, SourceSummary> ownSources() {
+    Map<CollectSource, SourceSummary> summaries = new LinkedHashMap<>();
+    runnerByName.values().forEach(runner -> summaries.put(runner.source(), runner.summary()));
+    return summaries;
+  }
+
+  /** Returns the sources that report to this node. Never blocks. */
+  List<KnownSource> receivedSources() {
+    return receiver.map(ReceiverRunner::sources).orElse(List.of());
+  }
+
+  private synchronized void run() throws IOException {
+    Optional<Situation> now = situation;
+    if (closed || now.isEmpty()) {
+      return;
+    }
+    if (!now.equals(applied)) {
+      boolean sourcesReady = adaptSources(now.get().settings().get(CollectModule.SOURCES));
+      boolean receiverReady = adaptReceiver(now.get().isBase());
+      applied = sourcesReady && receiverReady ? now : Optional.empty();
+      if (applied.isEmpty()) {
+        timer.plan(WorkerThread.RETRY_MILLIS);
+      }
+      retired.findAllExcept(runnerByName.keySet());
+    }
+    while (!notes.isEmpty()) {
+      SignedNote signed = notes.remove();
+      Optional<CollectEnvironment.Verified> note =
+          environment.verify(signed.author(), signed.bytes());
+      if (note.isPresent()) {
+        dispatch(note.get());
+      }
+    }
+    if (now.get().base().isPresent()) {
+      retired.report(now.get().base().get()).ifPresent(timer::plan);
+    }
+  }
+
+  /**
+   * Returns false while the thread of a changed source has not ended. Its successor waits for that.
+   */
+  private boolean adaptSources(List<CollectSource> wanted) {
+    runnerByName
+        .values()
+        .removeIf(
+            runner ->
+                (!wanted.contains(runner.source()) || runner.thread().isStopping())
+                    && runner.thread().stop());
+    for (CollectSource source : wanted) {
+      if (!runnerByName.containsKey(source.name())) {
+        SourceRunner runner =
+            new SourceRunner(source, environment, () -> situation.flatMap(Situation::base));
+        runnerByName.put(source.name(), runner);
+        runner.thread().start();
+      }
+    }
+    runnerByName.values().forEach(runner -> runner.thread().wake(0));
+    return runnerByName.values().stream().noneMatch(runner -> runner.thread().isStopping());
+  }
+
+  /** Returns false while the thread of an outdated receiver has not ended. */
+  private boolean adaptReceiver(boolean isBase) {
+    if (receiver.isPresent()) {
+      ReceiverRunner running = receiver.get();
+      if (!isBase
+          || running.thread().isStopping()
+          || !running.folder().equals(environment.collectedFolder())) {
+        if (!running.thread().stop()) {
+          return false;
+        }
+        receiver = Optional.empty();
+      }
+    }
+    if (isBase && receiver.isEmpty()) {
+      receiver = Optional.of(new ReceiverRunner(environment));
+      receiver.get().thread().start();
+    }
+    receiver.ifPresent(ReceiverRunner::onRosterChange);
+    return true;
+  }
+
+  @GuardedBy("this")
+  private void dispatch(CollectEnvironment.Verified verified) throws IOException {
+    CollectNote note = verified.note();
+    if (note.hasReport()) {
+      receiver.ifPresent(runner -> runner.onReport(verified));
+    } else if (note.hasReceipt() && verified.author().hasAuthority()) {
+      Optional.ofNullable(runnerByName.get(note.getSource()))
+          .ifPresent(runner -> runner.onReceipt(verified));
+      retired.onReceipt(note);
+    }
+  }
+
+  @Override
+  public void close() {
+    timer.close();
+    synchronized (this) {
+      closed = true;
+      runnerByName.values().forEach(runner -> runner.thread().stop());
+      receiver.ifPresent(runner -> runner.thread().stop());
+    }
+  }
+}

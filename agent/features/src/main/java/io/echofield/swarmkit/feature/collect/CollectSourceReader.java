@@ -1,0 +1,120 @@
+package io.echofield.swarmkit.feature.collect;
+
+import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.setting.SettingItem;
+import io.echofield.swarmkit.setting.ValueReader;
+import io.echofield.swarmkit.setting.Wording;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads the settings {@code collect} and {@code collected}. */
+final class CollectSourceReader {
+  private static final long SECOND_MILLIS = 1_000;
+  private static final long DAY_MILLIS = 86_400_000;
+  private static final long YEAR_MILLIS = 366 * DAY_MILLIS;
+  private static final long SETTLE_MILLIS_DEFAULT = 30_000;
+  private static final int GLOBS_MAX = 16;
+
+  /** The default quota: half of the disk. */
+  static final String HALF = "half";
+
+  private static final Pattern SIZE = Pattern.compile("([0-9]{1,6}(?:\\.[0-9]{1,3})?) *([MGT])B?");
+
+  private CollectSourceReader() {}
+
+  static Optional<CollectSource> read(SettingItem item, List<CollectSource> earlier) {
+    Optional<String> folder =
+        item.required(
+            "folder", CollectSourceReader::folder, "write it like folder: /srv/echofield/camera");
+    Optional<String> name = item.value("name", CollectSourceReader::name);
+    if (!item.has("name") && folder.isPresent()) {
+      name = folder.map(TreePaths::name).filter(CollectSource::isLegalName);
+      if (name.isEmpty()) {
+        item.fault("name", "is missing; write it like name: camera");
+      }
+    }
+    List<String> only = item.values("only", GLOBS_MAX, CollectSourceReader::glob);
+    long settle =
+        item.value("settle", text -> ValueReader.duration(text, SECOND_MILLIS, DAY_MILLIS))
+            .orElse(SETTLE_MILLIS_DEFAULT);
+    Optional<Long> delete =
+        item.value("delete", CollectSourceReader::deleteDelay).orElse(Optional.empty());
+    long maxWait = item.value("max_wait", CollectSourceReader::duration).orElse(DAY_MILLIS);
+    Optional<Long> expect = item.value("expect", CollectSourceReader::duration);
+    boolean metered = item.value("metered", ValueReader::flag).orElse(false);
+    if (folder.isEmpty() || name.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new CollectSource(
+            name.get(), folder.get(), only, settle, delete, maxWait, expect, metered, false));
+  }
+
+  private static Decoded<String> name(String text) {
+    return CollectSource.isLegalName(text)
+        ? new Decoded.Accepted<>(text)
+        : ValueReader.refused(
+            "up to "
+                + CollectSource.NAME_CHARACTERS_MAX
+                + " characters of a-z, 0-9 and -, starting with a letter, not "
+                + Wording.shown(text),
+            "write it like camera");
+  }
+
+  /** Reads an absolute path other than the root. */
+  static Decoded<String> folder(String text) {
+    String path = text.replaceAll("/+", "/").replaceFirst("/$", "");
+    if (!path.startsWith("/") || path.matches("(?s).*(\\p{Cc}.*|/\\.\\.?(/.*)?)")) {
+      return ValueReader.refused(
+          "the absolute path of a folder, without . or .., not " + Wording.shown(text),
+          "write it like /srv/echofield/data");
+    } else if (path.contains("*")) {
+      return ValueReader.refused(
+          "a folder, not a pattern", "choose its files with only: \"*.jpg\"");
+    }
+    return new Decoded.Accepted<>(path);
+  }
+
+  /** Reads a quota in bytes; empty for {@link #HALF}. */
+  static Decoded<Optional<Long>> quota(String text) {
+    Matcher size = SIZE.matcher(text.toUpperCase(Locale.ROOT));
+    if (size.matches()) {
+      int zeros = 6 + 3 * "MGT".indexOf(size.group(2));
+      long bytes = new BigDecimal(size.group(1)).movePointRight(zeros).longValue();
+      if (bytes >= 1_000_000) {
+        return new Decoded.Accepted<>(Optional.of(bytes));
+      }
+    }
+    return text.equals(HALF)
+        ? new Decoded.Accepted<>(Optional.empty())
+        : ValueReader.refused(
+            "a size of at least 1MB, not " + Wording.shown(text), "write it like 500MB or 20GB");
+  }
+
+  private static Decoded<String> glob(String text) {
+    return NameFilter.isValidGlob(text)
+        ? new Decoded.Accepted<>(text)
+        : ValueReader.refused(
+            "a pattern for file names, without a folder, not " + Wording.shown(text),
+            "write it like \"*.jpg\"");
+  }
+
+  private static Decoded<Long> duration(String text) {
+    return ValueReader.duration(text, SECOND_MILLIS, YEAR_MILLIS);
+  }
+
+  private static Decoded<Optional<Long>> deleteDelay(String text) {
+    if (ValueReader.flag(text) instanceof Decoded.Accepted<Boolean> flag) {
+      return new Decoded.Accepted<>(flag.value() ? Optional.of(DAY_MILLIS) : Optional.empty());
+    } else if (duration(text) instanceof Decoded.Accepted<Long> delay) {
+      return new Decoded.Accepted<>(Optional.of(delay.value()));
+    }
+    return ValueReader.refused(
+        "true, false or a duration from 1s to 366d, not " + Wording.shown(text),
+        "write it like true or 10m");
+  }
+}

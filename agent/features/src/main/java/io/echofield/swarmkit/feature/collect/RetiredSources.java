@@ -1,0 +1,71 @@
+package io.echofield.swarmkit.feature.collect;
+
+import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.machine.FolderListing;
+import io.echofield.swarmkit.wire.collect.CollectNote;
+import io.echofield.swarmkit.wire.collect.SourceReport;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Tells the base about sources that were removed from the settings, so that it stops listing them.
+ * Their state stays, so a source that is added again sends nothing twice. Not thread-safe.
+ */
+final class RetiredSources {
+  /** The file in a source's state which says that the base knows of its removal. */
+  static final String MARKER = "retired";
+
+  private final CollectEnvironment environment;
+  private final Set<String> pending = new TreeSet<>();
+  private final long serial = new SecureRandom().nextLong();
+  private long startMillis;
+  private long dueMillis;
+
+  RetiredSources(CollectEnvironment environment) {
+    this.environment = environment;
+  }
+
+  /** Finds the sources that have a state, but none of these names. */
+  void findAllExcept(Set<String> active) throws IOException {
+    pending.clear();
+    for (Path state : FolderListing.orEmpty(environment.stateFolder())) {
+      String name = state.getFileName().toString();
+      if (CollectSource.isLegalName(name)
+          && !active.contains(name)
+          && Files.notExists(state.resolve(MARKER))) {
+        pending.add(name);
+      }
+    }
+    startMillis = LinkThread.monoMillis();
+    dueMillis = startMillis;
+  }
+
+  /** Sends the reports that are due, and returns the milliseconds until the next ones, if any. */
+  OptionalLong report(BaseContact base) {
+    long now = LinkThread.monoMillis();
+    if (now >= dueMillis) {
+      dueMillis = now + base.retryPauseMillis(now - startMillis);
+      for (String name : pending) {
+        environment.send(
+            base.author(),
+            CollectNote.newBuilder()
+                .setSource(name)
+                .setSerial(serial)
+                .setReport(SourceReport.newBuilder().setRetired(true))
+                .build());
+      }
+    }
+    return pending.isEmpty() ? OptionalLong.empty() : OptionalLong.of(dueMillis - now);
+  }
+
+  void onReceipt(CollectNote note) throws IOException {
+    if (note.getSerial() == serial && pending.remove(note.getSource())) {
+      Files.createFile(environment.stateFolder().resolve(note.getSource()).resolve(MARKER));
+    }
+  }
+}

@@ -1,0 +1,241 @@
+package io.echofield.swarmkit.feature.collect;
+
+import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.machine.mount.FolderDisk;
+import io.echofield.swarmkit.wire.collect.SourceFault;
+import io.echofield.swarmkit.wire.collect.SourceSummary;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/** Runs one source on the real disk, on a thread of its own, so that a hung disk stops no other. */
+final class SourceRunner {
+  /** How often an idle source checks that its folder is still the same, and mounted. */
+  private static final long CHECK_MILLIS = 60_000;
+
+  private static final long CHECK_MILLIS_MIN = 1_000;
+
+  /** How long changes are gathered before they are examined. */
+  private static final long GATHER_MILLIS = 500;
+
+  /** A step that has not used the folder for this long waits for a disk. */
+  private static final long HUNG_MILLIS = 300_000;
+
+  /** Further receipts are dropped, and the repeated report brings them again. */
+  private static final int RECEIPTS_MAX = 16;
+
+  private final CollectSource source;
+  private final CollectEnvironment environment;
+  private final Supplier<Optional<BaseContact>> base;
+  private final RealFileTree folder;
+  private final RealFileTree state;
+  private final FolderDisk disk;
+  private final WorkerThread thread;
+  private final Queue<CollectEnvironment.Verified> receipts =
+      new ArrayBlockingQueue<>(RECEIPTS_MAX);
+
+  // Read by other threads.
+  private volatile SourceSummary summary = SourceSummary.getDefaultInstance();
+  private volatile OptionalLong stepStartMillis = OptionalLong.empty();
+
+  // Confined to the source's thread.
+  private Optional<Session> session = Optional.empty();
+  private Optional<FolderWatcher> watcher = Optional.empty();
+  private Optional<Object> folderKey = Optional.empty();
+
+  private record Session(FolderStream stream, StreamSender sender) {}
+
+  SourceRunner(
+      CollectSource source, CollectEnvironment environment, Supplier<Optional<BaseContact>> base) {
+    this.source = source;
+    this.environment = environment;
+    this.base = base;
+    this.folder = folderTree();
+    this.state = RealFileTree.creating(environment.stateFolder().resolve(source.name()));
+    this.disk = new FolderDisk(Path.of(source.folder()));
+    this.thread = new WorkerThread("collect-" + source.name(), this::step, this::cleanUp);
+  }
+
+  private RealFileTree folderTree() {
+    return new RealFileTree(
+        Path.of(source.folder()),
+        () -> {
+          Set<Object> keys = environment.protectedKeys();
+          return new RealFileTree.Root(environment.openFolder(source), keys);
+        });
+  }
+
+  CollectSource source() {
+    return source;
+  }
+
+  WorkerThread thread() {
+    return thread;
+  }
+
+  /** Queues a receipt. Never blocks. */
+  void onReceipt(CollectEnvironment.Verified receipt) {
+    if (receipts.offer(receipt)) {
+      thread.wake(0);
+    }
+  }
+
+  /** Returns the state after the latest step. Never blocks. */
+  SourceSummary summary() {
+    long now = LinkThread.monoMillis();
+    long stalled = now - Math.max(stepStartMillis.orElse(now), folder.lastUseMillis());
+    return stalled < HUNG_MILLIS
+        ? summary
+        : summaryWith(SourceFaults.of(SourceFault.Kind.HUNG, stalled / 1_000, source.folder()));
+  }
+
+  private SourceSummary summaryWith(SourceFault fault) {
+    return summary.toBuilder().clearFaults().addFaults(fault).build();
+  }
+
+  private long step() {
+    stepStartMillis = OptionalLong.of(LinkThread.monoMillis());
+    try (folder;
+        state) {
+      if (session.isEmpty()) {
+        session = Optional.of(open());
+      }
+      return work(session.get());
+    } catch (IOException e) {
+      return fail(e);
+    } catch (UncheckedIOException e) {
+      return fail(e.getCause());
+    } catch (RuntimeException e) {
+      long unused = fail(new IOException(e));
+      throw e;
+    } finally {
+      stepStartMillis = OptionalLong.empty();
+    }
+  }
+
+  private Session open() throws IOException {
+    state.delete(RetiredSources.MARKER);
+    RandomGenerator random = new SecureRandom();
+    Predicate<String> watch = path -> watcher.isPresent() && watcher.get().watch(path);
+    FolderStream stream =
+        new FolderStream(source, folder, state, watch, LinkThread::monoMillis, random);
+    return new Session(
+        stream,
+        new StreamSender(
+            source, stream, environment.transport(), environment, this::folderTree, random));
+  }
+
+  private long work(Session open) throws IOException {
+    FolderScanner scanner = open.stream().scanner();
+    Optional<SourceFault> fault = checkFolder(scanner);
+    if (watcher.isPresent()) {
+      FolderWatcher.Changes changes = watcher.get().drain();
+      changes.paths().forEach(scanner::visit);
+      if (changes.incomplete()) {
+        scanner.requestScan();
+      }
+    }
+    open.sender().update(base.get(), fault);
+    while (!receipts.isEmpty()) {
+      CollectEnvironment.Verified receipt = receipts.remove();
+      open.sender().onReceipt(receipt.author().author(), receipt.note());
+    }
+    long pauseMillis = open.sender().step();
+    summary = open.sender().summary();
+    return Math.min(pauseMillis, fault.isPresent() ? WorkerThread.RETRY_MILLIS : checkMillis());
+  }
+
+  /**
+   * Returns the longest pause with which {@code max_wait} and {@code expect} are noticed in time.
+   */
+  private long checkMillis() {
+    long shortest = Math.min(source.maxWaitMillis(), source.expectMillis().orElse(Long.MAX_VALUE));
+    long usual = summary.getWaitingFiles() > 0 ? WorkerThread.RETRY_MILLIS : CHECK_MILLIS;
+    return Math.max(CHECK_MILLIS_MIN, Math.min(usual, shortest / 10));
+  }
+
+  /**
+   * Returns why the folder cannot be used. If it is another one now, it is watched and scanned
+   * again.
+   */
+  private Optional<SourceFault> checkFolder(FolderScanner scanner) throws IOException {
+    Optional<Object> key = Optional.empty();
+    Optional<SourceFault> fault = Optional.empty();
+    try {
+      key = Optional.of(folder.rootKey());
+    } catch (IOException e) {
+      fault =
+          Optional.of(
+              SourceFaults.of(
+                  SourceFault.Kind.NO_FOLDER, 1, SourceFaults.detail(source.folder(), e)));
+    }
+    if (key.isPresent() && key.equals(folderKey)) {
+      return Optional.empty();
+    }
+    stopWatching();
+    Optional<FolderDisk.Missing> missing = disk.missing();
+    if (missing.isPresent()) {
+      return Optional.of(
+          SourceFaults.of(SourceFault.Kind.NOT_MOUNTED, 1, missing.get().point().toString()));
+    } else if (key.isPresent()) {
+      disk.use();
+      folderKey = key;
+      watcher =
+          Optional.of(
+              FolderWatcher.start(Path.of(source.folder()), () -> thread.wake(GATHER_MILLIS)));
+      scanner.requestScan();
+    }
+    return fault;
+  }
+
+  private void stopWatching() throws IOException {
+    Optional<FolderWatcher> old = watcher;
+    watcher = Optional.empty();
+    folderKey = Optional.empty();
+    if (old.isPresent()) {
+      old.get().close();
+    }
+  }
+
+  /** Closes the stream, so that the next step starts from what is on disk. Returns the pause. */
+  private long fail(IOException error) {
+    summary =
+        summaryWith(
+            SourceFaults.of(
+                SourceFault.Kind.NOT_RECORDED,
+                1,
+                SourceFaults.detail(state.locate("").toString(), error)));
+    close(false);
+    return WorkerThread.RETRY_MILLIS;
+  }
+
+  private void cleanUp() {
+    close(true);
+  }
+
+  private void close(boolean savesClock) {
+    if (session.isEmpty()) {
+      return;
+    }
+    session.get().sender().close();
+    try (state;
+        FolderStream stream = session.get().stream()) {
+      stopWatching();
+      if (savesClock) {
+        stream.saveClock();
+      }
+    } catch (IOException e) {
+      // The next start recovers as after a crash.
+    }
+    session = Optional.empty();
+  }
+}

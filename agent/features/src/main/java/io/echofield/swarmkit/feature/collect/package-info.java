@@ -1,0 +1,12 @@
+/**
+ * Brings the files of a station's folders to the base, beside the ledger.
+ *
+ * <p>On a station, {@code FolderScanner} finds files, {@code FileTracker} decides when each is
+ * ready, {@code PiecePlanner} packs them into a piece, and {@code StreamSender} offers it. On the
+ * base, {@code StreamReceiver} fetches the piece, {@code PieceUnpacker} stores it, and a signed
+ * receipt goes back. {@code FolderStream} has the rules by which a receipt releases files.
+ *
+ * <p>These classes get their disk, clock and transport as parameters, so a simulation can run them.
+ * {@code SourceRunner} and {@code ReceiverRunner} give them real ones.
+ */
+package io.echofield.swarmkit.feature.collect;
