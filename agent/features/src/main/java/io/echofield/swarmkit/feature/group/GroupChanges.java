@@ -37,7 +37,7 @@ final class GroupChanges {
     boolean isNew = group.notes().cancel().isEmpty() && !roll.isDone();
     if (isNew) {
       // First, so that no further batch begins.
-      writer.note(group, GroupNotes.cancelled(fitting));
+      writer.note(group, new GroupNote.Cancelled(fitting));
     }
     int changed = writer.cancel(group, group.read().members(), fitting);
     return changed(
@@ -86,7 +86,7 @@ final class GroupChanges {
     requireNotCancelled();
     boolean isNew = !group.isOver() && !group.notes().isApproved();
     if (isNew) {
-      writer.note(group, GroupNotes.APPROVED);
+      writer.note(group, GroupNote.Mark.APPROVED);
     }
     return changed(
         new TaskChanged.OfGroup(writer.approve(group, roll.members()), Optional.empty()),

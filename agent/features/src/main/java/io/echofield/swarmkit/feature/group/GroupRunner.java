@@ -202,11 +202,11 @@ final class GroupRunner implements AutoCloseable {
     if (notes.cancel().isPresent()) {
       // The node that cancelled it may not have known the newest tasks.
       int unused = writer.cancel(group, roll.members(), notes.cancel().get());
-      writer.note(group, GroupNotes.ENDED);
+      writer.note(group, GroupNote.Mark.ENDED);
     } else if (cause.isPresent()) {
       stop(group, roll, cause.get());
     } else if (roll.isComplete()) {
-      writer.note(group, GroupNotes.ENDED);
+      writer.note(group, GroupNote.Mark.ENDED);
     } else if (notes.stop().isEmpty()) {
       if (notes.isApproved()) {
         int unused =
@@ -230,7 +230,7 @@ final class GroupRunner implements AutoCloseable {
     GroupNotes notes = watched.group.notes();
     roll.in(GroupMember.State.DONE).stream()
         .filter(one -> !notes.isPending() && !notes.isChecked(one.index()))
-        .forEach(one -> writer.note(watched.group, GroupNotes.runs(one.index())));
+        .forEach(one -> writer.note(watched.group, new GroupNote.Checked(one.index())));
   }
 
   /** Whether a stop needs no new look. A failure replaces a silence, which it often explains. */
@@ -334,7 +334,7 @@ final class GroupRunner implements AutoCloseable {
               + id;
       client.write(new RuleNotification(text, "roll").record());
     }
-    writer.note(group, group.notes().stopping(cause));
+    writer.stop(group, cause);
   }
 
   @Override

@@ -19,8 +19,12 @@ import java.util.function.Predicate;
 /** Writes the entries of groups. Any thread but the node's own. */
 record GroupWriter(NodeClient client) {
 
-  void note(GroupReader group, String text) {
-    client.write(new Command.AddNote(group.key(), text));
+  void note(GroupReader group, GroupNote note) {
+    client.write(new Command.AddNote(group.key(), note.text()));
+  }
+
+  void stop(GroupReader group, String cause) {
+    client.write(new Command.AddNote(group.key(), group.notes().stopping(cause)));
   }
 
   /**
@@ -44,7 +48,8 @@ record GroupWriter(NodeClient client) {
                                   group.plan().task(group.key(), index, group.after(node, index)))
                           .toList());
       commands.add(
-          new Command.AddTasks(tasks, group.key(), keys -> GroupNotes.added(indexes, keys)));
+          new Command.AddTasks(
+              tasks, group.key(), keys -> new GroupNote.Added(indexes, keys).text()));
     }
     client.commands(commands, "task").forEach(ApiAnswer::orRefuse);
   }

@@ -32,7 +32,9 @@ import java.util.Optional;
  * names the attempt and the boot in which it ran, so a restart of the agent alone reports nothing.
  */
 record RebootReport(FeatureContext context) implements ExecutionHook {
+  /** Begins the note of a machine that is back. Released nodes compare it. */
   private static final String BACK = "back after the reboot, attempt ";
+
   private static final int FILE_BYTES_MAX = 256;
 
   static boolean isWanted(ActionName action, Map<String, String> parameters) {

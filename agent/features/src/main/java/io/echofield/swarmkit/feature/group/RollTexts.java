@@ -37,17 +37,17 @@ record RollTexts(FeatureContext context, ScriptTexts scripts) implements Executi
   }
 
   /** Returns the note that goes before the first batch. */
-  String first(GroupReader group, List<GroupMember> batch) {
-    return GroupNotes.accepting(texts(group, batch));
+  GroupNote first(GroupReader group, List<GroupMember> batch) {
+    return GroupNote.Scripts.of(texts(group, batch));
   }
 
   /**
    * Returns the note of a retry. The failed machines try their texts. Other new texts are accepted
    * only if the stop has told the operator about them.
    */
-  String retried(GroupReader group, Roll roll) {
+  GroupNote retried(GroupReader group, Roll roll) {
     boolean wasTold = group.notes().stop().filter(RollStop.Cause.UNTRIED::is).isPresent();
-    return GroupNotes.accepting(
+    return GroupNote.Scripts.of(
         Stream.concat(
             texts(group, roll.in(GroupMember.State.FAILED)),
             texts(group, roll.open()).filter(text -> wasTold || group.notes().accepts(text))));

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The expected values were written by release 3775dedd. */
+/** The expected values were written by releases 3775dedd and 0.2.0. Never change them. */
 class ReleasedGroupsTest {
   private static final List<Author> MACHINES =
       IntStream.range(0, 70)
@@ -100,16 +100,65 @@ class ReleasedGroupsTest {
     GroupNotes notes = new GroupNotes(HEAD, MACHINES.size());
 
     assertThat(GroupTasks.salt(KEY, 3).hex()).isEqualTo("11223344556677886772757000000003");
-    assertThat(GroupNotes.added(List.of(0, 2), List.of(KEY, KEY)))
+    assertThat(new GroupNote.Added(List.of(0, 2), List.of(KEY, KEY)).text())
         .isEqualTo("added 0:1122334455667788 2:1122334455667788");
     assertThat(RollStop.of("stopped 2: van fell silent"))
         .contains(new RollStop(2, "van fell silent"));
     assertThat(RollStop.Cause.EXPIRED.is("it expired before the turn of van")).isTrue();
     assertThat(RollStop.Cause.UNTRIED.is("van fell silent")).isFalse();
-    assertThat(GroupNotes.cancelled("late")).isEqualTo("cancelled: late");
+    assertThat(new GroupNote.Cancelled("late").text()).isEqualTo("cancelled: late");
     assertThat(notes.stopping(RollStop.Cause.FAILED.of("van")))
         .isEqualTo("stopped 1: it failed on van");
     assertThat(notes.continuing(List.of(3, 7)))
+        .extracting(GroupNote::text)
         .containsExactly("continued 0 without 3 7", "continued 0");
+  }
+
+  @Test
+  void eachNoteIsReadAsItIsWritten() {
+    Map<String, GroupNote> notes =
+        Map.of(
+            "approved",
+            GroupNote.Mark.APPROVED,
+            "ended",
+            GroupNote.Mark.ENDED,
+            "added 2:1122334455667788",
+            new GroupNote.Added(List.of(2), List.of(KEY)),
+            "runs 4",
+            new GroupNote.Checked(4),
+            "continued 2",
+            new GroupNote.Continued(2, List.of()),
+            "continued 0 without 3 7",
+            new GroupNote.Continued(0, List.of(3, 7)),
+            "cancelled",
+            new GroupNote.Cancelled(""),
+            "cancelled: late",
+            new GroupNote.Cancelled("late"),
+            "texts",
+            GroupNote.Scripts.of(Stream.empty()),
+            "texts ba7816bf",
+            GroupNote.Scripts.of(Stream.of("abc")));
+
+    notes.forEach(
+        (text, note) -> {
+          assertThat(note.text()).isEqualTo(text);
+          assertThat(GroupNote.read(text)).contains(note);
+        });
+    assertThat(GroupNote.read("approved by me")).isEmpty();
+  }
+
+  @Test
+  void stopsAndRebootsKeepTheirWords() {
+    assertThat(Stream.of(RollStop.Cause.values()).map(cause -> cause.of("van")))
+        .containsExactly(
+            "it failed on van",
+            "it expired before the turn of van",
+            "van fell silent",
+            "van would run an untried text of the script");
+    assertThat(
+            RebootReport.back(
+                RecordTasks.of(
+                    new ActionName("reboot"), Map.of(), "back after the reboot, attempt 1")))
+        .isPresent();
   }
 }
