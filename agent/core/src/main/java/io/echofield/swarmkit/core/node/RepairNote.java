@@ -70,6 +70,11 @@ public record RepairNote(String condition, List<String> steps, String reading, S
     return before.lookingAt() ? before.group() + plainSeen(stored.substring(before.end())) : stored;
   }
 
+  /** Whether a text, stored or {@link #plain}, reports the reading before or after a repair. */
+  public static boolean isAboutReading(String text) {
+    return BEFORE_SEEN.matcher(text).lookingAt();
+  }
+
   /** Like {@link #plain}, for a text that begins with the reading, such as {@link #seen}. */
   public static String plainSeen(String seen) {
     Matcher reading = SEEN.matcher(seen);

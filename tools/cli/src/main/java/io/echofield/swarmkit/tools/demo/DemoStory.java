@@ -3,6 +3,7 @@ package io.echofield.swarmkit.tools.demo;
 import io.echofield.swarmkit.api.Exit;
 import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskRow;
+import io.echofield.swarmkit.core.node.RepairNote;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.tools.cli.Failure;
 import io.echofield.swarmkit.tools.show.Colours;
@@ -139,9 +140,7 @@ final class DemoStory {
     say(
         "Open again after %s. What %s reads about it:"
             .formatted(TimeText.tenths(report.repairMillis), witness.name()));
-    witness.history(id).stream()
-        .filter(text -> text.startsWith("rule ") || text.startsWith("cured"))
-        .forEach(this::sayBelow);
+    witness.history(id).stream().filter(RepairNote::isAboutReading).forEach(this::sayBelow);
     keep(cured);
   }
 
