@@ -14,10 +14,15 @@ import io.echofield.swarmkit.api.record.Records;
 import io.echofield.swarmkit.core.alert.Announcement;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.id.TaskId;
+import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.Body;
+import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.event.Command;
 import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
+import io.echofield.swarmkit.feature.upgrade.Installations;
+import io.echofield.swarmkit.remedy.UpgradeConsent;
 import io.echofield.swarmkit.testing.Needs;
 import io.echofield.swarmkit.testing.Shows;
 import io.echofield.swarmkit.wire.v1.Note;
@@ -26,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -139,6 +145,49 @@ class RecordsIT {
       assertThat(values(agent, MOOD))
           .containsExactly("van small: calm", "van " + subject + ": " + largest);
     }
+  }
+
+  @Test
+  @Shows("G-7")
+  void aMemberRecordsItsPackagesAndItsTrial() throws Exception {
+    Agent base = start("base");
+    ok(base, "swarm.create", Map.of("title", "North Sea"));
+    Agent van = join(base, start("van"));
+    await(WAIT).until(() -> client(van).ask(node -> node.ledger().mayWrite(node.self())));
+    Installations ofVan = new Installations(van.node().part(FeatureContext.class));
+    Installations ofBase = new Installations(base.node().part(FeatureContext.class));
+    List<String> packages = List.of("echofield", "echofield-lab");
+
+    ofVan.publish(List.of(), Optional.empty());
+    assertThat(recordTasks(van)).as("it accepts no upgrades").isZero();
+
+    TaskKey key =
+        client(van).write(new Command.RecordTask(UpgradeConsent.ACTION, new TreeMap<>())).key();
+    TaskView task = client(van).ask(node -> node.ledger().task(key)).orElseThrow();
+    assertThat(ofBase.onTrial()).rejects(task);
+    ofVan.publish(packages, Optional.of(Installations.trial(key, task.gen(), task.term())));
+    ofVan.publish(packages, Optional.empty());
+    assertThat(recordTasks(van)).as("a restart writes nothing").isOne();
+    await(WAIT).until(() -> installations(base).equals(List.of("van " + packages)));
+    assertThat(ofBase.onTrial()).accepts(task);
+
+    ofVan.publish(List.of(), Optional.of(Installations.trial(key, task.gen(), task.term() + 1)));
+    await(WAIT).until(() -> installations(base).isEmpty());
+    assertThat(ofBase.onTrial()).as("another attempt").rejects(task);
+
+    // The bytes of version "9" with the package "x", as a version leaves them that was rolled back.
+    client(van)
+        .write(
+            SIGN.command(
+                Map.of("type", "installation", "subject", "", "number", "9", "value", "CgE5EgF4")));
+    assertThat(summaries(van)).contains("installation: 9");
+    assertThat(installations(van)).isEmpty();
+  }
+
+  private static List<String> installations(Agent agent) {
+    return ok(agent, "upgrade.installations", Map.of()).rows("machines").stream()
+        .map(row -> row.get("node") + " " + row.get("packages"))
+        .toList();
   }
 
   @Test

@@ -162,8 +162,8 @@ public record RecordType<T>(
   }
 
   /**
-   * Returns the records among the latest tasks of a released type, the winner first. On the node's
-   * thread, after {@code TaskIndex.recentNext}.
+   * Returns the records among the latest tasks with this type's action, the winner first. On the
+   * node's thread, after {@code TaskIndex.recentNext}.
    */
   public List<StoredRecord<T>> recent(SwarmNode node, int tasksMax) {
     TaskFilter filter = TaskFilter.of(action);

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.feature.upgrade.UpgradeHost;
+import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.RemedyException;
 import io.echofield.swarmkit.store.mapdb.recovery.FormatFile;
 import java.nio.file.Path;
@@ -25,6 +26,11 @@ final class NodeUpgradeHost implements UpgradeHost {
   @Override
   public List<Job.RunRemedy> scripts() {
     return node.jobs().scripts().resumable();
+  }
+
+  @Override
+  public List<Action> orders() {
+    return node.catalog().orders().actions();
   }
 
   @Override

@@ -1,31 +1,72 @@
 package io.echofield.swarmkit.feature.upgrade;
 
+import io.echofield.swarmkit.api.call.Call;
+import io.echofield.swarmkit.api.call.CallSignature;
+import io.echofield.swarmkit.api.record.RecordType;
 import io.echofield.swarmkit.api.task.OrderCommands;
+import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.machine.ThisUser;
 import io.echofield.swarmkit.remedy.Action;
+import io.echofield.swarmkit.wire.records.Installation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
 /** Reports on this machine's installation, to the guard of an upgrade and to other members. */
 final class UpgradeFeature implements Feature, OrderCommands {
+  /** Delay of the record after a start, so that a trial usually needs no second one. */
+  private static final long PUBLISH_DELAY_MILLIS = 10_000;
+
+  private final FeatureContext node;
+  private final UpgradeHost host;
+  private final Installations installations;
   private final boolean isService;
   private final UpgradeGuard guard = new UpgradeGuard(Path.of("/"));
   private final UpgradeReport report;
+  private final OnDemandTimer publisher = new OnDemandTimer("installation", this::publish);
+  private volatile Optional<Installation.Trial> trial = Optional.empty();
 
   UpgradeFeature(FeatureContext node, UpgradeHost host) {
+    this.node = node;
+    this.host = host;
+    this.installations = new Installations(node);
     this.isService = node.isLive() && ThisUser.name().equals(ThisUser.OF_SERVICE);
-    this.report = new UpgradeReport(node, host, guard);
+    this.report = new UpgradeReport(node, host, guard, this::beginTrial);
   }
 
   @Override
   public void start() {
     if (isService) {
       report.start();
+      publisher.plan(PUBLISH_DELAY_MILLIS);
     }
+  }
+
+  private void beginTrial(Job.RunRemedy job) {
+    trial = Optional.of(Installations.trial(job.task().key(), job.gen(), job.term()));
+    publisher.plan(0);
+  }
+
+  private void publish() {
+    if (node.swarmTitle().isPresent()) {
+      boolean accepts = !UpgradeOrder.keys(host.orders()).isEmpty();
+      installations.publish(accepts ? UpgradeOrder.packages() : List.of(), trial);
+    }
+  }
+
+  @Override
+  public List<RecordType<?>> records() {
+    return List.of(Installations.TYPE);
+  }
+
+  @Override
+  public List<Call> calls() {
+    return List.of(
+        Call.ofRecord(CallSignature.of(InstallationList.CALL), given -> installations.list()));
   }
 
   @Override
@@ -44,5 +85,6 @@ final class UpgradeFeature implements Feature, OrderCommands {
   @Override
   public void stop() {
     report.stop();
+    publisher.close();
   }
 }

@@ -3,6 +3,7 @@ package io.echofield.swarmkit.feature.upgrade;
 import io.echofield.swarmkit.core.id.Author;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.remedy.Action;
 import io.echofield.swarmkit.remedy.RemedyException;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +12,9 @@ import java.util.List;
 public interface UpgradeHost {
   /** Returns the latest script of each lane. */
   List<Job.RunRemedy> scripts();
+
+  /** Returns the orders that the node offers now. */
+  List<Action> orders();
 
   Path storeFolder();
 

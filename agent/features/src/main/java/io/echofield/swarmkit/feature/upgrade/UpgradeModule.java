@@ -18,8 +18,8 @@ public final class UpgradeModule extends FeatureModule {
   }
 
   @ProvidesIntoSet
-  GroupHook rolls() {
-    return new UpgradeRolls();
+  GroupHook rolls(FeatureContext node) {
+    return new UpgradeRolls(new Installations(node));
   }
 
   @ProvidesIntoSet

@@ -7,6 +7,7 @@ import io.echofield.swarmkit.core.id.TaskKey;
 import io.echofield.swarmkit.core.ledger.StoredEntry;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.node.event.Command;
+import io.echofield.swarmkit.core.node.event.Job;
 import io.echofield.swarmkit.driver.NodeDriver;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.OnDemandTimer;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +39,7 @@ final class UpgradeReport {
 
   // fixed
   private final UpgradeHost host;
+  private final Consumer<Job.RunRemedy> onTrial;
   private final NodeDriver driver;
   private final NodeClient client;
   private final UpgradeGuard guard;
@@ -48,9 +51,12 @@ final class UpgradeReport {
   private boolean reachedRoot;
   private long nextRootCallNanos = System.nanoTime();
 
-  UpgradeReport(FeatureContext node, UpgradeHost host, UpgradeGuard guard) {
+  /** Creates a report that calls {@code onTrial} when a trial begins; that must not block. */
+  UpgradeReport(
+      FeatureContext node, UpgradeHost host, UpgradeGuard guard, Consumer<Job.RunRemedy> onTrial) {
     this.host = host;
     this.guard = guard;
+    this.onTrial = onTrial;
     this.driver = node.driver();
     this.client = node.client();
   }
@@ -58,28 +64,27 @@ final class UpgradeReport {
   void start() {
     driver.addHook(
         (any, node, now) -> {
-          upgrade(node).ifPresent(task -> timer.plan(LOOK_MILLIS));
+          upgrade(node).ifPresent(job -> timer.plan(LOOK_MILLIS));
           return Long.MAX_VALUE;
         });
   }
 
-  private Optional<TaskKey> upgrade(SwarmNode node) {
+  private Optional<Job.RunRemedy> upgrade(SwarmNode node) {
     return host.scripts().stream()
         .filter(job -> job.action().equals(UpgradeConsent.ACTION) && node.runs(job.task()))
-        .map(job -> job.task().key())
         .findFirst();
   }
 
   private void look() throws IOException {
-    Optional<TaskKey> task = client.ask(this::upgrade);
-    if (task.isEmpty()) {
+    Optional<Job.RunRemedy> job = client.ask(this::upgrade);
+    if (job.isEmpty()) {
       Files.deleteIfExists(FILE);
       return;
     }
     timer.plan(LOOK_MILLIS);
     boolean trial = guard.isTrial();
     if (trial) {
-      prove(task.get());
+      prove(job.get());
     }
     boolean writes = client.ask(node -> node.readOnly().isEmpty()) && (!trial || note.isPresent());
     List<String> lines =
@@ -98,9 +103,11 @@ final class UpgradeReport {
   }
 
   /** Writes an entry, sees whether a peer has confirmed it, and calls root's process. */
-  private void prove(TaskKey task) {
+  private void prove(Job.RunRemedy job) {
+    TaskKey task = job.task().key();
     String text = UpgradeTexts.trialNote(client.ask(SwarmNode::version));
     if (note.isEmpty() && !client.command(new Command.AddNote(task, text), "upgrade").isError()) {
+      onTrial.accept(job);
       note =
           client.ask(
               node ->

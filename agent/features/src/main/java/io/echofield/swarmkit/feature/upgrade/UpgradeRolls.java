@@ -12,10 +12,17 @@ import io.echofield.swarmkit.remedy.UpgradeConsent;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Makes a group of upgrades wait for each machine's packages (G-7) and its new build (G-8). */
 final class UpgradeRolls implements GroupHook {
   private static final Duration ROLLBACK_TIME = Duration.ofMinutes(20);
+
+  private final Installations installations;
+
+  UpgradeRolls(Installations installations) {
+    this.installations = installations;
+  }
 
   @Override
   public boolean handles(ActionName action, Map<String, String> parameters, boolean isRoll) {
@@ -73,11 +80,12 @@ final class UpgradeRolls implements GroupHook {
 
   @Override
   public Describer describer() {
+    Predicate<TaskView> onTrial = installations.onTrial();
     return (core, task, stage) -> {
       if (stage != Stage.RUNNING) {
         return Optional.empty();
       }
-      return Optional.of(UpgradeTexts.isOnTrial(task) ? "on trial" : "installing");
+      return Optional.of(onTrial.test(task) ? "on trial" : "installing");
     };
   }
 }

@@ -128,6 +128,16 @@ class UpgradeCommandTest {
   }
 
   @Test
+  void aMachinesRecordDecidesWhateverItsHelpSays() throws IOException {
+    helps.put("van-1", "installs new versions");
+    agent.answers(
+        "upgrade.installations",
+        "{\"machines\":[{\"node\":\"van-1\",\"packages\":[\"echofield\",\"echofield-lab\"]}]}");
+
+    refuses("van-1 has the add-on echofield-lab", main, broker);
+  }
+
+  @Test
   void aLeaderOfTheReleaseShouldBeUpgradedFirst() {
     assertThat(agent.run("upgrade", main, broker, "--all", "--dry-run")).isZero();
     assertThat(agent.err()).doesNotContain(" first");

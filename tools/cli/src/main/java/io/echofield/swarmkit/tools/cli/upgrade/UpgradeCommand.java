@@ -15,6 +15,7 @@ import io.echofield.swarmkit.api.task.TaskShow;
 import io.echofield.swarmkit.core.order.TransferKind;
 import io.echofield.swarmkit.feature.transfer.FileCheck;
 import io.echofield.swarmkit.feature.transfer.TransferRoute;
+import io.echofield.swarmkit.feature.upgrade.InstallationList;
 import io.echofield.swarmkit.feature.upgrade.PackageVersions;
 import io.echofield.swarmkit.feature.upgrade.UpgradeTexts;
 import io.echofield.swarmkit.remedy.UpgradeConsent;
@@ -167,6 +168,7 @@ public final class UpgradeCommand extends Subcommand {
   /** Finds and prints the packages of each machine, from what it last reported. */
   private void plan(AgentCalls agent, List<String> names) {
     List<String> given = packages.stream().map(SignedPackage::name).toList();
+    InstallationList recorded = installations(agent);
     List<String> unknown = new ArrayList<>();
     Table table = new Table(globals.errorPaint(), "NODE", "RUNS", "GETS");
     for (String name : names) {
@@ -174,7 +176,10 @@ public final class UpgradeCommand extends Subcommand {
         String fault = name + " runs " + before.get(name) + ", which is newer than these files";
         throw new Failure(Exit.USAGE, fault, "name newer ones, or add --on '!" + name + "'");
       }
-      List<String> has = unchecked ? given : installed(agent, name);
+      List<String> has =
+          unchecked
+              ? given
+              : recorded.packagesOf(name).orElseGet(() -> packagesInHelp(agent, name));
       for (String one : has) {
         if (!given.contains(one)) {
           throw packages.get(0).lacks(one, name + " has the add-on " + one);
@@ -198,8 +203,16 @@ public final class UpgradeCommand extends Subcommand {
         reached(names, TransferRoute.AWAY));
   }
 
-  /** Returns the packages that a machine has reported; none if it has not. */
-  private static List<String> installed(AgentCalls agent, String name) {
+  /** Returns the packages that machines have recorded; none if the agent lacks this call. */
+  private static InstallationList installations(AgentCalls agent) {
+    ApiAnswer answer = agent.call(InstallationList.CALL, Map.of());
+    return answer.isError()
+        ? new InstallationList(List.of())
+        : AnswerFields.of(answer).as(InstallationList.class);
+  }
+
+  /** Returns the packages of a machine without a record; none if its order names none. */
+  private static List<String> packagesInHelp(AgentCalls agent, String name) {
     ApiAnswer answer = agent.call("task.actions", Map.of("node", name));
     for (ActionList.ActionRow action : AnswerFields.of(answer).as(ActionList.class).actions()) {
       String help = action.action().equals(UpgradeConsent.ACTION.text()) ? action.help() : "";

@@ -1,0 +1,118 @@
+package io.echofield.swarmkit.feature.upgrade;
+
+import com.google.protobuf.ByteString;
+import io.echofield.swarmkit.api.record.RecordType;
+import io.echofield.swarmkit.api.record.StoredRecord;
+import io.echofield.swarmkit.core.id.Author;
+import io.echofield.swarmkit.core.id.TaskKey;
+import io.echofield.swarmkit.core.ledger.TaskView;
+import io.echofield.swarmkit.core.node.PeerAbilities;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.wire.records.Installation;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Writes and reads the record in which each member names its packages and its latest trial (G-7).
+ * Any thread but the node's.
+ */
+public final class Installations {
+  static final RecordType<Installation> TYPE =
+      RecordType.of(
+          "installation",
+          Installation.parser(),
+          RecordType.Writers.MEMBERS,
+          Installation::getVersion);
+
+  /** Number of recent records that are searched for trials. */
+  private static final int RECENT_MAX = 256;
+
+  private final FeatureContext node;
+
+  public Installations(FeatureContext node) {
+    this.node = node;
+  }
+
+  /**
+   * Records this machine's installation, unless nothing has changed.
+   *
+   * @param packages none if the machine accepts no upgrades
+   * @param trial the attempt in which this version is on trial
+   */
+  public void publish(List<String> packages, Optional<Installation.Trial> trial) {
+    Author self = node.signer().author();
+    if (!node.client().ask(core -> core.ledger().mayWrite(self))) {
+      return;
+    }
+    Installation.Builder next =
+        current().stream()
+            .filter(one -> one.author().equals(self))
+            .map(one -> one.value().toBuilder())
+            .findFirst()
+            .orElseGet(Installation::newBuilder);
+    if (packages.isEmpty() && next.getPackagesList().isEmpty()) {
+      return;
+    }
+    next.setVersion(node.client().ask(SwarmNode::version)).clearPackages().addAllPackages(packages);
+    trial.ifPresent(next::setTrial);
+    node.records().write(TYPE, "", next.build());
+  }
+
+  /** Names an attempt of a task. */
+  public static Installation.Trial trial(TaskKey task, int gen, int term) {
+    return Installation.Trial.newBuilder()
+        .setTask(ByteString.copyFrom(task.bytes().toArray()))
+        .setGen(gen)
+        .setTerm(term)
+        .build();
+  }
+
+  InstallationList list() {
+    return new InstallationList(
+        current().stream()
+            .filter(one -> one.value().getPackagesCount() > 0)
+            .map(
+                one ->
+                    new InstallationList.Installed(
+                        one.by(), List.copyOf(one.value().getPackagesList())))
+            .toList());
+  }
+
+  /** Returns the records whose authors still run the version that wrote them. */
+  private List<StoredRecord<Installation>> current() {
+    List<StoredRecord<Installation>> all = node.records().current(TYPE);
+    return node.client()
+        .ask(
+            core ->
+                all.stream()
+                    .filter(
+                        one ->
+                            new PeerAbilities(core, one.author())
+                                .version()
+                                .equals(one.value().getVersion()))
+                    .toList());
+  }
+
+  /**
+   * Returns a test of whether a running upgrade has begun its trial. Releases up to 0.2.0 write no
+   * record, so without one the task's note decides.
+   */
+  public Predicate<TaskView> onTrial() {
+    // Reading all records would make a leader wait that has just restarted for its own upgrade.
+    node.client().untilTrue(core -> core.ledger().index().recentNext());
+    List<StoredRecord<Installation>> recent =
+        node.client().ask(core -> TYPE.recent(core, RECENT_MAX));
+    return task -> {
+      Installation.Trial attempt = trial(task.id().key(), task.gen(), task.term());
+      return recent.stream()
+          .filter(one -> task.target().equals(Optional.of(one.author())))
+          .map(one -> one.value().getTrial())
+          .filter(trial -> trial.getTask().equals(attempt.getTask()))
+          .findFirst()
+          .map(attempt::equals)
+          .orElseGet(() -> UpgradeTexts.isOnTrial(task));
+    };
+  }
+}
