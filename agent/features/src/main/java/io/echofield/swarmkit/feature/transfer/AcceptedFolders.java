@@ -63,10 +63,6 @@ public final class AcceptedFolders {
 
   private static final Set<PosixFilePermission> RUNS = PosixFilePermissions.fromString("--x--x--x");
 
-  // Other releases write these into the ledger too, so they never change.
-  private static final String IS_FOLDER = " is no ordinary file;";
-  private static final String IS_ACCEPTED_FOLDER = " is a folder;";
-
   private final List<String> folders;
   private final List<Path> closed;
 
@@ -114,7 +110,7 @@ public final class AcceptedFolders {
   FileChannel read(String path, String accepted) throws IOException {
     try (OpenFolder folder = walk(path, accepted, false)) {
       if (folder.attributes(nameOf(path)).filter(PosixFileAttributes::isDirectory).isPresent()) {
-        throw new IOException(path + IS_FOLDER + " see it with: echofield file list NODE PATH");
+        throw new IOException(TransferTexts.folder(path));
       }
       return folder.read(nameOf(path));
     } catch (AccessDeniedException e) {
@@ -205,11 +201,6 @@ public final class AcceptedFolders {
     return isNew || Files.isRegularFile(Path.of(to), LinkOption.NOFOLLOW_LINKS) ? to : path;
   }
 
-  /** Whether the stored reason of a failed fetch is that its path is a folder. */
-  public static boolean isRefusedAsFolder(String reason) {
-    return reason.contains(IS_FOLDER) || reason.contains(IS_ACCEPTED_FOLDER);
-  }
-
   /** Opens the folder in which this file may be written, and creates it if it is missing. */
   OpenFolder forWriting(String path) throws IOException {
     String accepted = require(path);
@@ -247,15 +238,15 @@ public final class AcceptedFolders {
 
   private String require(String path) throws IOException {
     if (!isPlain(path)) {
-      throw new IOException("a path begins with / and has no . or .. in it");
+      throw new IOException(TransferTexts.BAD_PATH);
     }
     if (folders.contains(path)) {
-      throw new IOException(path + IS_ACCEPTED_FOLDER + " name a file in it");
+      throw new IOException(TransferTexts.acceptedFolder(path));
     }
     // Nobody is advised to open the whole machine or its settings.
     String folder = folderOf(path);
     boolean isSystem = folder.equals("/") || SYSTEM.stream().anyMatch(Path.of(folder)::startsWith);
-    String word = folder.equals(UpgradeConsent.FOLDER) ? "upgrades=KEY" : "files=" + folder;
+    String word = folder.equals(UpgradeConsent.FOLDER) ? UpgradeConsent.WORD : "files=" + folder;
     return accepted(path)
         .orElseThrow(
             () ->

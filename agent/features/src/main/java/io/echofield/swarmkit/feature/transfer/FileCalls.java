@@ -18,6 +18,7 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.Manifest;
+import io.echofield.swarmkit.remedy.ReportTexts;
 import io.echofield.swarmkit.remedy.host.OneLine;
 import io.echofield.swarmkit.wire.TransferMessage;
 import java.io.File;
@@ -185,6 +186,6 @@ record FileCalls(FeatureContext node, TransferParts parts) {
   /** Whether a remark may be about an action that wrote a report on its machine. */
   private static boolean namesReport(Entry remark) {
     String text = remark.body() instanceof Body.Result result ? result.text() : remark.noteText();
-    return text.contains("/diagnostics-") || text.contains("restart");
+    return ReportTexts.suggestsReport(text);
   }
 }

@@ -67,7 +67,7 @@ final class Offers implements AutoCloseable {
 
     /** Returns the end of the result of a fetch, which {@link Transfer} reads. */
     String summary() {
-      return " (" + Texts.size(manifest.size()) + attributes + ")";
+      return TransferTexts.summary(manifest.size(), attributes);
     }
   }
 
@@ -169,8 +169,7 @@ final class Offers implements AutoCloseable {
       throw new IOException("it has " + Texts.size(file.size()) + ", and a transfer at most 4 GiB");
     }
     String attributes =
-        Texts.format(
-            ", modified %s, mode %03o",
+        TransferTexts.attributes(
             Instant.ofEpochMilli(Files.getLastModifiedTime(Path.of(path)).toMillis()),
             FileAccess.modeForCopy(Path.of(path)));
     for (int i = 0; i < SNAPSHOT_TRIES && file.size() <= SNAPSHOT_BYTES_MAX; i++) {

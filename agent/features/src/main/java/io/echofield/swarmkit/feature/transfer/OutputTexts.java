@@ -31,7 +31,6 @@ import java.util.zip.GZIPOutputStream;
 final class OutputTexts {
   private static final int LINES_USUAL = 200;
   private static final String UNIT = ".service";
-  private static final String LEFT_OUT = "\nLeft out: ";
 
   /** The answers that {@code doctor} judges. */
   private static final List<String> DOCTOR =
@@ -123,7 +122,7 @@ final class OutputTexts {
 
   private String output(String id) throws IOException {
     TaskView known = task(id).orElseThrow(() -> new IOException("it does not know that task"));
-    String gone = result(known).startsWith(OneLine.CUT) ? TaskOutputs.NOT_KEPT : "";
+    String gone = result(known).startsWith(OneLine.CUT) ? TransferTexts.NOT_KEPT : "";
     return stored(known).orElse(gone + result(known));
   }
 
@@ -146,7 +145,7 @@ final class OutputTexts {
   /** Whether this is all the output of a task on another machine, so that asking brings no more. */
   boolean isFinal(TaskView task, String stored) {
     return task.settled()
-        && !stored.contains(LEFT_OUT)
+        && !TransferTexts.hasLeftOut(stored)
         && outputs.writtenMillis(TaskOutputs.ofLatestAttempt(task)) >= task.updated().wallMillis();
   }
 
@@ -155,7 +154,7 @@ final class OutputTexts {
       return output.serviceReport();
     }
     String why = AcceptedFolders.notAccepted("its log", "logs=" + output.service()).getMessage();
-    return "--- service " + output.service() + LEFT_OUT + why + "\n";
+    return "--- service " + output.service() + TransferTexts.leftOut(why);
   }
 
   private Optional<TaskOutputs.Output> kept(TaskView task) throws IOException {

@@ -15,8 +15,6 @@ import java.util.function.Predicate;
 
 /** The download of one attempt of a transfer task. Not thread-safe. */
 final class TaskDownload extends Download {
-  /** The beginning of the result of a put that a later one has superseded. */
-  static final String REPLACED = "replaced by the later put ";
 
   private final Transfer transfer;
   private final Stamp stamp;
@@ -85,7 +83,7 @@ final class TaskDownload extends Download {
     }
     return storedPuts
         .later(destination, stamp)
-        .map(later -> new End(true, REPLACED + later.task() + " of " + destination));
+        .map(later -> new End(true, TransferTexts.replacedBy(later.task() + " of " + destination)));
   }
 
   /** Reports the end of a fetch to its source, which then ends the task. */

@@ -28,9 +28,6 @@ public final class TaskOutputs {
   /** An output, a report and a little more. Each byte that is no UTF-8 has become three. */
   public static final int TEXT_BYTES_MAX = 3 * Program.LONG_OUTPUT_BYTES_MAX + 200_000;
 
-  /** Begins the answer about a task whose output was deleted. */
-  public static final String NOT_KEPT = "(the rest was not kept)\n";
-
   static final String FOLDER = "outputs";
   static final int FILES_MAX = 200;
   static final long BYTES_MAX = 20_000_000;

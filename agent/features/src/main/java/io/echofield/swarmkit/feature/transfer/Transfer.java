@@ -103,9 +103,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
   /** Returns the mode of the source, once it is known. That of a fetch ends its result. */
   Optional<Integer> mode() {
     String digits =
-        kind == TransferKind.PUT
-            ? text(MODE)
-            : task.result().orElse("").replaceFirst("^.*, mode (...)\\)$", "$1");
+        kind == TransferKind.PUT ? text(MODE) : TransferTexts.modeIn(task.result().orElse(""));
     return Optional.of(digits)
         .filter(any -> any.matches("[0-7]{3}"))
         .map(any -> Integer.parseInt(any, 8));
@@ -117,11 +115,7 @@ public record Transfer(TaskView task, TransferKind kind, Optional<Author> inputF
       return Optional.of(
           kind == TransferKind.PUT
               ? FileTime.fromMillis(Long.parseLong(text(MODIFIED)))
-              : FileTime.from(
-                  Instant.parse(
-                      task.result()
-                          .orElse("")
-                          .replaceFirst("^.*, modified (\\S+), mode ...\\)$", "$1"))));
+              : FileTime.from(Instant.parse(TransferTexts.modifiedIn(task.result().orElse("")))));
     } catch (NumberFormatException | DateTimeParseException e) {
       return Optional.empty(); // releases up to 0.2.0 send none
     }

@@ -67,7 +67,7 @@ record TransferList(FeatureContext node, TransferParts parts) {
             ? 100 * bytes.get() / size.get() / step * step + " %"
             : "";
     String text = text(status, waits, percent, step == 1 ? secondsLeft : Optional.empty());
-    boolean replaced = task.result().orElse("").startsWith(TaskDownload.REPLACED);
+    boolean replaced = task.result().filter(TransferTexts::isReplaced).isPresent();
     return new TransferRow(
         task.id().toString(),
         transfer.kind().action().text(),

@@ -265,7 +265,7 @@ final class TransferRunner implements AutoCloseable {
           && later.task().body().after().isEmpty()
           && !later.file().equals(put.file())
           && node.client().ask(core -> new PeerAbilities(core, put.target()).isFirstRelease())) {
-        String reason = TaskDownload.REPLACED + later.key().brief();
+        String reason = TransferTexts.replacedBy(later.key().brief());
         ApiAnswer unused = node.client().command(new Command.CancelTask(put.key(), reason), "task");
       }
     }

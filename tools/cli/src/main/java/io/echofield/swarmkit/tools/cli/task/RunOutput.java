@@ -5,15 +5,15 @@ import io.echofield.swarmkit.api.task.ReportedStatus;
 import io.echofield.swarmkit.api.task.TaskAdded;
 import io.echofield.swarmkit.api.task.TaskRow;
 import io.echofield.swarmkit.core.order.TransferKind;
+import io.echofield.swarmkit.core.text.FailureText;
 import io.echofield.swarmkit.feature.transfer.FileCheck;
 import io.echofield.swarmkit.feature.transfer.TaskOutput;
-import io.echofield.swarmkit.feature.transfer.TaskOutputs;
 import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.feature.transfer.TransferRoute;
 import io.echofield.swarmkit.feature.transfer.TransferRow;
 import io.echofield.swarmkit.feature.transfer.TransferRow.Obstacle;
+import io.echofield.swarmkit.feature.transfer.TransferTexts;
 import io.echofield.swarmkit.machine.process.CommandOutput;
-import io.echofield.swarmkit.remedy.ActionCatalog;
 import io.echofield.swarmkit.remedy.ScriptEnd;
 import io.echofield.swarmkit.remedy.host.CommandOrder;
 import io.echofield.swarmkit.remedy.host.OneLine;
@@ -123,7 +123,7 @@ final class RunOutput {
       fetched = output(id);
     }
     obstacle = fetched.transfer().flatMap(TransferRow::waits).orElse(Obstacle.UNKNOWN);
-    if (fetched.stored() && !fetched.text().startsWith(TaskOutputs.NOT_KEPT)) {
+    if (fetched.stored() && !TransferTexts.isNotKept(fetched.text())) {
       known = fetched;
     } else if (fetched.isOpenTransfer()) {
       AnswerFields unused =
@@ -156,7 +156,7 @@ final class RunOutput {
   }
 
   private String whyNoExitCode() {
-    return task.reason().equals(ActionCatalog.UNSUPPORTED)
+    return FailureText.read(task.reason()).is(FailureText.Kind.UNSUPPORTED)
         ? "it does not accept commands, or has an earlier release; type there: sudo echofield config accept scripts"
         : task.why();
   }

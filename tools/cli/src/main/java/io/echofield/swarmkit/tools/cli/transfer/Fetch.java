@@ -19,7 +19,8 @@ import io.echofield.swarmkit.feature.transfer.Transfer;
 import io.echofield.swarmkit.feature.transfer.TransferRoute;
 import io.echofield.swarmkit.feature.transfer.TransferRow;
 import io.echofield.swarmkit.feature.transfer.TransferRow.Obstacle;
-import io.echofield.swarmkit.remedy.ActionCatalog;
+import io.echofield.swarmkit.feature.transfer.TransferTexts;
+import io.echofield.swarmkit.feature.transfer.TransferTexts.Cause;
 import io.echofield.swarmkit.tools.cli.AgentRequirement;
 import io.echofield.swarmkit.tools.cli.AnswerPrinter;
 import io.echofield.swarmkit.tools.cli.DryRun;
@@ -45,7 +46,6 @@ import java.util.TreeMap;
  * command: {@code task output} collects it later.
  */
 final class Fetch implements AutoCloseable {
-  private static final String IS_FOLDER = "it is a folder";
 
   private static final long PAUSE_MILLIS_MIN = 100;
   private static final long PAUSE_MILLIS_MAX = 1_000;
@@ -68,6 +68,8 @@ final class Fetch implements AutoCloseable {
 
   /** Whether a listing is only the first step, so that collecting it later brings no files. */
   boolean listsForFiles;
+
+  private boolean foundFolder;
 
   Fetch(Globals globals, TransferOptions options) {
     this.globals = globals;
@@ -139,7 +141,7 @@ final class Fetch implements AutoCloseable {
   int await(String id, boolean own, Arrival arrival) {
     TaskOutput output = follow(id);
     if (own) {
-      boolean unused = cancelIfFolder(output);
+      foundFolder = cancelIfFolder(output);
     }
     return hasArrived(output, own)
         ? arrival.take(output)
@@ -148,6 +150,11 @@ final class Fetch implements AutoCloseable {
             new ApiAnswer(Exit.DEGRADED, Documents.of("task.output", output)),
             "",
             (doc, colours, now) -> List.of());
+  }
+
+  /** Whether the last {@link #run} failed because its path is a folder. */
+  boolean foundFolder() {
+    return foundFolder;
   }
 
   /** Waits while a transfer is under way, and returns the last answer of {@code task.output}. */
@@ -184,10 +191,13 @@ final class Fetch implements AutoCloseable {
             .transfer()
             .filter(TransferRow::fetchesFile)
             .flatMap(TransferRow::reason)
-            .filter(AcceptedFolders::isRefusedAsFolder)
+            .filter(reason -> TransferTexts.cause(reason) == Cause.FOLDER)
             .isPresent();
     if (isFolder) {
-      AnswerFields unused = call("task.cancel", Map.of("id", output.id(), "reason", IS_FOLDER));
+      AnswerFields unused =
+          call(
+              "task.cancel",
+              Map.of("id", output.id(), "reason", TransferTexts.CANCELLED_AS_FOLDER));
     }
     return isFolder;
   }
@@ -282,10 +292,11 @@ final class Fetch implements AutoCloseable {
   private static Failure failure(TransferRow transfer) {
     String node = transfer.node();
     String reason = transfer.reason().orElse(transfer.status().word());
+    Cause cause = TransferTexts.cause(reason);
     // Release 3775dedd misses the path of a file in the request for a listing.
-    if (!transfer.fetchesFile() && reason.startsWith("a path begins with /")) {
+    if (!transfer.fetchesFile() && cause == Cause.BAD_PATH) {
       return cannotList(node);
-    } else if (AcceptedFolders.isRefusedAsFolder(reason) || reason.equals(IS_FOLDER)) {
+    } else if (cause == Cause.FOLDER || cause == Cause.CANCELLED_AS_FOLDER) {
       return new Failure(
           Exit.FAILED,
           node + ": " + reason,
@@ -294,7 +305,7 @@ final class Fetch implements AutoCloseable {
               + " "
               + ShellWord.of(transfer.subject() + "/"));
     }
-    return reason.equals(ActionCatalog.UNSUPPORTED)
+    return cause == Cause.UNSUPPORTED
         ? new Failure(Exit.FAILED, node + " has a version without transfers", "upgrade it first")
         : new Failure(Exit.FAILED, node + ": " + reason, "");
   }

@@ -84,7 +84,7 @@ public final class FileGetCommand extends Subcommand {
         return fetch.run(
             TransferKind.GET, node, Map.of(Transfer.PATH, plain), done -> save(fetch, done, file));
       } catch (Failure e) {
-        if (!AcceptedFolders.isRefusedAsFolder(e.what())) {
+        if (!fetch.foundFolder()) {
           throw e;
         }
         return tree.run(node, plain, true);

@@ -1,0 +1,109 @@
+package io.echofield.swarmkit.feature.transfer;
+
+import io.echofield.swarmkit.core.text.FailureText;
+import io.echofield.swarmkit.core.text.Texts;
+import java.time.Instant;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Writes and reads the texts about transfers that programs act on. Released nodes write and parse
+ * them too, so their words must not change.
+ */
+public final class TransferTexts {
+  /** The reason with which a command cancels a fetch that has found a folder. */
+  public static final String CANCELLED_AS_FOLDER = "it is a folder";
+
+  /** The refusal of a path that is relative or not normalised. */
+  static final String BAD_PATH = "a path begins with / and has no . or .. in it";
+
+  /** Begins the output of a task if its machine has deleted the rest. */
+  static final String NOT_KEPT = "(the rest was not kept)\n";
+
+  private static final String IS_FOLDER = " is no ordinary file;";
+  private static final String IS_ACCEPTED_FOLDER = " is a folder;";
+  private static final String REPLACED = "replaced by the later put ";
+  private static final String LEFT_OUT = "\nLeft out: ";
+  private static final Pattern MODE = Pattern.compile(".*, mode ([0-7]{3})\\)");
+  private static final Pattern MODIFIED = Pattern.compile(".*, modified (\\S+), mode ...\\)");
+
+  /** Why a fetch has failed or was cancelled. */
+  public enum Cause {
+    FOLDER,
+    CANCELLED_AS_FOLDER,
+    BAD_PATH,
+    UNSUPPORTED,
+    OTHER
+  }
+
+  private TransferTexts() {}
+
+  public static Cause cause(String reason) {
+    if (reason.contains(IS_FOLDER) || reason.contains(IS_ACCEPTED_FOLDER)) {
+      return Cause.FOLDER;
+    }
+    return switch (reason) {
+      case CANCELLED_AS_FOLDER -> Cause.CANCELLED_AS_FOLDER;
+      case BAD_PATH -> Cause.BAD_PATH;
+      case FailureText.UNSUPPORTED -> Cause.UNSUPPORTED;
+      default -> Cause.OTHER;
+    };
+  }
+
+  /** Returns the refusal to read a folder as a file. */
+  static String folder(String path) {
+    return path + IS_FOLDER + " see it with: echofield file list NODE PATH";
+  }
+
+  /** Returns the refusal to use an accepted folder itself as a file. */
+  static String acceptedFolder(String path) {
+    return path + IS_ACCEPTED_FOLDER + " name a file in it";
+  }
+
+  /** Returns the result of a put that a later one has made needless. */
+  static String replacedBy(String later) {
+    return REPLACED + later;
+  }
+
+  static boolean isReplaced(String result) {
+    return result.startsWith(REPLACED);
+  }
+
+  /** Returns the attributes of a fetched file, for {@link #summary}. */
+  static String attributes(Instant modified, int mode) {
+    return Texts.format(", modified %s, mode %03o", modified, mode);
+  }
+
+  /** Returns the end of the result of a fetch. A text has no attributes. */
+  static String summary(long bytes, String attributes) {
+    return " (" + Texts.size(bytes) + attributes + ")";
+  }
+
+  /** Returns the octal mode in the result of a fetch, or an empty string. */
+  static String modeIn(String result) {
+    return group(MODE, result);
+  }
+
+  /** Returns the modification time in the result of a fetch, or an empty string. */
+  static String modifiedIn(String result) {
+    return group(MODIFIED, result);
+  }
+
+  private static String group(Pattern pattern, String text) {
+    Matcher found = pattern.matcher(text);
+    return found.matches() ? found.group(1) : "";
+  }
+
+  /** Returns the line that replaces a part of an output which the owner has not accepted. */
+  static String leftOut(String why) {
+    return LEFT_OUT + why + "\n";
+  }
+
+  static boolean hasLeftOut(String output) {
+    return output.contains(LEFT_OUT);
+  }
+
+  public static boolean isNotKept(String output) {
+    return output.startsWith(NOT_KEPT);
+  }
+}
