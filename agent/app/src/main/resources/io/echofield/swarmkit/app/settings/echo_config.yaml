@@ -108,6 +108,14 @@ accept:
 # Scripts and actions that run at set times, also without a link. See them with: echofield schedule list
 #schedules: [{do: collect-diagnostics, at: "03:00", weekdays: mon-fri}, {do: notify, params: {text: alive}, every: 12h}]
 
+# Folders whose files this machine sends to the base. See: echofield help collect
+#collect: [{name: camera, folder: /srv/echofield/camera, delete: true}]
+
+# Where the base stores them, and how much each station may have there: a size such as 20GB, or half of the disk.
+collected:
+  folder: /srv/echofield/collected
+  quota: half
+
 # Settings of this file that shared ones do not change.
 #keep: [health.checks.memory, remediation.limits]
 
