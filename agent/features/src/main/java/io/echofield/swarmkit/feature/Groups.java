@@ -5,7 +5,6 @@ import java.util.List;
 
 /** What retention needs to know of groups of tasks. Any thread but the node's. */
 public interface Groups {
-
   /** Returns the tasks of each group in the ledger, its head among them. */
   List<List<TaskKey>> all();
 }

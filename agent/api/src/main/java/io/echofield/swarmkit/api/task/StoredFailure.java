@@ -14,7 +14,7 @@ enum StoredFailure implements Reason.Code {
   FAILED_PARAMETER_MISSING,
   FAILED_PARAMETER_INVALID,
   FAILED_PARAMETER_UNKNOWN,
-  /** The same text, for the input of a command. */
+  /** The machine does not know the parameter for the input of a command. */
   FAILED_NO_INPUT,
   FAILED_TOO_LATE,
   FAILED_OPEN_SWARM,
@@ -22,9 +22,9 @@ enum StoredFailure implements Reason.Code {
   FAILED_NO_MEMBER,
   // It can, perhaps after a change of the configuration.
   FAILED_UNSUPPORTED,
-  /** The same text, in a task for the order {@code upgrade}. */
+  /** The unsupported action is the order {@code upgrade}. */
   FAILED_NO_UPGRADES,
-  /** The same text, in a task that runs a command. */
+  /** The unsupported action runs a command. */
   FAILED_NO_COMMANDS,
   /** The text of an expired task, although its creator's clock says otherwise. */
   FAILED_CLOCK_AHEAD,
@@ -33,7 +33,7 @@ enum StoredFailure implements Reason.Code {
   FAILED_NO_SERVICE,
   FAILED_BAD_SCRIPT,
   FAILED_SCRIPT_LATE,
-  /** The same text, in a task that runs a command. */
+  /** A command was killed after its timeout. */
   FAILED_COMMAND_LATE,
   FAILED_SCRIPT,
   FAILED_LIMIT,
@@ -48,10 +48,10 @@ enum StoredFailure implements Reason.Code {
       if (FailureText.read(stored)
           .is(FailureText.Kind.PARAMETER_UNDECLARED, CommandInput.PARAMETER)) {
         return FAILED_NO_INPUT.reason();
+      } else if (kind.is(FAILED_UNSUPPORTED)) {
+        return FAILED_NO_COMMANDS.reason();
       }
-      return kind.is(FAILED_UNSUPPORTED)
-          ? FAILED_NO_COMMANDS.reason()
-          : kind.is(FAILED_SCRIPT_LATE) ? FAILED_COMMAND_LATE.reason() : kind;
+      return kind.is(FAILED_SCRIPT_LATE) ? FAILED_COMMAND_LATE.reason() : kind;
     }
     return kind.is(FAILED_UNSUPPORTED) && action.equals(UpgradeConsent.ACTION)
         ? FAILED_NO_UPGRADES.reason()

@@ -22,7 +22,6 @@ import java.util.stream.Stream;
  * so, since every release accepts their cancels. One thread.
  */
 public final class OrphanedTasks {
-
   /** One operator's turn. The first also lets {@code swarm replace} move the tasks. */
   private static final long TURN_MILLIS = 10_000;
 

@@ -21,7 +21,6 @@ import java.util.Optional;
  * the rule starts again. One thread.
  */
 final class RepairTasks {
-
   private final NodeContext node;
   private final Healer healer;
 
