@@ -68,6 +68,8 @@ image_system() {
   printf '%s\n' 'root:x:0:0::/:/bin/sh' "echofield:x:$IMAGE_USER:$IMAGE_USER::/var/lib/echofield:/bin/sh" >"$tree/etc/passwd"
   printf '%s\n' 'root:x:0:' "echofield:x:$IMAGE_USER:" >"$tree/etc/group"
   ln -s /var/lib/echofield/tmp "$tree/tmp"
+  mkdir -p "$tree/srv/echofield"
+  ln -s /var/lib/echofield/collected "$tree/srv/echofield/collected"
 }
 
 # image_blob LAYOUT FILE TYPE: moves the file to its place, and prints its descriptor.

@@ -15,6 +15,7 @@ RUN mv /opt/echofield-* /opt/echofield \
     && ln -s /opt/echofield/bin/echofield /opt/echofield/share/container/echofield-container /usr/bin/ \
     && useradd --uid 10001 --home-dir /var/lib/echofield --shell /usr/sbin/nologin echofield \
     && install -d -o echofield -g echofield /var/lib/echofield /var/lib/echofield/tmp \
+    && mkdir -p /srv/echofield && ln -s /var/lib/echofield/collected /srv/echofield/collected \
     && rm -rf /tmp && ln -s /var/lib/echofield/tmp /tmp
 
 USER 10001:10001

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.feature.FileModes;
 import io.echofield.swarmkit.feature.Manifest;
 import io.echofield.swarmkit.feature.OpenFolder;
 import io.echofield.swarmkit.link.LinkThread;
+import io.echofield.swarmkit.link.drop.SharedPermissions;
 import io.echofield.swarmkit.store.AtomicFile;
 import io.echofield.swarmkit.store.FolderSync;
 import io.echofield.swarmkit.wire.v1.Space;
@@ -195,10 +196,14 @@ final class RealFileTree implements FileTree {
     }
   }
 
+  /** The folder gets its parent's permissions despite the umask, so a group can move files away. */
   @Override
   public void createFolder(String path) throws IOException {
     changeParent(
-        path, parent -> Files.createDirectory(parent.path().resolve(TreePaths.name(path))));
+        path,
+        parent ->
+            SharedPermissions.share(
+                Files.createDirectory(parent.path().resolve(TreePaths.name(path)))));
   }
 
   @Override
