@@ -4,6 +4,7 @@ import io.echofield.swarmkit.app.Fault;
 import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.app.plugins.Plugins;
 import io.echofield.swarmkit.app.settings.shared.ConfigDocument;
+import io.echofield.swarmkit.app.settings.shared.MaskedKeys;
 import io.echofield.swarmkit.app.settings.shared.NewerKeys;
 import io.echofield.swarmkit.app.settings.shared.ScriptList;
 import io.echofield.swarmkit.app.settings.shared.SharedLayers;
@@ -16,13 +17,13 @@ import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.feature.shared.SplitText;
 import io.echofield.swarmkit.remedy.Action;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Reads shared texts with the parser of the configuration file, and applies them to a node. */
 record SharedConfiguration(AgentNode node) implements NodeConfiguration {
@@ -50,7 +51,17 @@ record SharedConfiguration(AgentNode node) implements NodeConfiguration {
 
   @Override
   public SplitText split(String yaml) {
-    return NewerKeys.split(ScriptList.withActionNames(yaml));
+    return NewerKeys.split(MaskedKeys.SINCE_0_3.mask(ScriptList.withActionNames(yaml)));
+  }
+
+  @Override
+  public String unmask(String yaml) {
+    return MaskedKeys.SINCE_0_3.unmask(yaml);
+  }
+
+  @Override
+  public List<String> maskedKeys(String yaml) {
+    return MaskedKeys.SINCE_0_3.foundIn(yaml);
   }
 
   @Override
@@ -79,14 +90,17 @@ record SharedConfiguration(AgentNode node) implements NodeConfiguration {
   public Map<SharedText, List<String>> remarks(List<SharedText> texts) {
     SharedLayers layers = new SharedLayers(node.settings().own(), Map.of(), texts);
     Map<SharedText, List<String>> remarks = new HashMap<>();
-    texts.forEach(
-        text ->
-            remarks.put(
-                text,
-                Stream.concat(
-                        Stream.of(RolloutRemarks.REPAIRS).filter(any -> layers.repairs(text)),
-                        layers.remarks(text).stream())
-                    .toList()));
+    for (SharedText text : texts) {
+      List<String> phrases = new ArrayList<>();
+      if (layers.repairs(text)) {
+        phrases.add(RolloutRemarks.REPAIRS);
+      }
+      if (!maskedKeys(text.yaml()).isEmpty()) {
+        phrases.add(RolloutRemarks.READ_MASKED);
+      }
+      phrases.addAll(layers.remarks(text));
+      remarks.put(text, phrases);
+    }
     return remarks;
   }
 

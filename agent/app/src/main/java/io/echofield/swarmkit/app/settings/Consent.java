@@ -53,6 +53,8 @@ public record Consent(SortedSet<String> grants) {
   /** A profile must keep room for actions. */
   private static final int TOLD_NEEDS_MAX = 8;
 
+  private static final int TOLD_NEED_CHARACTERS_MAX = 140;
+
   /** The words that name nothing. */
   private static final List<String> FLAGS = List.of("orders", "scripts", "nearby");
 
@@ -144,7 +146,10 @@ public record Consent(SortedSet<String> grants) {
             .map(word -> kindOf(word).equals("upgrades") ? "upgrades" : word)
             .map(word -> word.replaceFirst("^(.{100}).+", "$1..."))
             .toList(),
-        settings.features().get(NEEDS).stream().limit(TOLD_NEEDS_MAX).toList());
+        settings.features().get(NEEDS).stream()
+            .filter(word -> word.length() <= TOLD_NEED_CHARACTERS_MAX)
+            .limit(TOLD_NEEDS_MAX)
+            .toList());
   }
 
   private static String kindOf(String grant) {

@@ -16,7 +16,7 @@ final class KeepReader {
   /** No shared text has {@code remediation.mode}, but people expect that they can keep it. */
   private static final Pattern KEY =
       Pattern.compile(
-          "links|health(\\.interval|\\.checks(\\.[a-z][a-z0-9_-]*){0,2})?"
+          "links|collect|health(\\.interval|\\.checks(\\.[a-z][a-z0-9_-]*){0,2})?"
               + "|remediation(\\.mode|\\.verify|\\.(rules|limits)(\\.[a-z0-9-]+)?)?");
 
   private KeepReader() {}

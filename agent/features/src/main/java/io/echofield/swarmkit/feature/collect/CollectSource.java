@@ -46,8 +46,13 @@ public record CollectSource(
         name, folder, only, settleMillis, deleteMillis, maxWaitMillis, expectMillis, metered, true);
   }
 
+  /** Whether the source's folder is this one or lies below it. */
+  public boolean isWithin(String other) {
+    return (folder + "/").startsWith(other + "/");
+  }
+
   /** Returns the item as {@code config show} prints it. */
-  String text() {
+  public String text() {
     List<String> parts = new ArrayList<>(List.of(folder));
     if (!only.isEmpty()) {
       parts.add("only " + String.join(" ", only));

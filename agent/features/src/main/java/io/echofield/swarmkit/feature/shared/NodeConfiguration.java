@@ -37,8 +37,14 @@ public interface NodeConfiguration {
   Checked check(
       String file, SharedContent content, Predicate<String> elsewhere, boolean allowsSecrets);
 
-  /** Splits a text that has no fault. */
+  /** Splits a text that has no fault, and masks as comments the keys that 0.2.0 would refuse. */
   SplitText split(String yaml);
+
+  /** Returns a text with its masked keys as they were written. */
+  String unmask(String yaml);
+
+  /** Returns the keys of a text that releases up to 0.2.0 do not see. */
+  List<String> maskedKeys(String yaml);
 
   /** Returns what release 3775dedd does not do of the schedules of a text, in phrases. */
   List<String> lacking(String yaml);

@@ -17,6 +17,9 @@ public final class RolloutRemarks {
   /** The first remark about a text whose rules act because of {@code accept.repairs}. */
   public static final String REPAIRS = "accepted repairs run";
 
+  /** The remark that a machine has seen the keys which are masked for earlier releases. */
+  public static final String READ_MASKED = "settings of 0.3 read";
+
   /** Begins the detail if there are scripts or schedules, which earlier releases never see. */
   private static final String READ_ALL = "scripts and schedules read";
 
@@ -62,6 +65,12 @@ public final class RolloutRemarks {
     return phrases(answer).anyMatch(READ_ALL::equals);
   }
 
+  /** Whether the machine has applied a text without seeing any masked keys. */
+  static boolean skippedMasked(MemberAnswer answer) {
+    return answer.state() == MemberAnswer.State.APPLIED
+        && phrases(answer).noneMatch(READ_MASKED::equals);
+  }
+
   static boolean repairs(MemberAnswer answer) {
     return phrases(answer).anyMatch(REPAIRS::equals);
   }
@@ -75,7 +84,7 @@ public final class RolloutRemarks {
   /** Returns the detail without the phrases that are only for programs. */
   static String forPeople(MemberAnswer answer) {
     return phrases(answer)
-        .filter(one -> !one.equals(READ_ALL) && !one.equals(REPAIRS))
+        .filter(one -> !List.of(READ_ALL, REPAIRS, READ_MASKED).contains(one))
         .collect(Collectors.joining(SEPARATOR));
   }
 

@@ -33,6 +33,8 @@ import java.util.stream.Collectors;
 /** Answers {@code config.share} and {@code config.shared}. Any thread but the node's own. */
 final class ShareCalls {
   private static final int FILE_BYTES_MAX = 64;
+  private static final String TOO_LONG =
+      "too long: at most 32 kB, and 10 kB when compressed; remove comments";
   private static final String NODE = NodeSettings.NODE_LABEL + "=";
 
   /** The field that names another operator, whose settings applied until now. */
@@ -205,11 +207,8 @@ final class ShareCalls {
   private List<Map<String, Object>> check(
       Draft draft, boolean allowsSecrets, Map<String, Object> document) {
     SharedContent content = draft.content().orElseThrow();
-    if (bytes(content.yaml()) > SharedText.BYTES_MAX
-        || TextParts.cut(content.yaml()).size() > TextParts.PARTS_MAX) {
-      return List.of(
-          configuration.fileFault(
-              draft.file(), "too long: at most 32 kB, and 10 kB when compressed; remove comments"));
+    if (isTooLong(content.yaml())) {
+      return List.of(configuration.fileFault(draft.file(), TOO_LONG));
     } else if (bytes(String.join("", content.scripts().values())) > SharedContent.SCRIPTS_BYTES_MAX
         || TextParts.cutChained(content.packedScripts()).size() > TextParts.CHAINED.partsMax()) {
       return List.of(
@@ -224,11 +223,19 @@ final class ShareCalls {
             content,
             name -> offered.contains(name) || draft.again().isPresent(),
             allowsSecrets || draft.again().isPresent());
+    // Masking makes a text longer.
+    if (checked.faults().isEmpty() && isTooLong(configuration.split(content.yaml()).whole())) {
+      return List.of(configuration.fileFault(draft.file(), TOO_LONG));
+    }
     document.put("checks", checked.checks());
     document.put("rules", checked.rules());
     document.put("scripts", content.scripts().size());
     document.put("schedules", checked.schedules());
     return checked.faults();
+  }
+
+  private static boolean isTooLong(String yaml) {
+    return bytes(yaml) > SharedText.BYTES_MAX || TextParts.cut(yaml).size() > TextParts.PARTS_MAX;
   }
 
   private static int bytes(String text) {

@@ -38,6 +38,11 @@ final class SharedReport {
   private final Map<String, List<Row>> ofFirstRelease = new HashMap<>();
 
   /**
+   * By text: the machines that have applied it without any {@link NodeConfiguration#maskedKeys}.
+   */
+  private final Map<String, List<Row>> withoutMaskedKeys = new HashMap<>();
+
+  /**
    * Reads the node, on its thread.
    *
    * @param live whether it runs
@@ -65,21 +70,26 @@ final class SharedReport {
   Map<String, Object> document(NodeConfiguration configuration) {
     for (Map<String, Object> row : settings) {
       NodeConfiguration.Checked counts = configuration.count(row.get("text").toString());
+      row.put("text", configuration.unmask(row.get("text").toString()));
       row.put("rules", counts.rules());
       row.put("schedules", counts.schedules());
     }
     ofFirstRelease.forEach(
+        (yaml, rows) -> configuration.lacking(yaml).forEach(phrase -> addDetail(rows, phrase)));
+    withoutMaskedKeys.forEach(
         (yaml, rows) -> {
-          for (String phrase : configuration.lacking(yaml)) {
-            rows.forEach(
-                row ->
-                    row.merge(
-                        "detail",
-                        phrase,
-                        (said, more) -> said.equals("") ? more : said + "; " + more));
+          List<String> keys = configuration.maskedKeys(yaml);
+          if (!keys.isEmpty()) {
+            addDetail(rows, "lacks " + String.join(", ", keys) + ": upgrade it to 0.3.0 or later");
           }
         });
     return Documents.of("config.shared").with("settings", settings).with("ignored", ignored);
+  }
+
+  private static void addDetail(List<Row> rows, String phrase) {
+    for (Row row : rows) {
+      row.merge("detail", phrase, (said, more) -> said.equals("") ? more : said + "; " + more);
+    }
   }
 
   /** Returns the members that are known to have a label. */
@@ -151,6 +161,9 @@ final class SharedReport {
     if (new PeerAbilities(node, member.author()).isFirstRelease()
         && answer.filter(RolloutRemarks::hasReadAll).isPresent()) {
       ofFirstRelease.computeIfAbsent(content.yaml(), any -> new ArrayList<>()).add(row);
+    }
+    if (answer.filter(RolloutRemarks::skippedMasked).isPresent()) {
+      withoutMaskedKeys.computeIfAbsent(content.yaml(), yaml -> new ArrayList<>()).add(row);
     }
     return row.with("node", member.name().text())
         .with("state", state)

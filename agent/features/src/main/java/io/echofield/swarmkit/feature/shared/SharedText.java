@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * @param id key of the task that announces them
  * @param label {@code NAME=VALUE} of the machines that they are for; empty: all
  * @param by name of the operator
- * @param yaml as the operator wrote it
+ * @param yaml as the operator wrote it, but with {@link NodeConfiguration#maskedKeys} as comments
  * @param scripts see {@link SharedContent#scripts}
  */
 public record SharedText(

@@ -81,6 +81,12 @@ public final class AcceptedFolders {
             .noneMatch(name -> name.isEmpty() || name.equals(".") || name.equals(".."));
   }
 
+  /** Whether a folder is the root or belongs to the operating system. */
+  public static boolean isSystem(String folder) {
+    return folder.equals("/")
+        || SYSTEM.stream().anyMatch(top -> (folder + "/").startsWith(top + "/"));
+  }
+
   /** Returns the last name of a plain path. */
   public static String nameOf(String path) {
     return path.substring(path.lastIndexOf('/') + 1);
@@ -245,12 +251,11 @@ public final class AcceptedFolders {
     }
     // Nobody is advised to open the whole machine or its settings.
     String folder = folderOf(path);
-    boolean isSystem = folder.equals("/") || SYSTEM.stream().anyMatch(Path.of(folder)::startsWith);
     String word = folder.equals(UpgradeConsent.FOLDER) ? UpgradeConsent.WORD : "files=" + folder;
     return accepted(path)
         .orElseThrow(
             () ->
-                isSystem
+                isSystem(folder)
                     ? new IOException("its owner has not accepted the folder " + folder)
                     : notAccepted("that folder", word));
   }

@@ -89,6 +89,7 @@ public record Preflight(Predicate<Path> isUnprotected, ServicePreflight services
     }
     lines.addAll(OrderSentences.obstacles(settings));
     lines.addAll(ScheduleCheck.withScripts(settings).warnings(chosen));
+    CollectPreflight.check(settings, add);
     AlertPreflight.ofDestinations(settings.notices(), file)
         .forEach(line -> add.accept(SettingKey.NOTICES_TO.name(), line));
     AlertPreflight.ofAlive(settings.notices())

@@ -68,9 +68,12 @@ public final class NewerKeys {
   }
 
   /** Returns keys in one line of YAML. */
-  private static String braces(Stream<Yaml.Entry> keys) {
-    return keys.map(key -> key.key() + ": " + flow(key.value()))
-        .collect(Collectors.joining(", ", "{", "}"));
+  static String braces(Stream<Yaml.Entry> keys) {
+    return keys.map(NewerKeys::inOneLine).collect(Collectors.joining(", ", "{", "}"));
+  }
+
+  static String inOneLine(Yaml.Entry entry) {
+    return entry.key() + ": " + flow(entry.value());
   }
 
   private static String flow(Yaml value) {

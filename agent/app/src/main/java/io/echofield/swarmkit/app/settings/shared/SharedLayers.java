@@ -29,6 +29,8 @@ import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.ActionName;
 import io.echofield.swarmkit.core.text.ShellWord;
 import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.feature.collect.CollectModule;
+import io.echofield.swarmkit.feature.collect.CollectSource;
 import io.echofield.swarmkit.feature.shared.RolloutRemarks;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.machine.service.ManagedUnits;
@@ -84,6 +86,7 @@ public final class SharedLayers {
   private final SortedSet<String> needs = new TreeSet<>();
   private final SharedScripts scripts;
   private final SharedSchedules schedules;
+  private final SharedSources collect;
   private HostThresholds thresholds;
   private List<String> ignored;
   private long intervalMillis;
@@ -114,6 +117,7 @@ public final class SharedLayers {
     verifyMillis = remediation.repairs().verifyMillis();
     scripts = new SharedScripts(own, this.chosen);
     schedules = new SharedSchedules(own, this.chosen);
+    collect = new SharedSources(own, this.chosen, this::need);
     texts.forEach(this::add);
   }
 
@@ -185,7 +189,11 @@ public final class SharedLayers {
                     Optional.of(own),
                     sharing.scripts(),
                     sharing.repairs())))
-        .with(schedules.values().with(Consent.NEEDS, List.copyOf(needs)));
+        .with(
+            schedules
+                .values()
+                .with(CollectModule.SOURCES, collect.all())
+                .with(Consent.NEEDS, List.copyOf(needs)));
   }
 
   /** Returns what the operator should know about a text on this machine, in phrases. */
@@ -222,6 +230,7 @@ public final class SharedLayers {
     values();
     read.checks().forEach(this::check);
     scriptsAndSchedules(read, text);
+    read.sources().forEach(this::source);
     // The rules of one text do not replace each other.
     List<SourcedValue<Rule>> taken = read.rules().stream().filter(one -> fits(one, read)).toList();
     taken.forEach(rule -> List.copyOf(rules).forEach(other -> replace(other, rule.value())));
@@ -242,6 +251,16 @@ public final class SharedLayers {
       if (read.schedules() > 0) {
         said.addAll(schedules.add(layer));
       }
+    }
+  }
+
+  private void source(SourcedValue<CollectSource> given) {
+    // Keeping both sections means that the machine takes nothing at all.
+    if (sharing.keeps("health") && sharing.keeps(REMEDIATION)) {
+      said.add(
+          CollectModule.SOURCES.key(given.value()) + " is left out: it keeps its own settings");
+    } else if (!isKept(SettingKey.COLLECT.name())) {
+      collect.add(given).ifPresent(said::add);
     }
   }
 

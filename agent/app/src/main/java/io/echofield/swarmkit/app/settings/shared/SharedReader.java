@@ -15,6 +15,7 @@ import io.echofield.swarmkit.app.settings.yaml.YamlReader;
 import io.echofield.swarmkit.check.host.NamedCheck;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.Decoded;
+import io.echofield.swarmkit.feature.collect.CollectSource;
 import io.echofield.swarmkit.feature.schedules.ScheduledAction;
 import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.remedy.Action;
@@ -33,16 +34,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Reads a shared text: checks, limits, rules and schedules in the form of a configuration file, and
- * the names of scripts. All else is a fault. The operator's node reads a text before it sends it,
- * and each machine reads it again.
+ * Reads a shared text: checks, limits, rules, schedules and sources in the form of a configuration
+ * file, and the names of scripts. All else is a fault. The operator's node reads a text before it
+ * sends it, and each machine reads it again.
  */
 public final class SharedReader {
   /** Each check has a thread in every health cycle. */
   private static final int CHECKS_MAX = 64;
 
   private static final String OWN =
-      ": is not shared; write it into each machine's own file, and share only checks, limits, rules, scripts and schedules";
+      ": is not shared; write it into each machine's own file, and share only checks, limits, rules, scripts, schedules and collect";
 
   private static final Set<String> ADDRESSES = Set.of("webhook", "topic", "mail");
   private static final Set<String> RIGHTS = Set.of(CleanableFolder.SURE, ProgramHandler.AS);
@@ -62,6 +63,10 @@ public final class SharedReader {
       Layer layer, SortedMap<String, Optional<Action>> actions, List<ScriptList.Listed> scripts) {
     public List<SourcedValue<NamedCheck>> checks() {
       return layer.orElse(SettingKey.CHECKS_NAMED, List.of());
+    }
+
+    public List<SourcedValue<CollectSource>> sources() {
+      return layer.orElse(SettingKey.COLLECT, List.of());
     }
 
     public int schedules() {
@@ -110,7 +115,8 @@ public final class SharedReader {
       Faults faults) {
     Read read = new Read(new Layer(), new TreeMap<>(), new ArrayList<>());
     known.forEach(action -> read.actions().put(action.name().text(), Optional.of(action)));
-    Optional<Yaml.Mapping> content = YamlReader.read(source, yaml, faults);
+    Optional<Yaml.Mapping> content =
+        YamlReader.read(source, MaskedKeys.SINCE_0_3.unmask(yaml), faults);
     if (content.isEmpty()) {
       return read;
     }
@@ -126,6 +132,7 @@ public final class SharedReader {
             });
     read.scripts().addAll(ScriptList.read(root));
     StructuredReader.read(root, SettingKey.SCHEDULES, read.layer());
+    StructuredReader.read(root, SettingKey.COLLECT, read.layer());
     finish(root, "health", "remediation", "schedules");
     return read;
   }
@@ -145,6 +152,7 @@ public final class SharedReader {
     Read read = read(file, ScriptList.withActionNames(content.yaml()), known, elsewhere, faults);
     List<ScriptList.Listed> scripts = ScriptList.in(file, content.yaml());
     if (faults.isEmpty()) {
+      MaskedKeys.SINCE_0_3.check(file, content.yaml(), faults);
       NewerKeys.check(file, content.yaml(), faults);
       read.refuseUnknownActions(elsewhere, faults);
       ScriptList.check(scripts, content.scripts(), Origin.file(file), faults);
@@ -159,7 +167,7 @@ public final class SharedReader {
     if (faults.isEmpty() && read.layer().isEmpty() && scripts.isEmpty()) {
       faults.add(
           Origin.file(file),
-          "has no checks, limits, rules, scripts or schedules; to stop sharing, use --stop");
+          "has no checks, limits, rules, scripts, schedules or collect; to stop sharing, use --stop");
     }
     return read;
   }

@@ -18,6 +18,8 @@ import io.echofield.swarmkit.core.id.Decoded;
 import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.feature.alerts.AlertsModule;
+import io.echofield.swarmkit.feature.collect.CollectModule;
+import io.echofield.swarmkit.feature.collect.CollectSource;
 import io.echofield.swarmkit.feature.dashboard.DashboardModule;
 import io.echofield.swarmkit.feature.homeassistant.HomeAssistantModule;
 import io.echofield.swarmkit.feature.schedules.ScheduledAction;
@@ -124,8 +126,9 @@ public class SettingKey<T> {
   public static final Value<LogLevel> LOG_LEVEL =
       usual("log_level", LogLevel.INFO, SettingKey::logLevel, LogLevel::word);
 
-  // shared settings may have it too
+  // shared settings may have these too
   public static final Items<ScheduledAction> SCHEDULES = items(SchedulesModule.SCHEDULES);
+  public static final Items<CollectSource> COLLECT = items(CollectModule.SOURCES);
 
   // the settings of features that are not named above
   static {

@@ -19,6 +19,7 @@ import io.echofield.swarmkit.check.host.Plugin;
 import io.echofield.swarmkit.core.heal.Allowance;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.id.ActionName;
+import io.echofield.swarmkit.feature.collect.CollectModule;
 import io.echofield.swarmkit.feature.shared.SharedContent;
 import io.echofield.swarmkit.feature.shared.SharedText;
 import io.echofield.swarmkit.remedy.Action;
@@ -70,6 +71,7 @@ class SharedLayersTest {
         "notices: {to: 'ntfy://example.org/a'} | 1",
         "accept: {shared_programs: true} | 1",
         "keep: [health] | 1",
+        "collected: {quota: 1GB} | 1",
         "sync_path: /srv | 1",
         "helth: {interval: 1m} | 1",
         "remediation: {mode: auto} | 15",
@@ -408,6 +410,45 @@ class SharedLayersTest {
       applied += SharedLayers.fault(text).isEmpty() ? 1 : 0;
     }
     assertThat(applied).isPositive();
+  }
+
+  @Test
+  void sharedSourcesNeedConsentAndNeverReplaceOwnOnes() throws IOException {
+    Settings settings =
+        over(
+                "accept: {files: [/data]}\ncollect: [{folder: /own/a}]",
+                "collect: [{folder: /data/a}, {folder: /data/b}, {folder: /data}, {folder: /data2}, {folder: /etc}]",
+                MaskedKeys.SINCE_0_3.mask("collect: [{folder: /data/new/b}]"))
+            .settings();
+
+    assertThat(settings.features().get(CollectModule.SOURCES))
+        .extracting(source -> source.folder() + " " + source.shared())
+        .containsExactly("/own/a false", "/data/new/b true", "/data true");
+    assertThat(Consent.told(settings).needs()).containsExactly("files=/data2");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"[collect]", "[health, remediation]"})
+  void keepRefusesSharedSources(String keep) throws IOException {
+    Settings settings =
+        over("accept: {files: [/data]}\nkeep: " + keep, "collect: [{folder: /data}]").settings();
+
+    assertThat(settings.features().get(CollectModule.SOURCES)).isEmpty();
+  }
+
+  @Test
+  void warnsOfAnOpenSwarmAMissingFolderAndOverlappingSources() throws IOException {
+    SettingsResult.Loaded merged =
+        over(
+            "accept: {files: [%s]}\ncollect: [{name: all, folder: %s, delete: true}]"
+                .formatted(folder, folder),
+            "collect: [{folder: %s/camera}]".formatted(folder));
+
+    assertThat(merged.obstacles())
+        .satisfiesExactly(
+            line -> assertThat(line).contains("open swarm"),
+            line -> assertThat(line).contains("collect.all may delete files before collect.camera"),
+            line -> assertThat(line).contains("collect.camera: there is no folder"));
   }
 
   private static List<String> rules(SettingsResult.Loaded loaded) {

@@ -1,0 +1,78 @@
+package io.echofield.swarmkit.app.settings.explain;
+
+import io.echofield.swarmkit.app.Settings;
+import io.echofield.swarmkit.app.folder.NodeFolders;
+import io.echofield.swarmkit.app.membership.keys.SwarmKeyFile;
+import io.echofield.swarmkit.feature.collect.CollectModule;
+import io.echofield.swarmkit.feature.collect.CollectSource;
+import io.echofield.swarmkit.machine.ThisUser;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** Finds what would keep {@code collect} from working on this machine. */
+public final class CollectPreflight {
+  private CollectPreflight() {}
+
+  /** Passes each warning to {@code warn}, after the key of its setting. */
+  static void check(Settings settings, BiConsumer<String, String> warn) {
+    List<CollectSource> sources = settings.features().get(CollectModule.SOURCES);
+    Path swarmKey = new NodeFolders(settings.dataDir()).keys().resolve(SwarmKeyFile.NAME);
+    if (!sources.isEmpty() && Files.notExists(swarmKey)) {
+      warn.accept(
+          CollectModule.SOURCES.key(sources.get(0)),
+          "collect sends nothing in an open swarm; join a closed one, or type: echofield swarm create TITLE");
+    }
+    for (CollectSource source : sources) {
+      String key = CollectModule.SOURCES.key(source);
+      folderFault(source).ifPresent(fault -> warn.accept(key, key + ": " + fault));
+      overlaps(source, sources).forEach(line -> warn.accept(key, line));
+    }
+  }
+
+  /** Returns a warning for each other source whose files this one may delete. */
+  public static List<String> overlaps(CollectSource source, List<CollectSource> all) {
+    if (source.deleteMillis().isEmpty()) {
+      return List.of();
+    }
+    return all.stream()
+        .filter(other -> !other.equals(source) && shareFiles(source, other))
+        .map(
+            other ->
+                "%s may delete files before %s has sent them; they then arrive only under %s"
+                    .formatted(
+                        CollectModule.SOURCES.key(source),
+                        CollectModule.SOURCES.key(other),
+                        source.name()))
+        .toList();
+  }
+
+  /** Assumes that different patterns select different files. */
+  private static boolean shareFiles(CollectSource one, CollectSource other) {
+    return (one.isWithin(other.folder()) || other.isWithin(one.folder()))
+        && (one.only().isEmpty()
+            || other.only().isEmpty()
+            || !Collections.disjoint(one.only(), other.only()));
+  }
+
+  private static Optional<String> folderFault(CollectSource source) {
+    Path folder;
+    try {
+      folder = Path.of(source.folder());
+    } catch (InvalidPathException e) {
+      return Optional.of("this locale cannot encode the name " + source.folder());
+    }
+    if (!Files.isDirectory(folder) && !ThisUser.isBlindTo(folder)) {
+      return Optional.of("there is no folder " + folder + " on this machine");
+    } else if (!Files.isReadable(folder) || !Files.isExecutable(folder)) {
+      return Optional.of(ThisUser.name() + " cannot read the folder " + folder);
+    } else if (source.deleteMillis().isPresent() && !Files.isWritable(folder)) {
+      return Optional.of("delete will fail: " + ThisUser.name() + " cannot write to " + folder);
+    }
+    return Optional.empty();
+  }
+}
