@@ -348,7 +348,7 @@ public final class AgentApi implements DeclaredCalls {
     } catch (StoreRefusedException e) {
       text = Metrics.withoutStore(info, statuses(), faults);
     }
-    return Documents.of("metrics").with("text", text).ok();
+    return Documents.of("metrics", new MetricsText(text)).ok();
   }
 
   /**

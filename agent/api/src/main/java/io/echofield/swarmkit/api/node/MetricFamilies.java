@@ -7,14 +7,14 @@ import java.math.BigDecimal;
  *
  * <p>Begin a family once, then add its samples. One thread.
  */
-final class MetricFamilies {
+public final class MetricFamilies {
   private static final String TOTAL = "_total";
 
   private final StringBuilder text = new StringBuilder();
   private String name = "";
 
   /** Begins a family. A name that ends in {@code _total} is a counter, any other a gauge. */
-  void begin(String family, String help) {
+  public void begin(String family, String help) {
     name = family;
     text.append("# HELP ").append(name).append(' ').append(help).append('\n');
     text.append("# TYPE ").append(name);
@@ -32,7 +32,7 @@ final class MetricFamilies {
    *
    * @param labels names and values in turn; a value may contain any characters
    */
-  void sample(long value, String... labels) {
+  public void sample(long value, String... labels) {
     sample(BigDecimal.valueOf(value), labels);
   }
 

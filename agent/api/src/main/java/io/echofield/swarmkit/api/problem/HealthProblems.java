@@ -32,6 +32,7 @@ import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.remedy.Orders;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,8 +46,14 @@ final class HealthProblems {
   private final List<StalledTask> stalledTasks = new ArrayList<>();
   private final List<Problem> found = new ArrayList<>();
 
+  /** What features know about readings, by the names of machine and reading. */
+  private final Map<List<String>, Reason> detailedByReading = new HashMap<>();
+
   /** Knows nothing about tasks if their list is not up to date after one more step. */
-  HealthProblems(NodeSnapshot snapshot) {
+  HealthProblems(NodeSnapshot snapshot, List<Reason> detailed) {
+    detailed.forEach(
+        reason ->
+            detailedByReading.put(List.of(reason.text("node"), reason.text("reading")), reason));
     this.snapshot = snapshot;
     this.node = snapshot.node();
     boolean listed = node.ledger().index().recentNext();
@@ -175,7 +182,7 @@ final class HealthProblems {
             ? (unwell.isEmpty() && repair.isEmpty() ? ProblemCode.UNWELL : ProblemCode.REPAIRING)
                 .reason()
                 .with("node", machine.name())
-            : withWaitingTasks(ReadingReasons.of(machine.name(), bad.get(0)));
+            : withWaitingTasks(reasonOf(machine, bad.get(0)));
     boolean isSelf = machine.equals(snapshot.self());
     String look = isSelf ? "echofield why health" : "echofield why node " + machine.typed();
     Problem problem = new Problem(reason, List.of(machine));
@@ -190,7 +197,7 @@ final class HealthProblems {
         if (failedRun(machine.id(), reading).isPresent()) {
           continue; // its task is a problem of its own, which can be retried
         }
-        problem.and(ReadingReasons.of(machine.name(), reading));
+        problem.and(reasonOf(machine, reading));
       }
       cause(reading).filter(any -> isSelf).ifPresent(problem::and);
     }
@@ -214,7 +221,10 @@ final class HealthProblems {
         .map(each -> each.isFresh(snapshot.nowMillis()))
         .orElse(isDue || reason.is(ProblemCode.REPAIRING))) {
       problem.by(Responsible.NOBODY).state("running");
-    } else if (reason.is(ProblemCode.SCHEDULE_LATE) || reason.is(ProblemCode.DUPLICATE_NODE)) {
+    } else if (reason.is(ProblemCode.SCHEDULE_LATE)
+        || reason.is(ProblemCode.COLLECT_QUOTA)
+        || reason.is(ProblemCode.COLLECT_LATE)
+        || reason.is(ProblemCode.DUPLICATE_NODE)) {
       problem.by(Responsible.YOU);
     } else if (reason.is(ProblemCode.DISK_LOW)) {
       cleaning(machine).ifPresent(clean -> problem.advise(Responsible.YOU, clean));
@@ -242,6 +252,11 @@ final class HealthProblems {
         .or(() -> snapshot.memory().of(machine.id()))
         .ifPresent(spell -> since(problem, spell));
     return Optional.of(problem);
+  }
+
+  private Reason reasonOf(Problem.Machine machine, Reading reading) {
+    return detailedByReading.getOrDefault(
+        List.of(machine.name(), reading.name()), ReadingReasons.of(machine.name(), reading));
   }
 
   /** Whether a repair lacked consent at its last attempt, and still does. */

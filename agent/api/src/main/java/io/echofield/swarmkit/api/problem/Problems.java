@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Makes the one list of problems that the page, {@code status}, {@code watch}, {@code check}, the
@@ -27,10 +28,15 @@ public final class Problems {
   /**
    * Returns all problems in their order.
    *
-   * @param outside problems of this node that its core does not know
+   * @param outside problems of this node that its core does not know. One with the fields {@code
+   *     node} and {@code reading} only adds details to the problem of that reading.
    */
   public static List<Problem> of(NodeSnapshot snapshot, List<Reason> outside) {
-    List<Problem> found = new OwnProblems(snapshot).all(outside);
+    Map<Boolean, List<Reason>> byHasReading =
+        outside.stream()
+            .collect(Collectors.partitioningBy(reason -> reason.fields().containsKey("reading")));
+    List<Reason> detailed = byHasReading.get(true);
+    List<Problem> found = new OwnProblems(snapshot).all(byHasReading.get(false));
     Optional<Problem> removed =
         found.stream().filter(each -> each.reason.is(ProblemCode.REMOVED)).findFirst();
     if (removed.isPresent()) {
@@ -38,11 +44,11 @@ public final class Problems {
     } else if (snapshot.info().live()) {
       List<PeerView> peers =
           snapshot.peers().stream().filter(view -> !snapshot.node().needsNoReport(view)).toList();
-      found.addAll(new HealthProblems(snapshot).all(peers));
+      found.addAll(new HealthProblems(snapshot, detailed).all(peers));
       found.addAll(new UntakenTasks(snapshot).all());
       found.addAll(new MissingProblems(snapshot).all(peers));
     } else {
-      new HealthProblems(snapshot).own().ifPresent(found::add);
+      new HealthProblems(snapshot, detailed).own().ifPresent(found::add);
     }
     found.forEach(problem -> complete(problem, snapshot));
     List<Problem> once = joined(byGroup(found), snapshot.self());

@@ -1,9 +1,11 @@
 package io.echofield.swarmkit.api.problem;
 
+import io.echofield.swarmkit.core.health.CollectReading;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.ReadingText;
 import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.text.Reason;
+import java.util.Optional;
 
 /** Says which problem an unwell reading or a pause is. Pure. */
 public final class ReadingReasons {
@@ -24,7 +26,28 @@ public final class ReadingReasons {
     return reading.name().equals("key_files_lost") || reading.name().equals("ledger_files_lost");
   }
 
+  private static ProblemCode code(CollectReading kind) {
+    return switch (kind) {
+      case NO_BASE -> ProblemCode.COLLECT_NO_BASE;
+      case NOT_MOUNTED -> ProblemCode.COLLECT_NOT_MOUNTED;
+      case NO_FOLDER -> ProblemCode.COLLECT_NO_FOLDER;
+      case HUNG -> ProblemCode.COLLECT_HUNG;
+      case NOT_RECORDED -> ProblemCode.COLLECT_NOT_RECORDED;
+      case RECEIVER_FULL -> ProblemCode.COLLECT_RECEIVER_FULL;
+      case RECEIVER_FAILED -> ProblemCode.COLLECT_RECEIVER_FAILED;
+      case QUOTA -> ProblemCode.COLLECT_QUOTA;
+      case UNREADABLE -> ProblemCode.COLLECT_UNREADABLE;
+      case UNDELETABLE -> ProblemCode.COLLECT_UNDELETABLE;
+      case LATE -> ProblemCode.COLLECT_LATE;
+      case SILENT -> ProblemCode.COLLECT_SILENT;
+    };
+  }
+
   private static Reason reason(Reading reading) {
+    Optional<CollectReading> collect = CollectReading.kindOf(reading);
+    if (collect.isPresent()) {
+      return code(collect.get()).reason().with("source", collect.get().source(reading));
+    }
     ProblemCode code =
         switch (reading.name()) {
           case "disk_free_pct" -> ProblemCode.DISK_LOW;

@@ -1,8 +1,10 @@
 package io.echofield.swarmkit.core.heal;
 
+import io.echofield.swarmkit.core.health.CollectReading;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Peer;
+import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.Resource;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
@@ -80,10 +82,15 @@ public final class FleetCircuitBreaker {
   }
 
   private static boolean unwell(HealthReport report, String trouble) {
-    List<String> critical = report.critical();
-    boolean onlyLedger =
-        !critical.isEmpty() && critical.stream().allMatch(name -> Resource.of(name).isPresent());
-    return (report.state() == HealthState.CRITICAL && !onlyLedger)
+    List<Reading> critical =
+        report.readings().stream().filter(r -> r.state() == HealthState.CRITICAL).toList();
+    // A full ledger or uncollected files can affect all machines, and no repair has caused that.
+    boolean unrelated =
+        !critical.isEmpty()
+            && critical.stream()
+                .allMatch(
+                    r -> Resource.of(r.name()).isPresent() || CollectReading.kindOf(r).isPresent());
+    return (report.state() == HealthState.CRITICAL && !unrelated)
         || report.readings().stream()
             .anyMatch(r -> r.name().equals(trouble) && r.state() != HealthState.OK);
   }

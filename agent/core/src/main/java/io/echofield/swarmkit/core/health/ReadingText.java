@@ -96,6 +96,10 @@ public final class ReadingText {
 
   /** Returns {@code nginx is down} or {@code the disk has 4.2 % free}. */
   public static String of(Reading reading) {
+    Optional<CollectReading> collect = CollectReading.kindOf(reading);
+    if (collect.isPresent()) {
+      return collect.get().source(reading) + " " + collect.get().text();
+    }
     String name = reading.name();
     boolean warns =
         isSwitch(name) && reading.milli() != 0 && reading.state() == HealthState.DEGRADED;

@@ -6,6 +6,7 @@ import io.echofield.swarmkit.core.alert.AlertedMachine;
 import io.echofield.swarmkit.core.alert.DueAlert;
 import io.echofield.swarmkit.core.alert.Incident;
 import io.echofield.swarmkit.core.alert.Kind;
+import io.echofield.swarmkit.core.health.CollectReading;
 import io.echofield.swarmkit.core.health.HealthState;
 import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.health.ReadingText;
@@ -102,13 +103,18 @@ record IncidentTexts(AlertTimes times) {
     return AlertText.fit(text + often + others + next, TEXT_CHARACTERS_MAX);
   }
 
-  /** Returns what to do about lost files or a ledger that outgrows heap or disk. */
+  /**
+   * Returns what to do about lost files, uncollected files, or a ledger that outgrows heap or disk.
+   */
   private static Optional<String> advice(DueAlert alert) {
     AlertedMachine first = alert.machines().get(0);
     return faults(first, Incident.readings(alert.subject())).stream()
         .limit(1)
         .filter(
-            reading -> Resource.of(reading.name()).isPresent() || ReadingReasons.isLoss(reading))
+            reading ->
+                Resource.of(reading.name()).isPresent()
+                    || ReadingReasons.isLoss(reading)
+                    || CollectReading.kindOf(reading).isPresent())
         .map(reading -> MessageCatalog.of(ReadingReasons.of(first.name(), reading), "next"))
         .map(next -> Character.toLowerCase(next.charAt(0)) + next.substring(1))
         .map(next -> next.replaceFirst("\\.$", ""))

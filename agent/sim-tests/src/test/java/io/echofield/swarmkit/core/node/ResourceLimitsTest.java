@@ -8,6 +8,7 @@ import io.echofield.swarmkit.core.heal.FleetCircuitBreaker.AgedReport;
 import io.echofield.swarmkit.core.heal.Hold;
 import io.echofield.swarmkit.core.heal.Rule;
 import io.echofield.swarmkit.core.heal.Term;
+import io.echofield.swarmkit.core.health.CollectReading;
 import io.echofield.swarmkit.core.health.Findings;
 import io.echofield.swarmkit.core.health.HealthReport;
 import io.echofield.swarmkit.core.health.HealthState;
@@ -30,6 +31,7 @@ import io.echofield.swarmkit.lab.swarm.VirtualNode;
 import io.echofield.swarmkit.lab.swarm.VirtualSwarm;
 import io.echofield.swarmkit.testing.Shows;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -147,6 +149,27 @@ class ResourceLimitsTest {
 
     assertThat(web.up).isTrue();
     assertThat(FleetCircuitBreaker.held(List.of(new AgedReport(seen(), 0)), "web_up", MINUTE))
+        .isEmpty();
+  }
+
+  @Test
+  void repairsContinueWhenNoStationCanDeliverItsFiles() {
+    HealthReport late =
+        new HealthReport(
+            HealthState.CRITICAL,
+            0,
+            seen().time(),
+            List.of(CollectReading.LATE.of("camera")),
+            0,
+            0,
+            0,
+            0,
+            0,
+            false);
+
+    assertThat(
+            FleetCircuitBreaker.held(
+                Collections.nCopies(3, new AgedReport(late, 0)), "web_up", MINUTE))
         .isEmpty();
   }
 
