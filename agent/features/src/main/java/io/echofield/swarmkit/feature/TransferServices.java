@@ -5,9 +5,11 @@ import io.echofield.swarmkit.core.id.Bytes;
 import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Supplier;
 
 /** What the feature of transfers offers to other features. Thread-safe. */
 public interface TransferServices {
@@ -33,6 +35,9 @@ public interface TransferServices {
    * @param writes whether files in it will be changed or deleted
    */
   OpenFolder openFolder(String path, boolean needsConsent, boolean writes) throws IOException;
+
+  /** Sets who supplies the sources in {@code file.list}. */
+  void setSourceRows(Supplier<List<SourceRow>> rows);
 
   /** Returns the file keys of the node's own files and folders, which must never be sent. */
   Set<Object> protectedFileKeys() throws IOException;

@@ -23,6 +23,7 @@ final class CollectFeature implements Feature {
   private final TransferServices transfers;
   private final CollectSettings settings;
   private volatile boolean running;
+  private volatile boolean openSwarm;
   private volatile Optional<CollectService> service = Optional.empty();
 
   // Confined to the node's thread.
@@ -75,6 +76,7 @@ final class CollectFeature implements Feature {
               .map(Member::author)
               .toList();
     }
+    openSwarm = core.roster().open();
     SettingValues values = settings.current();
     if (!values.get(CollectModule.SOURCES).isEmpty()) {
       activate();
@@ -102,6 +104,15 @@ final class CollectFeature implements Feature {
       }
     }
     return Optional.empty();
+  }
+
+  /** Returns the service; empty if the node is stopped or does not use {@code collect}. */
+  Optional<CollectService> service() {
+    return service;
+  }
+
+  boolean isInOpenSwarm() {
+    return openSwarm;
   }
 
   private void onNote(Author author, Bytes note) {

@@ -4,6 +4,7 @@ import com.google.inject.Provides;
 import com.google.inject.multibindings.ProvidesIntoSet;
 import io.echofield.swarmkit.core.text.Texts;
 import io.echofield.swarmkit.driver.AfterCommitHook;
+import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.FeatureModule;
@@ -55,6 +56,26 @@ public final class CollectModule extends FeatureModule {
   @ProvidesIntoSet
   Feature feature(CollectFeature collect) {
     return collect;
+  }
+
+  @Provides
+  @Singleton
+  CollectReporter reporter(
+      FeatureContext node,
+      CollectFeature collect,
+      TransferServices transfers,
+      CollectSettings settings) {
+    return new CollectReporter(node, collect, transfers, settings);
+  }
+
+  @ProvidesIntoSet
+  Feature reportSources(CollectReporter reporter) {
+    return reporter;
+  }
+
+  @ProvidesIntoSet
+  ExecutionHook addReadings(CollectReporter reporter) {
+    return reporter;
   }
 
   @ProvidesIntoSet

@@ -7,7 +7,6 @@ import io.echofield.swarmkit.feature.OnDemandTimer;
 import io.echofield.swarmkit.setting.SettingValues;
 import io.echofield.swarmkit.wire.collect.CollectNote;
 import io.echofield.swarmkit.wire.collect.KnownSource;
-import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +25,7 @@ final class CollectService implements AutoCloseable {
   private final OnDemandTimer timer = new OnDemandTimer("collect", this::run);
   private final Queue<SignedNote> notes = new LinkedBlockingQueue<>(NOTES_MAX);
   private final Map<String, SourceRunner> runnerByName = new ConcurrentSkipListMap<>();
+  private final SourceLog log = new SourceLog();
   private volatile Optional<ReceiverRunner> receiver = Optional.empty();
   private volatile Optional<Situation> situation = Optional.empty();
 
@@ -69,15 +69,19 @@ final class CollectService implements AutoCloseable {
   }
 
   /** Returns the state of each source of this node, in the order of their names. Never blocks. */
-  Map<CollectSource, SourceSummary> ownSources() {
-    Map<CollectSource, SourceSummary> summaries = new LinkedHashMap<>();
-    runnerByName.values().forEach(runner -> summaries.put(runner.source(), runner.summary()));
-    return summaries;
+  Map<CollectSource, KnownSource> ownSources() {
+    Map<CollectSource, KnownSource> states = new LinkedHashMap<>();
+    runnerByName.values().forEach(runner -> states.put(runner.source(), runner.status()));
+    return states;
   }
 
   /** Returns the sources that report to this node. Never blocks. */
   List<KnownSource> receivedSources() {
     return receiver.map(ReceiverRunner::sources).orElse(List.of());
+  }
+
+  SourceLog log() {
+    return log;
   }
 
   private synchronized void run() throws IOException {

@@ -2,6 +2,9 @@ package io.echofield.swarmkit.feature.collect;
 
 import io.echofield.swarmkit.link.LinkThread;
 import io.echofield.swarmkit.machine.mount.FolderDisk;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import io.echofield.swarmkit.wire.collect.PieceReceipt;
+import io.echofield.swarmkit.wire.collect.PlannedPiece;
 import io.echofield.swarmkit.wire.collect.SourceFault;
 import io.echofield.swarmkit.wire.collect.SourceSummary;
 import java.io.IOException;
@@ -45,6 +48,7 @@ final class SourceRunner {
 
   // Read by other threads.
   private volatile SourceSummary summary = SourceSummary.getDefaultInstance();
+  private volatile long lastArrivalMillis;
   private volatile OptionalLong stepStartMillis = OptionalLong.empty();
 
   // Confined to the source's thread.
@@ -90,7 +94,15 @@ final class SourceRunner {
   }
 
   /** Returns the state after the latest step. Never blocks. */
-  SourceSummary summary() {
+  KnownSource status() {
+    return KnownSource.newBuilder()
+        .setSource(source.name())
+        .setSummary(summary())
+        .setLastArrival(lastArrivalMillis)
+        .build();
+  }
+
+  private SourceSummary summary() {
     long now = LinkThread.monoMillis();
     long stalled = now - Math.max(stepStartMillis.orElse(now), folder.lastUseMillis());
     return stalled < HUNG_MILLIS
@@ -147,7 +159,11 @@ final class SourceRunner {
     open.sender().update(base.get(), fault);
     while (!receipts.isEmpty()) {
       CollectEnvironment.Verified receipt = receipts.remove();
+      Optional<PlannedPiece> offered = open.stream().outstanding();
       open.sender().onReceipt(receipt.author().author(), receipt.note());
+      if (offered.isPresent() && confirmsFile(receipt.note().getReceipt(), offered.get())) {
+        lastArrivalMillis = System.currentTimeMillis();
+      }
     }
     long pauseMillis = open.sender().step();
     summary = open.sender().summary();
@@ -195,6 +211,11 @@ final class SourceRunner {
       scanner.requestScan();
     }
     return fault;
+  }
+
+  private static boolean confirmsFile(PieceReceipt receipt, PlannedPiece piece) {
+    return receipt.getPosition().equals(PieceFormat.positionOf(piece))
+        && PieceFormat.completesFile(piece.getHeader().getSegments(0));
   }
 
   private void stopWatching() throws IOException {

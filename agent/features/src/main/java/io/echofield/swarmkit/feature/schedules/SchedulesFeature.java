@@ -14,6 +14,7 @@ import io.echofield.swarmkit.core.node.event.Reply;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.core.text.WaitCode;
 import io.echofield.swarmkit.driver.Jobs;
+import io.echofield.swarmkit.feature.AddedFindings;
 import io.echofield.swarmkit.feature.ExecutionHook;
 import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
@@ -171,15 +172,7 @@ final class SchedulesFeature implements Feature, ExecutionHook {
     if (!(event instanceof Event.CheckFinished checked) || scheduler.statuses().isEmpty()) {
       return event;
     }
-    Findings own = findings();
-    return new Event.CheckFinished(
-        checked.now(),
-        checked.findings().and(own),
-        checked.late() ? checked.fresh() : checked.fresh().and(own),
-        checked.faults(),
-        checked.late(),
-        checked.begunMono(),
-        checked.complete());
+    return AddedFindings.to(checked, findings());
   }
 
   @Override

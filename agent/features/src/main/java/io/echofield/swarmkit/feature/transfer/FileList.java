@@ -1,6 +1,7 @@
 package io.echofield.swarmkit.feature.transfer;
 
+import io.echofield.swarmkit.feature.SourceRow;
 import java.util.List;
 
 /** The answer of {@code file.list}, with the newest transfer first. */
-public record FileList(List<TransferRow> transfers) {}
+public record FileList(List<TransferRow> transfers, List<SourceRow> sources) {}

@@ -22,6 +22,7 @@ import io.echofield.swarmkit.feature.Feature;
 import io.echofield.swarmkit.feature.FeatureContext;
 import io.echofield.swarmkit.feature.OpenFolder;
 import io.echofield.swarmkit.feature.PieceTransport;
+import io.echofield.swarmkit.feature.SourceRow;
 import io.echofield.swarmkit.feature.TransferServices;
 import io.echofield.swarmkit.link.Incoming;
 import io.echofield.swarmkit.link.Link;
@@ -39,6 +40,7 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   private final FeatureContext node;
   private final RunningOutputs running;
   private final Supplier<TransferParts> maker;
+  private volatile Supplier<List<SourceRow>> sourceRows = List::of;
   private volatile Optional<BiConsumer<Author, Bytes>> noteListener = Optional.empty();
 
   // guarded by this
@@ -148,6 +150,11 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
   }
 
   @Override
+  public void setSourceRows(Supplier<List<SourceRow>> rows) {
+    sourceRows = rows;
+  }
+
+  @Override
   public Set<Object> protectedFileKeys() throws IOException {
     return parts().folders().closedKeys();
   }
@@ -193,7 +200,7 @@ final class TransferFeature implements Feature, TransferProgress, ExecutionHook,
             .brief(),
         Call.ofRecord(
                 CallSignature.of("file.list").forReaders(),
-                given -> new TransferList(node, parts()).all())
+                given -> new FileList(new TransferList(node, parts()).all(), sourceRows.get()))
             .brief());
   }
 

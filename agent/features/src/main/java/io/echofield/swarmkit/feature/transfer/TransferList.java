@@ -24,8 +24,8 @@ record TransferList(FeatureContext node, TransferParts parts) {
   /** Of each kind, the open ones and then the newest. */
   private static final int TASKS_MAX = 250;
 
-  /** Answers {@code file.list}. */
-  FileList all() {
+  /** Returns the transfers, the newest first. */
+  List<TransferRow> all() {
     NodeClient client = node.client();
     List<TransferRow> rows = new ArrayList<>();
     for (TransferKind kind : TransferKind.values()) {
@@ -39,7 +39,7 @@ record TransferList(FeatureContext node, TransferParts parts) {
                   .forEach(transfer -> rows.add(row(transfer, core))));
     }
     rows.sort(Comparator.comparing(TransferRow::created).reversed());
-    return new FileList(rows);
+    return rows;
   }
 
   /** The node's thread. */

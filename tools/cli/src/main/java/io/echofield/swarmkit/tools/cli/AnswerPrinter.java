@@ -8,6 +8,7 @@ import io.echofield.swarmkit.tools.show.Table;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,8 +20,8 @@ public final class AnswerPrinter {
   /**
    * Prints an answer.
    *
-   * @param listField field whose elements {@code -o jsonl} prints one by one; empty if the answer
-   *     has no list
+   * @param listField field whose elements {@code -o jsonl} prints one by one, or several, separated
+   *     by commas; empty if the answer has no list
    * @return the exit code
    */
   public static int print(
@@ -31,8 +32,16 @@ public final class AnswerPrinter {
       case TABLE -> page.lines(doc, globals.colours(), Instant.now()).forEach(out::println);
       case JSON -> out.println(JsonText.of(answer.document()));
       case JSONL -> {
-        if (answer.document().get(listField) instanceof List<?> list) {
-          list.forEach(element -> out.println(JsonText.of(element)));
+        List<List<?>> lists = new ArrayList<>();
+        for (String field : listField.split(",", -1)) {
+          if (answer.document().get(field) instanceof List<?> list) {
+            lists.add(list);
+          }
+        }
+        if (!lists.isEmpty()) {
+          lists.stream()
+              .flatMap(List::stream)
+              .forEach(element -> out.println(JsonText.of(element)));
         } else {
           out.println(JsonText.of(answer.document()));
         }

@@ -47,6 +47,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Lists transfers, or the files in a folder of another machine.",
       "Alone, it shows the files that are put and fetched, and logs that are still awaited.",
+      "For each source of collect, it shows what waits, why, and the last arrival.",
       "The two ends of a transfer show its progress. JSON has every transfer.",
       "With NODE, it shows the folders that its owner accepts; with PATH, what is in one."
     },
@@ -76,7 +77,9 @@ public final class FileListCommand extends Subcommand {
   public Integer call() {
     if (node == null) {
       return request("file.list")
-          .print("transfers", (doc, colours, now) -> lines(doc.as(FileList.class), colours));
+          .print(
+              "transfers,sources",
+              (doc, colours, now) -> lines(doc.as(FileList.class), colours, now));
     }
     String folder = Fetch.plainPath(path);
     if (!folder.equals("/") && !AcceptedFolders.isPlain(folder + "/-")) {
@@ -129,11 +132,27 @@ public final class FileListCommand extends Subcommand {
     return lines;
   }
 
-  private static List<String> lines(FileList answer, Colours colours) {
+  private static List<String> lines(FileList answer, Colours colours, Instant now) {
+    if (answer.sources().isEmpty()) {
+      return transfers(answer, colours);
+    }
+    List<String> lines = new ArrayList<>(SourceTable.lines(answer.sources(), colours, now));
+    if (answer.transfers().stream().anyMatch(FileListCommand::isShown)) {
+      lines.add("");
+      lines.addAll(transfers(answer, colours));
+    }
+    return lines;
+  }
+
+  private static boolean isShown(TransferRow transfer) {
+    return transfer.subject().startsWith("/") || isOpen(transfer);
+  }
+
+  private static List<String> transfers(FileList answer, Colours colours) {
     // For each file, the newest task of each machine.
     Map<List<String>, SortedMap<String, TransferRow>> files = new LinkedHashMap<>();
     for (TransferRow one : answer.transfers()) {
-      if (one.subject().startsWith("/") || isOpen(one)) {
+      if (isShown(one)) {
         files
             .computeIfAbsent(
                 List.of(one.action(), one.subject(), one.file().orElse("")),

@@ -1,0 +1,31 @@
+package io.echofield.swarmkit.feature;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A source of {@code collect}, as {@code file.list} reports it.
+ *
+ * @param waitingFiles empty, like the bytes, if this node has no report of the source
+ * @param oldestAgeS empty if nothing waits
+ * @param asOf the time of the source's last report, if the numbers may have changed since
+ * @param waits why the data does not move, such as {@code no_route}
+ * @param problems the codes of its problems
+ * @param text its state in a few words
+ */
+public record SourceRow(
+    String node,
+    String source,
+    Optional<Long> waitingFiles,
+    Optional<Long> waitingBytes,
+    Optional<Long> oldestAgeS,
+    Optional<String> lastArrival,
+    Optional<String> asOf,
+    Optional<String> waits,
+    List<String> problems,
+    String text) {
+  /** Whether nothing waits and nothing is wrong. */
+  public boolean isIdle() {
+    return problems.isEmpty() && waitingFiles.orElse(0L) == 0;
+  }
+}

@@ -1,0 +1,141 @@
+package io.echofield.swarmkit.feature.collect;
+
+import io.echofield.swarmkit.api.node.MetricsText;
+import io.echofield.swarmkit.api.node.Overview;
+import io.echofield.swarmkit.core.health.Findings;
+import io.echofield.swarmkit.core.health.PeerView;
+import io.echofield.swarmkit.core.ledger.Member;
+import io.echofield.swarmkit.core.node.SwarmNode;
+import io.echofield.swarmkit.core.node.event.Event;
+import io.echofield.swarmkit.core.node.event.Job;
+import io.echofield.swarmkit.core.node.event.Now;
+import io.echofield.swarmkit.core.text.Reason;
+import io.echofield.swarmkit.driver.Jobs;
+import io.echofield.swarmkit.feature.AddedFindings;
+import io.echofield.swarmkit.feature.ExecutionHook;
+import io.echofield.swarmkit.feature.Feature;
+import io.echofield.swarmkit.feature.FeatureContext;
+import io.echofield.swarmkit.feature.SourceRow;
+import io.echofield.swarmkit.feature.TransferServices;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Shows the state of {@code collect} in health reports, problems, metrics and {@code file.list}.
+ */
+final class CollectReporter implements Feature, ExecutionHook {
+  private final FeatureContext node;
+  private final CollectFeature collect;
+  private final TransferServices transfers;
+  private final CollectSettings settings;
+
+  /** Tells the dashboard to show the sources. */
+  private record InUse(boolean hasSources) {}
+
+  CollectReporter(
+      FeatureContext node,
+      CollectFeature collect,
+      TransferServices transfers,
+      CollectSettings settings) {
+    this.node = node;
+    this.collect = collect;
+    this.transfers = transfers;
+    this.settings = settings;
+  }
+
+  @Override
+  public void start() {
+    transfers.setSourceRows(this::rows);
+  }
+
+  private boolean isActive() {
+    return collect.service().isPresent();
+  }
+
+  private CollectStatus status() {
+    return new CollectStatus(
+        node.name().text(),
+        collect.isInOpenSwarm(),
+        collect.service().map(CollectService::ownSources).orElse(Map.of()),
+        collect.service().map(CollectService::receivedSources).orElse(List.of()),
+        System.currentTimeMillis());
+  }
+
+  /** Returns what a stopped node knows from its settings and its disk. */
+  private CollectStatus savedStatus(boolean isBase) {
+    Map<CollectSource, KnownSource> own = new LinkedHashMap<>();
+    for (CollectSource source : settings.current().get(CollectModule.SOURCES)) {
+      own.put(source, KnownSource.newBuilder().setSource(source.name()).build());
+    }
+    List<KnownSource> received =
+        isBase
+            ? ReceiverRunner.load(node.dataDir().resolve(CollectModule.REGISTRY_FILE))
+                .getSourcesList()
+            : List.of();
+    return new CollectStatus(node.name().text(), false, own, received, System.currentTimeMillis());
+  }
+
+  private List<SourceRow> rows() {
+    boolean isBase =
+        node.client()
+            .ask(
+                core -> core.roster().member(core.self()).filter(Member::hasAuthority).isPresent());
+    if (!node.isLive()) {
+      return SourceList.of(savedStatus(isBase), List.of());
+    }
+    return SourceList.of(
+        status(), isBase ? node.client().ask(CollectReporter::members) : List.of());
+  }
+
+  private static List<PeerView> members(SwarmNode core) {
+    return core.board().views(System.currentTimeMillis()).stream()
+        .filter(view -> view.author().flatMap(core.roster()::member).isPresent())
+        .toList();
+  }
+
+  @Override
+  public List<Reason> problems() {
+    return isActive() ? status().problems(settings.current().get(CollectModule.FOLDER)) : List.of();
+  }
+
+  @Override
+  public Optional<Record> addition(Record answer) {
+    if (!isActive()) {
+      return Optional.empty();
+    } else if (answer instanceof MetricsText metrics) {
+      return Optional.of(new MetricsText(metrics.text() + SourceMetrics.of(status())));
+    }
+    return answer instanceof Overview && !status().sources().isEmpty()
+        ? Optional.of(new InUse(true))
+        : Optional.empty();
+  }
+
+  @Override
+  public Jobs jobs(Jobs jobs) {
+    return new Jobs() {
+      @Override
+      public void start(Job job, Consumer<Function<Now, Event>> ended) {
+        jobs.start(job, result -> ended.accept(now -> withReadings(result.apply(now))));
+      }
+
+      @Override
+      public void stop(long graceMillis) {
+        jobs.stop(graceMillis);
+      }
+    };
+  }
+
+  private Event withReadings(Event event) {
+    if (!isActive() || !(event instanceof Event.CheckFinished checked)) {
+      return event;
+    }
+    CollectStatus status = status();
+    collect.service().orElseThrow().log().update(status);
+    return AddedFindings.to(checked, Findings.of(status.readings()));
+  }
+}

@@ -1,0 +1,41 @@
+package io.echofield.swarmkit.feature.collect;
+
+import io.echofield.swarmkit.api.node.MetricFamilies;
+import io.echofield.swarmkit.wire.collect.KnownSource;
+import java.util.List;
+import java.util.function.ToLongFunction;
+
+/** Writes the backlog of each source for Prometheus. Pure. */
+final class SourceMetrics {
+  private SourceMetrics() {}
+
+  static String of(CollectStatus status) {
+    List<KnownSource> sources = status.sources().stream().filter(KnownSource::hasSummary).toList();
+    return family(
+            "waiting_files",
+            "Files of a source that have not arrived.",
+            sources,
+            source -> source.getSummary().getWaitingFiles())
+        + family(
+            "waiting_bytes",
+            "Bytes of a source that have not arrived.",
+            sources,
+            source -> source.getSummary().getWaitingBytes())
+        + family(
+            "oldest_age_seconds",
+            "How long the oldest data of a source has waited.",
+            sources,
+            source -> status.oldestAgeSeconds(source).orElse(0L));
+  }
+
+  private static String family(
+      String name, String help, List<KnownSource> sources, ToLongFunction<KnownSource> value) {
+    MetricFamilies out = new MetricFamilies();
+    out.begin("echofield_collect_" + name, help);
+    for (KnownSource source : sources) {
+      out.sample(
+          value.applyAsLong(source), "machine", source.getStation(), "source", source.getSource());
+    }
+    return out.toString();
+  }
+}

@@ -1,0 +1,50 @@
+package io.echofield.swarmkit.tools.cli.transfer;
+
+import io.echofield.swarmkit.core.text.Texts;
+import io.echofield.swarmkit.core.time.Spans;
+import io.echofield.swarmkit.feature.SourceRow;
+import io.echofield.swarmkit.tools.show.Colours;
+import io.echofield.swarmkit.tools.show.Table;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Formats the sources of {@code collect} for {@code file list}. */
+final class SourceTable {
+  /** Beyond this number of rows, sources that are up to date are only counted. */
+  private static final int ROWS_MAX = 30;
+
+  private SourceTable() {}
+
+  static List<String> lines(List<SourceRow> sources, Colours colours, Instant now) {
+    Table table = new Table(colours, "~SOURCE", ">WAITING", ">SIZE", ">OLDEST", "ARRIVED", "STATE");
+    int shown = 0;
+    for (SourceRow source : sources) {
+      if (shown < ROWS_MAX || !source.isIdle() || source.asOf().isPresent()) {
+        shown++;
+        table.row(
+            source.node() + "/" + source.source(),
+            source.waitingFiles().map(String::valueOf).orElse("-"),
+            source.waitingBytes().filter(bytes -> bytes > 0).map(Texts::size).orElse("-"),
+            source.oldestAgeS().map(seconds -> Spans.about(1_000 * seconds)).orElse("-"),
+            source.lastArrival().map(time -> ago(time, now)).orElse("-"),
+            source.text()
+                + source.asOf().map(time -> " (as of " + ago(time, now) + ")").orElse(""));
+      }
+    }
+    List<String> lines = new ArrayList<>(table.lines());
+    if (shown < sources.size()) {
+      lines.add("Up to date and not shown: " + (sources.size() - shown) + "; -o json lists all.");
+    }
+    if (sources.stream().anyMatch(source -> !source.problems().isEmpty())) {
+      lines.add("For causes and next steps, run: echofield status");
+    }
+    return lines;
+  }
+
+  private static String ago(String time, Instant now) {
+    return Spans.about(1_000 * Math.max(1, Duration.between(Instant.parse(time), now).toSeconds()))
+        + " ago";
+  }
+}
