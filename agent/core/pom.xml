@@ -19,7 +19,6 @@
     <dependency>
       <groupId>com.google.errorprone</groupId>
       <artifactId>error_prone_annotations</artifactId>
-      <scope>provided</scope>
     </dependency>
   </dependencies>
 
