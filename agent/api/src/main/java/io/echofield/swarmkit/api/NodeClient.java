@@ -72,9 +72,13 @@ public final class NodeClient {
       // The question itself may find a task file damaged.
       answer =
           ask(
-              node ->
-                  Optional.of(question.apply(node))
-                      .filter(any -> node.ledger().index().unreadEntries() == 0));
+              node -> {
+                Optional<T> result = Optional.of(question.apply(node));
+                if (node.ledger().index().unreadEntries() != 0) {
+                  return Optional.empty();
+                }
+                return result;
+              });
     }
     return answer.get();
   }

@@ -31,13 +31,13 @@ public final class ReturnTimeFormat {
   public static String text(Instant time, Instant now, ZoneId zone) {
     ZonedDateTime then = time.atZone(zone);
     long days = ChronoUnit.DAYS.between(now.atZone(zone).toLocalDate(), then.toLocalDate());
-    DateTimeFormatter format =
-        days == 0
-            ? TODAY
-            : Math.abs(days) <= WEEK_DAYS
-                ? THIS_WEEK
-                : Math.abs(days) <= YEAR_DAYS ? THIS_YEAR : LATER;
-    return then.format(format);
+    if (days == 0) {
+      return then.format(TODAY);
+    }
+    if (Math.abs(days) <= WEEK_DAYS) {
+      return then.format(THIS_WEEK);
+    }
+    return then.format(Math.abs(days) <= YEAR_DAYS ? THIS_YEAR : LATER);
   }
 
   /** Returns {@code Thu 24 Dec 2026, 18:00}. */

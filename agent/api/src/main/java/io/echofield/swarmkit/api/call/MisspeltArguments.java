@@ -96,8 +96,10 @@ record MisspeltArguments(
     if (key.equals("idempotent")) {
       // Only another node's claim repeats a task that was started.
       boolean repeats = isAnyNode() && !isSet("exclusive");
-      return Optional.of("exclusive")
-          .filter(name -> repeats && !CheckedCall.flag(value).orElse(true));
+      if (repeats && !CheckedCall.flag(value).orElse(true)) {
+        return Optional.of("exclusive");
+      }
+      return Optional.empty();
     }
     String word = key.toLowerCase(Locale.ROOT);
     return Optional.ofNullable(MEANT.get(word))

@@ -164,7 +164,7 @@ final class AckCalls {
             names.size() == 1 ? Optional.of(names.get(0)) : Optional.empty(),
             names.size() == 1 ? Optional.empty() : Optional.of(names),
             until,
-            until.map(any -> undo),
+            until.isPresent() ? Optional.of(undo) : Optional.empty(),
             List.copyOf(left),
             Problems.rows(chosen.stream().distinct().toList(), snapshot.nowMillis())));
   }
@@ -220,6 +220,7 @@ final class AckCalls {
           snapshot.self().name() + " is not running, so it does not know what is wrong now",
           "start it: echofield agent run");
     }
+    String target = machines.size() == 1 ? typed(machines) : "NODE";
     return new CallRefusal(
         Exit.FAILED,
         MessageCatalog.names(machines.stream().map(Problem.Machine::name).toList())
@@ -229,7 +230,7 @@ final class AckCalls {
             + (untilMillis > 0 ? " that needs a person" : " that is known"),
         others.isEmpty()
             ? "see all problems: echofield status; for a long absence: echofield node away "
-                + (machines.size() == 1 ? typed(machines) : "NODE")
+                + target
             : "it has " + MessageCatalog.names(others));
   }
 }

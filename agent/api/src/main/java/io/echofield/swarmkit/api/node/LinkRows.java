@@ -142,8 +142,10 @@ final class LinkRows {
         use.monthBytes(),
         use.paceMonthBytes().stream().boxed().findFirst(),
         use.tariff().isPresent(),
-        left.map(any -> use.tariff().orElseThrow().monthBytesMax()),
+        left.isPresent()
+            ? Optional.of(use.tariff().orElseThrow().monthBytesMax())
+            : Optional.empty(),
         left,
-        left.map(any -> use.slower()));
+        left.isPresent() ? Optional.of(use.slower()) : Optional.empty());
   }
 }

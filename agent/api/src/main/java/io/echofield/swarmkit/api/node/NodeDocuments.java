@@ -291,7 +291,7 @@ final class NodeDocuments {
             ? Optional.empty()
             : view.author()
                 .flatMap(peer -> report.flatMap(last -> sinceBoot(peer, last.uptimeSeconds()))),
-        report.flatMap(any -> Documents.age(view.reportedWallMillis(), nowMillis)),
+        report.isPresent() ? Documents.age(view.reportedWallMillis(), nowMillis) : Optional.empty(),
         report.map(KeyReadings::of));
   }
 

@@ -177,11 +177,11 @@ final class HealthProblems {
         repairs.getOrDefault(machine.id(), List.of()).stream()
             .filter(each -> bad.isEmpty() || each.reading().equals(bad.get(0).name()))
             .findFirst();
+    ProblemCode generalCode =
+        unwell.isEmpty() && repair.isEmpty() ? ProblemCode.UNWELL : ProblemCode.REPAIRING;
     Reason reason =
         bad.isEmpty()
-            ? (unwell.isEmpty() && repair.isEmpty() ? ProblemCode.UNWELL : ProblemCode.REPAIRING)
-                .reason()
-                .with("node", machine.name())
+            ? generalCode.reason().with("node", machine.name())
             : withWaitingTasks(reasonOf(machine, bad.get(0)));
     boolean isSelf = machine.equals(snapshot.self());
     String look = isSelf ? "echofield why health" : "echofield why node " + machine.typed();
@@ -199,7 +199,9 @@ final class HealthProblems {
         }
         problem.and(reasonOf(machine, reading));
       }
-      cause(reading).filter(any -> isSelf).ifPresent(problem::and);
+      if (isSelf) {
+        cause(reading).ifPresent(problem::and);
+      }
     }
     boolean isDue =
         repair.isEmpty()
@@ -241,11 +243,11 @@ final class HealthProblems {
         .ifPresentOrElse(
             stalled -> withStalledTask(problem, stalled, machine),
             // This node adds what its rules do in more detail.
-            () ->
-                repair
-                    .filter(any -> !isSelf && refused.isEmpty())
-                    .map(HealthProblems::underWay)
-                    .ifPresent(problem::and));
+            () -> {
+              if (!isSelf && refused.isEmpty()) {
+                repair.map(HealthProblems::underWay).ifPresent(problem::and);
+              }
+            });
     bad.stream()
         .findFirst()
         .flatMap(worst -> snapshot.memory().of(machine.id(), worst))
@@ -400,11 +402,9 @@ final class HealthProblems {
             .with("cause", stalled.reason())
             .with(
                 "group",
-                stalled
-                    .group()
-                    .filter(any -> code == ProblemCode.TASK_FAILED)
-                    .map(TaskKey::brief)
-                    .orElse(""))
+                code == ProblemCode.TASK_FAILED
+                    ? stalled.group().map(TaskKey::brief).orElse("")
+                    : "")
             .with("cancel_on", code == ProblemCode.TASK_FAILED ? cancelOn(stalled) : "");
     Problem problem = new Problem(reason, List.of(machine)).since(stalled.sinceMillis());
     mark(problem, stalled, machine);

@@ -76,8 +76,10 @@ public final class MissingConsent {
   }
 
   private static Optional<String> repairs(String service, String refusal) {
-    return Optional.of(ShellWord.of("repairs=" + service))
-        .filter(any -> ManagedUnits.danger(service, refusal).isEmpty());
+    if (ManagedUnits.danger(service, refusal).isPresent()) {
+      return Optional.empty();
+    }
+    return Optional.of(ShellWord.of("repairs=" + service));
   }
 
   /** Returns the words of one kind that shared settings need on a machine, quoted likewise. */

@@ -48,7 +48,10 @@ public record Presence(AlertIndex alertIndex, long nowMillis) {
    */
   OptionalLong lateSince(PeerView view) {
     long heard = view.peer().map(Peer::heardWallMillis).orElse(0L);
-    return view.author().filter(any -> !view.state().isThere()).flatMap(alertIndex::away).stream()
+    if (view.state().isThere()) {
+      return OptionalLong.empty();
+    }
+    return view.author().flatMap(alertIndex::away).stream()
         .mapToLong(Announcement::untilMillis)
         .filter(until -> until <= nowMillis && until > heard)
         .findFirst();

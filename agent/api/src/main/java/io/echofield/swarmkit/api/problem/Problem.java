@@ -26,7 +26,7 @@ public final class Problem {
 
   /** Those that need a person first, then known ones, then the rest; each by state and age. */
   static final Comparator<Problem> ORDER =
-      Comparator.comparingInt((Problem each) -> each.needsPerson() ? 0 : each.isKnown() ? 1 : 2)
+      Comparator.comparingInt(Problem::rank)
           .thenComparingInt(each -> STATES.indexOf(each.state))
           .thenComparingLong(each -> each.sinceMillis);
 
@@ -145,6 +145,13 @@ public final class Problem {
   /** Returns the problems that it stands for; usually that is itself. */
   public List<Problem> parts() {
     return parts.isEmpty() ? List.of(this) : parts;
+  }
+
+  private int rank() {
+    if (needsPerson()) {
+      return 0;
+    }
+    return isKnown() ? 1 : 2;
   }
 
   public boolean isKnown() {

@@ -14,7 +14,7 @@ public final class ReadingReasons {
   /** Returns the problem of a machine with this reading, rounded to two or three digits. */
   public static Reason of(String node, Reading reading) {
     long milli = reading.milli();
-    long step = Math.abs(milli) >= 10_000 ? 1_000 : Math.abs(milli) >= 1_000 ? 100 : 10;
+    long step = roundingStep(Math.abs(milli));
     return reason(reading)
         .with("node", node)
         .with("reading", reading.name())
@@ -41,6 +41,13 @@ public final class ReadingReasons {
       case LATE -> ProblemCode.COLLECT_LATE;
       case SILENT -> ProblemCode.COLLECT_SILENT;
     };
+  }
+
+  private static long roundingStep(long magnitude) {
+    if (magnitude >= 10_000) {
+      return 1_000;
+    }
+    return magnitude >= 1_000 ? 100 : 10;
   }
 
   private static Reason reason(Reading reading) {

@@ -50,9 +50,10 @@ record RepairTimeline(SwarmNode node, TaskView task, RepairNote note, Optional<E
 
   /** Returns the state of the rule, while it still attends to the task. */
   Optional<Reason> ruleState(long nowMillis) {
-    return episode
-        .filter(any -> task.status() != TaskStatus.DONE && task.status() != TaskStatus.CANCELLED)
-        .map(open -> new RuleReasons(node, nowMillis).of(open));
+    if (task.status() == TaskStatus.DONE || task.status() == TaskStatus.CANCELLED) {
+      return Optional.empty();
+    }
+    return episode.map(open -> new RuleReasons(node, nowMillis).of(open));
   }
 
   /** What the entries of one attempt say. */

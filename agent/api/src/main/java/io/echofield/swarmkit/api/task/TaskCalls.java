@@ -163,8 +163,8 @@ public final class TaskCalls {
     boolean isRefused =
         client.ask(
             node -> node.roster().open() && !add.target().orElse(node.self()).equals(node.self()));
-    String notice =
-        isRefused ? REFUSED_IN_OPEN_SWARM : found.bad() ? found.fault() : found.notice();
+    String checkMessage = found.bad() ? found.fault() : found.notice();
+    String notice = isRefused ? REFUSED_IN_OPEN_SWARM : checkMessage;
     return new TaskAdded(id.map(TaskId::toString), Documents.unlessEmpty(notice), Optional.empty());
   }
 

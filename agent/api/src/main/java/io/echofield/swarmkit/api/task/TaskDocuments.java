@@ -101,7 +101,7 @@ public final class TaskDocuments {
         Documents.time(task.create().hlc().wallMillis()),
         Documents.time(task.updated().wallMillis()),
         task.reason(),
-        Optional.of(task).filter(InternalTasks::has).map(any -> records.summary(node, task)),
+        InternalTasks.has(task) ? Optional.of(records.summary(node, task)) : Optional.empty(),
         progress.orElse(why),
         parts.code(),
         Optional.of(
@@ -203,7 +203,7 @@ public final class TaskDocuments {
         progress(task)
             .map(text -> "Transfer: " + text + ".")
             .or(() -> rule.map(ReasonParts::brief))
-            .or(() -> timeline.flatMap(any -> ReasonParts.part(reason, "now")));
+            .or(() -> timeline.isPresent() ? ReasonParts.part(reason, "now") : Optional.empty());
     return new TaskWhy(
         task.id().toString(),
         ReportedStatus.of(task.status()),

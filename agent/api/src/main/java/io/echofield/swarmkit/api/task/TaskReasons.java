@@ -137,8 +137,10 @@ final class TaskReasons {
 
   /** Adds the script that runs on a task's node, if there is one. */
   private Reason withJobAhead(TaskView task, Reason reason) {
+    if (!BlockingJobs.isJob(task)) {
+      return reason;
+    }
     return task.target()
-        .filter(any -> BlockingJobs.isJob(task))
         .flatMap(jobs::ahead)
         .map(
             job ->
@@ -330,8 +332,10 @@ final class TaskReasons {
       return Optional.of(TaskCode.TARGET_OFF.reason());
     }
     boolean mayAsk = changes && mode.equals(RemedyMode.APPROVE.word()) && !task.approved();
-    return Optional.of(TaskCode.TARGET_ASKS.reason())
-        .filter(asks -> mayAsk || RepairNote.isWaiting(task));
+    if (mayAsk || RepairNote.isWaiting(task)) {
+      return Optional.of(TaskCode.TARGET_ASKS.reason());
+    }
+    return Optional.empty();
   }
 
   /** Returns a reason if a node was never seen, or is gone. */
@@ -349,11 +353,13 @@ final class TaskReasons {
 
   /** Returns a reason if the node of this name is not there, or holds the task back. */
   private Optional<Reason> forNamed(TaskView task, String name) {
+    if (name.equals(node.nameOf(node.self()))) {
+      return Optional.empty();
+    }
     Optional<PeerView> view = peers.stream().filter(peer -> peer.label().equals(name)).findFirst();
     String invite = node.roster().open() || view.isPresent() || !NodeId.isLegal(name) ? "" : name;
     return absent(view, TaskCode.TARGET_UNSEEN, TaskCode.TARGET_ABSENT)
         .or(() -> view.flatMap(peer -> heldBack(task, peer)))
-        .filter(reason -> !name.equals(node.nameOf(node.self())))
         .map(reason -> about(task, reason).with("node", name).with("invite", invite));
   }
 
@@ -420,8 +426,9 @@ final class TaskReasons {
 
   private Reason lease(TaskView task, LeaseView lease) {
     TaskCode ofPeer = task.body().exclusive() ? TaskCode.LEASE_EXCLUSIVE : TaskCode.LEASE_OF_PEER;
+    TaskCode activeCode = lease.own() ? TaskCode.LEASE_OWN : ofPeer;
     Reason reason =
-        (lease.lost() ? TaskCode.LEASE_LOST : lease.own() ? TaskCode.LEASE_OWN : ofPeer)
+        (lease.lost() ? TaskCode.LEASE_LOST : activeCode)
             .reason()
             .with("node", names.of(lease.holder()))
             .with("until", Documents.time(lease.untilWallMillis() / 1_000 * 1_000));
