@@ -414,7 +414,10 @@ public final class Agent implements NodeHost, AutoCloseable {
    */
   public Optional<CompletableFuture<BrokerEndpoints>> brokerStart() {
     boolean configured = node.settings().broker().equals(settings.broker());
-    return node.broker().filter(host -> configured).map(BrokerHost::firstStart);
+    if (!configured) {
+      return Optional.empty();
+    }
+    return node.broker().map(BrokerHost::firstStart);
   }
 
   /**

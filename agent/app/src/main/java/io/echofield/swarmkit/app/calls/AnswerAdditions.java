@@ -26,9 +26,10 @@ final class AnswerAdditions {
   static void add(NodeHost agent, AgentNode node, Record core, Row document) {
     ofAgent(node, core).ifPresent(document::with);
     document.putAll(node.features().additions(core));
-    commands(core, " -n " + agent.name())
-        .filter(any -> agent.isOneOfSeveral())
-        .ifPresent(document::with);
+    Optional<Commands> suggested = commands(core, " -n " + agent.name());
+    if (suggested.isPresent() && agent.isOneOfSeveral()) {
+      document.with(suggested.get());
+    }
   }
 
   private static Optional<Record> ofAgent(AgentNode node, Record core) {
@@ -42,7 +43,9 @@ final class AnswerAdditions {
               title.isPresent(),
               title,
               steps,
-              title.map(any -> SoleDuties.of(node, status.senders()))));
+              title.isPresent()
+                  ? Optional.of(SoleDuties.of(node, status.senders()))
+                  : Optional.empty()));
     } else if (core instanceof Overview) {
       long interval = Math.max(1, settings.syncIntervalMillis() / 1_000);
       return Optional.of(new Overview.Configured(interval, settings.maxAgeMillis() / 1_000, title));

@@ -146,15 +146,20 @@ public final class HostJobs implements Jobs {
     }
     LOG.info(
         "{} action={} done={} dry_run={} text=\"{}\"",
-        job.term() == Job.RunRemedy.NO_TASK
-            ? (job.resumed() ? "run=earlier" : "run=scheduled")
-            : "task=" + job.task(),
+        logSubject(job),
         job.action(),
         done,
         job.dryRun(),
         text.replace('\n', ' '));
     String result = (job.dryRun() && done ? RepairNote.DRY_RUN : "") + text;
     return new Result(job, done, result, untried);
+  }
+
+  private static String logSubject(Job.RunRemedy job) {
+    if (job.term() != Job.RunRemedy.NO_TASK) {
+      return "task=" + job.task();
+    }
+    return job.resumed() ? "run=earlier" : "run=scheduled";
   }
 
   /** Needs no action: an upgrade may have removed the script that ran it. */

@@ -53,7 +53,9 @@ public final class RunningScripts {
       Supplier<HostJobs.Result> run,
       Consumer<Function<Now, Event>> ended) {
     Script script =
-        find(job).filter(any -> job.resumed()).orElseGet(() -> launch(job, ofRoot, run));
+        job.resumed()
+            ? find(job).orElseGet(() -> launch(job, ofRoot, run))
+            : launch(job, ofRoot, run);
     CompletableFuture<Void> unused = script.end.thenAccept(ended);
   }
 

@@ -82,9 +82,11 @@ public final class BrokerCheck {
       return answer;
     }
     boolean usable = Boolean.TRUE.equals(answer.document().get("usable"));
-    boolean inside = answer.rows("findings").size() > 1 || usable;
-    return new ApiAnswer(
-        usable ? Exit.OK : inside ? Exit.FAILED : Exit.UNAVAILABLE, answer.document());
+    boolean inside = answer.rows("findings").size() > 1;
+    if (usable) {
+      return new ApiAnswer(Exit.OK, answer.document());
+    }
+    return new ApiAnswer(inside ? Exit.FAILED : Exit.UNAVAILABLE, answer.document());
   }
 
   /** Returns the text for {@code --link}. */

@@ -228,10 +228,10 @@ public final class BrokerHost implements AutoCloseable {
 
   /** Describes the broker for people. */
   public String text() {
-    return network
-        .filter(port -> !runner.failed())
-        .map(port -> "port " + port + " for members, " + runner.text())
-        .orElseGet(runner::text);
+    if (network.isPresent() && !runner.failed()) {
+      return "port " + network.get() + " for members, " + runner.text();
+    }
+    return runner.text();
   }
 
   /**

@@ -108,7 +108,11 @@ public final class LinkModule extends AbstractModule {
 
   /** Replaces an address that only listeners can use by loopback. */
   public static String near(String host) {
-    return host.equals("0.0.0.0") ? "127.0.0.1" : host.equals("::") ? "::1" : host;
+    return switch (host) {
+      case "0.0.0.0" -> "127.0.0.1";
+      case "::" -> "::1";
+      default -> host;
+    };
   }
 
   /**
@@ -292,13 +296,13 @@ public final class LinkModule extends AbstractModule {
   private MqttLinkSettings member(MqttLinkSettings base, Optional<Bytes> pin) {
     NodeId node = settings.nodeId();
     SwarmCredentials swarm = identity.swarm();
-    Supplier<char[]> password =
-        pin.filter(any -> !swarm.open())
-            .<Supplier<char[]>>map(
-                key -> () -> MemberPassword.of(identity.signer(), key, node).toCharArray())
-            .orElse(
-                () ->
-                    BrokerAccounts.password(identity.keys().currentSwarmKey(), node).toCharArray());
+    Supplier<char[]> password;
+    if (pin.isPresent() && !swarm.open()) {
+      password = () -> MemberPassword.of(identity.signer(), pin.get(), node).toCharArray();
+    } else {
+      password =
+          () -> BrokerAccounts.password(identity.keys().currentSwarmKey(), node).toCharArray();
+    }
     return base.withAccount(new Account(node.text(), password, true));
   }
 

@@ -238,9 +238,12 @@ public final class SharedLinksFeature implements Feature {
       SwarmNode node, Optional<StoredRecord<SharedAddresses>> given, State answer) {
     Map<Author, MemberAnswer> answers =
         given.map(one -> MemberAnswer.to(one.key(), node)).orElse(Map.of());
+    if (given.isEmpty()) {
+      return List.of();
+    }
     return node.roster().members().stream()
         .map(Member::author)
-        .filter(member -> given.isPresent() && !member.equals(node.self()))
+        .filter(member -> !member.equals(node.self()))
         .filter(
             member ->
                 answer

@@ -58,16 +58,12 @@ public record HubAnnouncement(
     int flags = numbers.get();
     Author member = new Author(datagram.slice(MARK.size(), pinAt));
     Bytes pin = datagram.slice(pinAt, pinAt + PIN_BYTES);
+    if (port == 0) {
+      return Optional.empty();
+    }
     return Optional.of(
-            new HubAnnouncement(
-                member,
-                version,
-                port,
-                brokerPort,
-                pin,
-                (flags & LINKED) != 0,
-                (flags & SERVED) != 0))
-        .filter(any -> port != 0);
+        new HubAnnouncement(
+            member, version, port, brokerPort, pin, (flags & LINKED) != 0, (flags & SERVED) != 0));
   }
 
   /** Whether this key signed a datagram that {@link #read} accepts, for this swarm and address. */

@@ -90,7 +90,8 @@ final class NeighbourLinks {
     open = Optional.of(now);
     now.guard().rosterIs(fellows);
     long version = driver.query(node -> node.roster().version()).join();
-    return Optional.of(
+    Optional<HubAnnouncement> announcement =
+        Optional.of(
             new HubAnnouncement(
                 identity.signer().author(),
                 version,
@@ -98,8 +99,8 @@ final class NeighbourLinks {
                 brokerPort,
                 now.pin(),
                 step.linked(),
-                step.served()))
-        .filter(any -> listens(now.hub()));
+                step.served()));
+    return listens(now.hub()) ? announcement : Optional.empty();
   }
 
   private static boolean listens(HttpHub hub) {

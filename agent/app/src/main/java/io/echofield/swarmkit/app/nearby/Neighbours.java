@@ -55,6 +55,7 @@ public final class Neighbours {
   /** Addresses of one hub, and members whose health is carried; further ones are ignored. */
   private static final int PLACES_MAX = 8;
 
+  /** Maximum number of members whose health reports are carried. Further ones are ignored. */
   static final int CARRIED_MAX = 256;
 
   /** Where a hub was heard: the name of an interface of this machine, and the hub's address. */

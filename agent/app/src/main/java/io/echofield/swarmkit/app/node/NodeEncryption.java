@@ -63,12 +63,14 @@ record NodeEncryption(AgentNode node) implements EncryptionSwitch {
     }
     return link.get()
         .fold(
-            mqtt ->
-                mqtt.radio().isPresent()
-                    ? List.of()
-                    : mqtt.documents()
-                        ? onBroker(health, settings)
-                        : List.of("that a node has lost its connection"),
+            mqtt -> {
+              if (mqtt.radio().isPresent()) {
+                return List.of();
+              }
+              return mqtt.documents()
+                  ? onBroker(health, settings)
+                  : List.of("that a node has lost its connection");
+            },
             folder -> List.of(health + "health.json"),
             http -> List.of(),
             radio -> List.of());

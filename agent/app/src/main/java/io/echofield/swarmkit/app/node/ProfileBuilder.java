@@ -71,7 +71,10 @@ final class ProfileBuilder implements Supplier<NodeProfile> {
     boolean any = WILDCARDS.contains(listens.host());
     Optional<String> host =
         any ? OwnAddresses.all().stream().findFirst() : Optional.of(listens.host());
-    return host.filter(name -> listens.port() > 0 && !HostPort.isLoopback(name))
+    if (listens.port() == 0) {
+      return "";
+    }
+    return host.filter(name -> !HostPort.isLoopback(name))
         .map(name -> "https://" + new HostPort(name, listens.port()).text() + "/")
         .orElse("");
   }

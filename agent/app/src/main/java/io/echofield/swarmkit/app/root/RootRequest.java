@@ -43,8 +43,13 @@ record RootRequest(
   }
 
   String text() {
-    StringBuilder text =
-        new StringBuilder(parallel ? PARALLEL : order ? ORDER : "").append(action).append('\n');
+    StringBuilder text = new StringBuilder();
+    if (parallel) {
+      text.append(PARALLEL);
+    } else if (order) {
+      text.append(ORDER);
+    }
+    text.append(action).append('\n');
     values.forEach((name, value) -> text.append(name).append('=').append(value).append('\n'));
     attempt.ifPresent(one -> text.append(one.text()).append('\n'));
     return text.toString();
@@ -62,7 +67,9 @@ record RootRequest(
       return new Decoded.Rejected<>("the request names no action");
     }
     Optional<Attempt> attempt = Attempt.read(lines.get(lines.size() - 1));
-    attempt.ifPresent(any -> lines.remove(lines.size() - 1));
+    if (attempt.isPresent()) {
+      lines.remove(lines.size() - 1);
+    }
     if (lines.size() > VALUES_MAX + 1) {
       return new Decoded.Rejected<>("the request has more than " + VALUES_MAX + " values");
     }

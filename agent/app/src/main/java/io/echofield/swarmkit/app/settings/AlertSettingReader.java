@@ -183,10 +183,11 @@ record AlertSettingReader(Section notices, Function<String, Decoded<Path>> paths
 
   private static Decoded<String> template(String text, String contentType, boolean strict) {
     boolean tolerated = !strict && Template.isUsable(text, contentType);
-    return text.length() > TEMPLATE_CHARACTERS_MAX
-        ? new Decoded.Rejected<>(
-            "must have at most " + TEMPLATE_CHARACTERS_MAX + " characters; shorten it")
-        : Decoding.unless(Template.fault(text, contentType).filter(any -> !tolerated), text);
+    if (text.length() > TEMPLATE_CHARACTERS_MAX) {
+      return new Decoded.Rejected<>(
+          "must have at most " + TEMPLATE_CHARACTERS_MAX + " characters; shorten it");
+    }
+    return Decoding.unless(tolerated ? Optional.empty() : Template.fault(text, contentType), text);
   }
 
   private static Decoded<String> method(String text) {
@@ -218,11 +219,10 @@ record AlertSettingReader(Section notices, Function<String, Decoded<Path>> paths
       return Decoding.map(UrlReader.file(text, paths), path -> AddressFile.address(path, 1));
     }
     boolean tolerated = !strict && Template.isUsable(text, "text/plain");
-    return text.length() <= HEADER_CHARACTERS_MAX && text.chars().allMatch(c -> c >= ' ' && c < 127)
-        ? Decoding.unless(Template.headerFault(text).filter(any -> !tolerated), text)
-        : new Decoded.Rejected<>(
-            "must be one line of at most "
-                + HEADER_CHARACTERS_MAX
-                + " ASCII characters; change it");
+    if (text.length() <= HEADER_CHARACTERS_MAX && text.chars().allMatch(c -> c >= ' ' && c < 127)) {
+      return Decoding.unless(tolerated ? Optional.empty() : Template.headerFault(text), text);
+    }
+    return new Decoded.Rejected<>(
+        "must be one line of at most " + HEADER_CHARACTERS_MAX + " ASCII characters; change it");
   }
 }

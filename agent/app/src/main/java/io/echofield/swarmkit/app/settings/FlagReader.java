@@ -99,7 +99,9 @@ public record FlagReader(AgentFlags flags, Surroundings surroundings, Faults fau
   }
 
   private void switchOn(Flag flag, SettingKey<Boolean> setting) {
-    flags.last(flag).ifPresent(any -> layer.put(setting, true, at(flag)));
+    if (flags.last(flag).isPresent()) {
+      layer.put(setting, true, at(flag));
+    }
   }
 
   /** One option for two settings. */

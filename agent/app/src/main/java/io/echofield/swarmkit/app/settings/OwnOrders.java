@@ -40,9 +40,11 @@ final class OwnOrders {
     boolean installed =
         file.map(path -> path.normalize().getParent())
             .equals(Optional.of(Path.of(Orders.FOLDER).getParent()));
-    own.get(SettingKey.ACCEPT_UPGRADES)
-        .filter(keys -> installed && !keys.value().isEmpty())
-        .ifPresent(keys -> actions.add(UpgradeOrder.of(keys.value())));
+    if (installed) {
+      own.get(SettingKey.ACCEPT_UPGRADES)
+          .filter(keys -> !keys.value().isEmpty())
+          .ifPresent(keys -> actions.add(UpgradeOrder.of(keys.value())));
+    }
     own.put(SettingKey.ORDERS, new OrderSetting(accepted, actions, installed), Origin.DEFAULT);
   }
 

@@ -77,9 +77,9 @@ record RemediationResolver(SettingChoices from) {
     boolean programs = from.choose(SettingKey.SHARED_PROGRAMS);
     List<String> keep = new ArrayList<>(from.names(SettingKey.KEEP));
     // Options win over shared settings too.
-    from.flags
-        .get(SettingKey.HEALTH_INTERVAL)
-        .ifPresent(any -> keep.add(SettingKey.HEALTH_INTERVAL.name()));
+    if (from.flags.get(SettingKey.HEALTH_INTERVAL).isPresent()) {
+      keep.add(SettingKey.HEALTH_INTERVAL.name());
+    }
     boolean scripts = from.choose(SettingKey.ACCEPT_SCRIPTS);
     List<String> repairs = from.names(SettingKey.ACCEPT_REPAIRS);
     return new SharingSetting(programs, keep, Optional.empty(), scripts, repairs);

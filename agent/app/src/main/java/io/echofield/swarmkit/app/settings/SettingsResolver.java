@@ -159,7 +159,7 @@ public final class SettingsResolver {
     return values
         .with(TransferModule.LOGS, logs)
         .with(TransferModule.FILES, List.copyOf(folders))
-        .with(TransferModule.CONFIGURATION, config.filter(any -> needed).stream().toList());
+        .with(TransferModule.CONFIGURATION, needed ? config.stream().toList() : List.of());
   }
 
   private <T> SettingValues withChosen(SettingValues values, SettingKey.Declared<T> declared) {

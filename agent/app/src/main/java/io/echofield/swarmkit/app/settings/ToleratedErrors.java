@@ -25,7 +25,7 @@ public final class ToleratedErrors {
 
   /** Returns settings that carry the errors of their file. */
   public static Settings addTo(Settings settings, List<Fault> errors, Optional<Path> file) {
-    List<Path> faulty = file.filter(any -> !errors.isEmpty()).stream().toList();
+    List<Path> faulty = errors.isEmpty() ? List.of() : file.stream().toList();
     return settings.with(settings.features().with(ERRORS, errors).with(FILE, faulty));
   }
 

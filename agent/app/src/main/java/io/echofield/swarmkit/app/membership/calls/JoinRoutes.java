@@ -283,7 +283,9 @@ final class JoinRoutes {
             new MqttLinkSetting.Login(Optional.empty(), Optional.empty(), true, Optional.empty()),
             "",
             Optional.empty(),
-            Optional.of(Tariff.OPEN).filter(any -> !preferred.isEmpty() || metered().isPresent()));
+            !preferred.isEmpty() || metered().isPresent()
+                ? Optional.of(Tariff.OPEN)
+                : Optional.empty());
     Link link = inviter.apply(setting);
     add(name, setting, link);
     keep.put(name, setting.address());

@@ -97,9 +97,9 @@ record LinkRetention(
     return typed.stream()
         .map(StoredLink::new)
         .anyMatch(
-            own ->
-                own.place().equals(link.place())
-                    || (inviters.contains(own.place()) && own.kind().equals(link.kind())));
+            given ->
+                given.place().equals(link.place())
+                    || (inviters.contains(given.place()) && given.kind().equals(link.kind())));
   }
 
   /** Adds its key to a typed link that leads to the inviting node: people type only the address. */
@@ -133,7 +133,8 @@ record LinkRetention(
     boolean hostAnswers =
         states.entrySet().stream()
             .anyMatch(tried -> isUp(tried.getValue()) && host(tried.getKey()).equals(host));
-    int works = isUp(link) ? 0 : hostAnswers ? 2 : 4;
+    int rankIfDown = hostAnswers ? 2 : 4;
+    int works = isUp(link) ? 0 : rankIfDown;
     return own.contains(place(link)) ? works : works + 1;
   }
 

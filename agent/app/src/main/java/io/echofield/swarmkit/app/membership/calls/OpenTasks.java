@@ -143,7 +143,10 @@ final class OpenTasks {
     for (TaskView task : tasks) {
       Optional<TaskId> after =
           task.after()
-              .flatMap(old -> Optional.ofNullable(added.get(old)).or(() -> node.map(same -> old)));
+              .flatMap(
+                  old ->
+                      Optional.ofNullable(added.get(old))
+                          .or(() -> node.isPresent() ? Optional.of(old) : Optional.empty()));
       try {
         Reply.Result result = driver.command(again(task, after, node, target)).join();
         if (result instanceof Reply.Accepted accepted) {

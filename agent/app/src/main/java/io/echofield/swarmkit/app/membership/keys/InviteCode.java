@@ -198,7 +198,12 @@ public record InviteCode(
     int buffer = 0;
     int bits = 0;
     for (char each : text.toUpperCase(Locale.ROOT).toCharArray()) {
-      char read = each == 'O' ? '0' : each == 'I' || each == 'L' ? '1' : each;
+      char read =
+          switch (each) {
+            case 'O' -> '0';
+            case 'I', 'L' -> '1';
+            default -> each;
+          };
       int digit = DIGITS.indexOf(read);
       if (digit < 0) {
         throw damaged();

@@ -80,9 +80,11 @@ public final class CleaningDryRun {
       return Optional.empty();
     }
     Told told = run(folder, parameters, isPart);
+    if (told.isRefused()) {
+      return Optional.of(told);
+    }
     return Optional.of(
         CleanableFolder.rehearsal(parameters, settings.dataDir())
-            .filter(why -> !told.isRefused())
             .map(why -> new Told(false, told.text() + " It only says so: " + why + "."))
             .orElse(told));
   }

@@ -191,8 +191,11 @@ record HarmWarnings(
         rule.terms().size() == 1
             && repairs.stream().allMatch(action -> action.handler().equals(PowerHandler.REBOOT))
             && milder(rule).findAny().isEmpty();
+    if (!onlyReboots) {
+      return Optional.empty();
+    }
     return settings.checks().named().stream()
-        .filter(check -> onlyReboots && isSame(trouble, Term.down(check.name(), trouble.hold())))
+        .filter(check -> isSame(trouble, Term.down(check.name(), trouble.hold())))
         .flatMap(
             check ->
                 check.subject() instanceof LocalService local

@@ -172,12 +172,13 @@ public record Preflight(Predicate<Path> isUnprotected, ServicePreflight services
   }
 
   private static Optional<String> unreadable(Path passwordFile) {
-    return Files.isReadable(passwordFile)
-        ? noPassword(passwordFile)
-        : Optional.of(
-            Files.exists(passwordFile)
-                ? ThisUser.name() + " cannot read the password file " + passwordFile
-                : "there is no password file " + passwordFile + " on this machine");
+    if (Files.isReadable(passwordFile)) {
+      return noPassword(passwordFile);
+    }
+    return Optional.of(
+        Files.exists(passwordFile)
+            ? ThisUser.name() + " cannot read the password file " + passwordFile
+            : "there is no password file " + passwordFile + " on this machine");
   }
 
   /** Leaves a pipe alone: reading it would wait, and take the password from the agent. */

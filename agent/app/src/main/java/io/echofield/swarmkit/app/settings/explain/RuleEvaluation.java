@@ -117,9 +117,10 @@ public final class RuleEvaluation {
     long far = Math.abs(reading.milli() - term.thresholdMilli());
     boolean mustFall =
         term.comparison() == Comparison.LESS || term.comparison() == Comparison.LESS_OR_EQUAL;
-    return far == 0
-        ? ", just at the limit"
-        : ", " + Reading.decimal(rounded(far)) + (mustFall ? " above" : " below") + " the limit";
+    if (far == 0) {
+      return ", just at the limit";
+    }
+    return ", " + Reading.decimal(rounded(far)) + (mustFall ? " above" : " below") + " the limit";
   }
 
   /** A number without needless decimals, unless they decide. */

@@ -96,9 +96,11 @@ final class RuleWarnings {
   private List<String> earlyEnds(Rule rule, List<Action> steps) {
     List<String> lines = new ArrayList<>();
     for (Action action : steps) {
+      if (!action.handler().equals(ActionCatalog.CLEAN_DIRECTORY)) {
+        continue;
+      }
       Optional<String> until =
           Optional.ofNullable(ActionText.given(action).get("until"))
-              .filter(text -> action.handler().equals(ActionCatalog.CLEAN_DIRECTORY))
               .filter(text -> text.matches("[0-9]{1,3}"));
       for (Term term : until.isPresent() ? rule.terms() : List.<Term>of()) {
         OptionalLong then = reading(term.reading(), Long.parseLong(until.orElseThrow()));

@@ -135,7 +135,9 @@ public final class LinkListReader {
     // The other keys are read also beside a wrong address, so that they do not count as unknown.
     LinkDraft draft =
         MeshtasticUri.draft(radio.orElse(new RadioAddress.Usb()), name, link, link.name() + ": ");
-    radio.ifPresent(any -> drafts.add(draft));
+    if (radio.isPresent()) {
+      drafts.add(draft);
+    }
   }
 
   /** Returns what was read, or reports the reason as a fault of a key. */

@@ -99,11 +99,16 @@ public final class LinkTexts {
   static Decoded<Optional<Tariff>> metered(String text) {
     Optional<Boolean> yes = YesNo.of(text);
     if (yes.isPresent()) {
-      return new Decoded.Accepted<>(yes.filter(is -> is).map(is -> Tariff.OPEN));
+      return new Decoded.Accepted<>(yes.get() ? Optional.of(Tariff.OPEN) : Optional.empty());
     }
     Matcher form = AMOUNT.matcher(text.strip().toLowerCase(Locale.ROOT));
     if (form.matches()) {
-      int digits = form.group(2).equals("k") ? 3 : form.group(2).equals("m") ? 6 : 9;
+      int digits =
+          switch (form.group(2)) {
+            case "k" -> 3;
+            case "m" -> 6;
+            default -> 9;
+          };
       long bytes = new BigDecimal(form.group(1)).movePointRight(digits).longValueExact();
       if (bytes > 0) {
         return new Decoded.Accepted<>(Optional.of(new Tariff(bytes)));

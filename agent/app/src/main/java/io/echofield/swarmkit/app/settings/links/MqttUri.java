@@ -80,8 +80,8 @@ record MqttUri(
     if (brokers.size() > BROKERS_MAX) {
       return new Decoded.Rejected<>("names more than " + BROKERS_MAX + " brokers; leave some out");
     }
-    Optional<String> webSocketPath =
-        webSocket ? Optional.of(path.isEmpty() ? PATH_USUAL : path) : Optional.empty();
+    String pathOrDefault = path.isEmpty() ? PATH_USUAL : path;
+    Optional<String> webSocketPath = webSocket ? Optional.of(pathOrDefault) : Optional.empty();
     return Decoding.map(
         UriOptions.parse(form.group(3), form.group(6), LinkOptions.OF_MQTT),
         options -> new MqttUri(tls, brokers, webSocketPath, options));

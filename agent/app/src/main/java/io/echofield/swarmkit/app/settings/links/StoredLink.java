@@ -109,11 +109,11 @@ public record StoredLink(String text) {
 
   /** Like {@link #withKeyOf}, for a pin. */
   public StoredLink withKey(String pin) {
-    return Optional.of(pin)
-        .filter(key -> pin().isEmpty())
-        .map(key -> with("pin=" + key))
-        .filter(pinned -> pinned.setting().isPresent())
-        .orElse(this);
+    if (pin().isPresent()) {
+      return this;
+    }
+    StoredLink pinned = with("pin=" + pin);
+    return pinned.setting().isPresent() ? pinned : this;
   }
 
   /** This link with the tariff of another one, unless it has its own. */

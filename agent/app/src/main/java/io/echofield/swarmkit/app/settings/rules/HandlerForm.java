@@ -299,10 +299,11 @@ record HandlerForm(
 
     @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
-      return min.isEmpty() && max.isEmpty()
-          ? new Decoded.Accepted<>(
-              inPath ? new Parameter.Below(BYTES_MAX) : new Parameter.Argument(BYTES_MAX))
-          : new Ranged(new Parameter.WholeNumber(-WHOLE_MAX, WHOLE_MAX)).variable(min, max);
+      if (min.isEmpty() && max.isEmpty()) {
+        return new Decoded.Accepted<>(
+            inPath ? new Parameter.Below(BYTES_MAX) : new Parameter.Argument(BYTES_MAX));
+      }
+      return new Ranged(new Parameter.WholeNumber(-WHOLE_MAX, WHOLE_MAX)).variable(min, max);
     }
   }
 }

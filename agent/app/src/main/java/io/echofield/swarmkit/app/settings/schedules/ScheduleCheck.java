@@ -95,15 +95,16 @@ public final class ScheduleCheck {
       return Optional.of(
           "it never fires, as daylight saving skips all its times; choose another hour");
     } else if (action.isEmpty()) {
-      return Orders.isBuiltIn(schedule.action().text())
-          ? Optional.of(
-              catalog.orders().accepted()
-                  ? "this machine's own file names no service; check it under health.checks.service, or type: sudo echofield config accept repairs=SERVICE"
-                  : schedule.action()
-                      + " is an order, which needs "
-                      + Orders.SETTING
-                      + ": true; type: sudo echofield config accept orders")
-          : Optional.empty();
+      if (!Orders.isBuiltIn(schedule.action().text())) {
+        return Optional.empty();
+      }
+      return Optional.of(
+          catalog.orders().accepted()
+              ? "this machine's own file names no service; check it under health.checks.service, or type: sudo echofield config accept repairs=SERVICE"
+              : schedule.action()
+                  + " is an order, which needs "
+                  + Orders.SETTING
+                  + ": true; type: sudo echofield config accept orders");
     }
     return schedule
         .forbidden(action.get())

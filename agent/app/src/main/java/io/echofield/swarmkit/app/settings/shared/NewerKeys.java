@@ -107,8 +107,10 @@ public final class NewerKeys {
   }
 
   private static Stream<Yaml.Mapping> schedules(Yaml.Entry entry) {
+    if (!entry.key().equals("schedules")) {
+      return Stream.empty();
+    }
     return Stream.of(entry.value())
-        .filter(any -> entry.key().equals("schedules"))
         .flatMap(
             value -> value instanceof Yaml.Items list ? list.items().stream() : Stream.of(value))
         .flatMap(item -> item instanceof Yaml.Mapping keys ? Stream.of(keys) : Stream.empty());

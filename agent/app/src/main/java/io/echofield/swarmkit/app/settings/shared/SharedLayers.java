@@ -293,9 +293,13 @@ public final class SharedLayers {
   }
 
   private <T> T value(SettingKey<T> key, T before, Function<T, String> text) {
-    Optional<SourcedValue<T>> given = layer.get(key).filter(value -> !isKept(key.name()));
-    given.ifPresent(value -> note(key.name(), text.apply(value.value()), value.origin()));
-    return given.map(SourcedValue::value).orElse(before);
+    Optional<SourcedValue<T>> given = layer.get(key);
+    if (given.isEmpty() || isKept(key.name())) {
+      return before;
+    }
+    SourcedValue<T> shared = given.get();
+    note(key.name(), text.apply(shared.value()), shared.origin());
+    return shared.value();
   }
 
   /** Whether the machine keeps its own setting, which is then reported. */
