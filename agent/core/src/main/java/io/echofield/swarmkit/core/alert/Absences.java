@@ -53,7 +53,7 @@ public record Absences(LastLinks links, Predicate<LinkName> broken) {
   }
 
   /** Whether two machines fell silent at about the same time. */
-  boolean together(PeerView one, PeerView other) {
+  boolean wentSilentTogether(PeerView one, PeerView other) {
     long apart = Math.abs(one.sinceWallMillis() - other.sinceWallMillis());
     boolean radio = links.byRadio(one) && links.byRadio(other);
     return apart <= (radio ? TOGETHER_RADIO_MILLIS : TOGETHER_MILLIS);
@@ -75,7 +75,7 @@ public record Absences(LastLinks links, Predicate<LinkName> broken) {
   /** Members that never reported are a group of their own, whenever they joined. */
   private boolean isAlike(PeerView one, PeerView other) {
     boolean never = one.peer().isEmpty();
-    return never == other.peer().isEmpty() && (never || together(one, other));
+    return never == other.peer().isEmpty() && (never || wentSilentTogether(one, other));
   }
 
   private static List<PeerView> byTime(List<PeerView> views) {

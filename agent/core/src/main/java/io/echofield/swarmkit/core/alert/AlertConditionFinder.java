@@ -244,10 +244,12 @@ final class AlertConditionFinder {
     boolean maybeRadio = links.byRadio(view) || (links.anyRadio() && links.of(view).isEmpty());
     // For a machine with a known link to this node, a gateway only confirms the loss.
     boolean isLost = view.state() == PeerState.OFFLINE && links.of(view).isPresent();
-    long least =
-        view.via().isPresent() && !view.fed() && !isLost
-            ? view.peer().map(peer -> rhythms.get(peer.author()).patienceMillis()).orElse(0L)
-            : maybeRadio ? FAR_MILLIS : 0;
+    long least = 0;
+    if (view.via().isPresent() && !view.fed() && !isLost) {
+      least = view.peer().map(peer -> rhythms.get(peer.author()).patienceMillis()).orElse(0L);
+    } else if (maybeRadio) {
+      least = FAR_MILLIS;
+    }
     // A calm machine was there until its connection broke, minutes after its last beacon.
     long heard = view.peer().map(Peer::heardWallMillis).orElse(view.sinceWallMillis());
     long calm = view.via().isEmpty() ? view.sinceWallMillis() - heard - NOTICED_MILLIS : 0;

@@ -208,9 +208,10 @@ public final class AlertIndex {
       incidents.computeIfPresent(
           key, (same, each) -> isOld(each, node.now().wallMillis()) ? null : each);
     } else if (action.equals(AlertTasks.NOTICES)) {
-      AlertTasks.notices(task)
-          .filter(any -> outdated.latest(node, task, "notices " + task.creator()))
-          .ifPresent(sends -> senders.put(task.creator(), sends));
+      Optional<Boolean> sends = AlertTasks.notices(task);
+      if (sends.isPresent() && outdated.latest(node, task, "notices " + task.creator())) {
+        senders.put(task.creator(), sends.get());
+      }
     } else {
       announced(node, task);
     }

@@ -45,7 +45,7 @@ record FleetSnapshot(
   }
 
   /** Returns the problems of a machine that keep an incident open. */
-  private List<AlertCondition> troubles(Author machine, Kind kind, String subject) {
+  private List<AlertCondition> matchingConditions(Author machine, Kind kind, String subject) {
     return troubles.getOrDefault(machine, List.of()).stream()
         // It is unknown whether a missing machine still needs help.
         .filter(trouble -> trouble.kind().isAbsence() || trouble.belongsTo(kind, subject))
@@ -54,7 +54,7 @@ record FleetSnapshot(
 
   /** Whether an incident of a machine continues. */
   boolean lasts(Author machine, Kind kind, String subject) {
-    return !troubles(machine, kind, subject).isEmpty();
+    return !matchingConditions(machine, kind, subject).isEmpty();
   }
 
   /**
@@ -128,7 +128,7 @@ record FleetSnapshot(
       Collection<Author> machines, Kind kind, String subject, AlertIndex alertIndex) {
     return !machines.isEmpty()
         && machines.stream()
-            .map(machine -> troubles(machine, kind, subject))
+            .map(machine -> matchingConditions(machine, kind, subject))
             .allMatch(
                 all ->
                     !all.isEmpty()
@@ -145,6 +145,6 @@ record FleetSnapshot(
 
   /** Returns machines, each with its part in an incident. */
   List<AlertedMachine> machines(Collection<Author> ids, Kind kind, String subject) {
-    return ids.stream().map(id -> machine(id).with(troubles(id, kind, subject))).toList();
+    return ids.stream().map(id -> machine(id).with(matchingConditions(id, kind, subject))).toList();
   }
 }

@@ -41,9 +41,10 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
     long until = 0;
     for (Author machine : each.left()) {
       Optional<Long> time =
-          fleet
-              .backMillis(machine, each.kind(), each.subject(), each.sinceMillis())
-              .filter(any -> !fleet.isOutdated(machine, each));
+          fleet.backMillis(machine, each.kind(), each.subject(), each.sinceMillis());
+      if (time.isPresent() && fleet.isOutdated(machine, each)) {
+        time = Optional.empty();
+      }
       if (fleet.node().roster().revoked().containsKey(machine)) {
         removed.add(machine);
       } else if (time.isPresent()) {
@@ -72,11 +73,11 @@ record OpenIncidents(AlertIndex alertIndex, SendDelay patience, long usualMillis
       long millis = Math.max(usualMillis, fleet.node().reach().pauseMillisMax());
       due = after(until, millis + ReturnTracker.STEADY_MILLIS, now, DueAlert.Stage.BACK);
     } else if (!missing.isEmpty()) {
-      due =
-          after(each.toldMillis(), AGAIN_MILLIS, now, DueAlert.Stage.LASTS)
-              .filter(
-                  again ->
-                      !fleet.areAcknowledged(missing, each.kind(), each.subject(), alertIndex));
+      due = after(each.toldMillis(), AGAIN_MILLIS, now, DueAlert.Stage.LASTS);
+      if (due.isPresent()
+          && fleet.areAcknowledged(missing, each.kind(), each.subject(), alertIndex)) {
+        due = Optional.empty();
+      }
     } else {
       // Somebody announced that they are away. Or this node forgot them: then they are as good as
       // shut down, since other nodes still miss them.

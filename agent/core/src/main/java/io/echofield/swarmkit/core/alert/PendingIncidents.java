@@ -60,8 +60,10 @@ final class PendingIncidents {
       SortedMap<String, Command> records) {
     for (PendingIncident each : waiting()) {
       // An incident does not change once it is sent.
-      Optional<PendingIncident> now =
-          isTold(each) ? Optional.empty() : each.sent() ? Optional.of(each) : followed(each, fleet);
+      Optional<PendingIncident> now = Optional.empty();
+      if (!isTold(each)) {
+        now = each.sent() ? Optional.of(each) : followed(each, fleet);
+      }
       now.ifPresentOrElse(after -> waiting.put(each.number(), after), () -> drop(each.number()));
     }
     discover(fleet, absences, records);
@@ -270,7 +272,7 @@ final class PendingIncidents {
       Absences absences,
       SortedMap<String, Command> records) {
     for (AlertCondition other : known) {
-      boolean near = absences.together(late.view(), other.view());
+      boolean near = absences.wentSilentTogether(late.view(), other.view());
       Optional<Incident> incident = reported(other);
       if (incident.isPresent() && (near || isSame(link, incident.get().subject()))) {
         Author machine = late.machine();

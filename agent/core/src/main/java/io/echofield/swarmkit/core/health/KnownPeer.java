@@ -39,8 +39,10 @@ record KnownPeer(
   /** Adds a newer message; fields that it leaves out keep their values. */
   KnownPeer with(Peer news, long maxAgeMillis) {
     // A shutdown notice says nothing about the next session.
-    Optional<HealthReport> last =
-        peer.report().filter(any -> news.session() == peer.session() || !peer.hasLeft());
+    Optional<HealthReport> last = Optional.empty();
+    if (news.session() == peer.session() || !peer.hasLeft()) {
+      last = peer.report();
+    }
     Peer merged =
         new Peer(
             news.author(),
@@ -48,7 +50,7 @@ record KnownPeer(
             news.publicKey().isEmpty() ? peer.publicKey() : news.publicKey(),
             news.session(),
             news.counter(),
-            news.report().or(() -> last),
+            news.report().isPresent() ? news.report() : last,
             // A retained beacon without a report has no time.
             news.heardWallMillis() == 0 ? peer.heardWallMillis() : news.heardWallMillis(),
             news.goodbye(),

@@ -41,8 +41,12 @@ public final class ReadingText {
         case LINKS_UP -> milli == 0 ? "has no link up" : says;
         case "undervoltage" -> milli == 0 ? "is normal" : says;
         case "_bad_runs" -> milli == 1_000 ? "failed" : says;
-        case "_left_out" ->
-            milli == 0 ? "waits for another job" : milli == 1_000 ? "dropped a run" : says;
+        case "_left_out" -> {
+          if (milli == 0) {
+            yield "waits for another job";
+          }
+          yield milli == 1_000 ? "dropped a run" : says;
+        }
         case "_procs" -> milli == 1_000 ? "has 1 process" : says;
         case "_starts" -> milli == 1_000 ? "started once in the last hour" : says;
         default -> says;
@@ -114,9 +118,10 @@ public final class ReadingText {
 
   /** Returns {@code 45 min ahead}, {@code 3 days behind} or {@code not set}. */
   public static String clockOffset(long aheadMillis) {
-    return aheadMillis < -UNSET_CLOCK_MILLIS
-        ? "not set"
-        : Spans.nearest(Math.abs(aheadMillis)) + (aheadMillis < 0 ? " behind" : " ahead");
+    if (aheadMillis < -UNSET_CLOCK_MILLIS) {
+      return "not set";
+    }
+    return Spans.nearest(Math.abs(aheadMillis)) + (aheadMillis < 0 ? " behind" : " ahead");
   }
 
   /** Returns what a reading is about: {@code nginx}, {@code the disk}. */

@@ -16,12 +16,22 @@ public final class Utf8 {
     for (int codePoint : text.codePoints().toArray()) {
       boolean lone = Character.getType(codePoint) == Character.SURROGATE;
       int kept = lone ? REPLACEMENT : codePoint;
-      bytes += kept < 0x80 ? 1 : kept < 0x800 ? 2 : kept < 0x10000 ? 3 : 4;
+      bytes += encodedLength(kept);
       if (bytes > bytesMax) {
         break;
       }
       clipped.appendCodePoint(kept);
     }
     return clipped.toString();
+  }
+
+  private static int encodedLength(int codePoint) {
+    if (codePoint < 0x80) {
+      return 1;
+    }
+    if (codePoint < 0x800) {
+      return 2;
+    }
+    return codePoint < 0x10000 ? 3 : 4;
   }
 }

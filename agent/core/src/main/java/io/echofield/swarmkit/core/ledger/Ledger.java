@@ -152,7 +152,9 @@ public final class Ledger implements Trust {
     }
     List<EntryId> liveEntries = select(key, stored);
     // Its entries are at hand now; later, thousands would have to be read from the disk again.
-    key.filter(any -> !isSmall()).ifPresent(index::foldNow);
+    if (!isSmall()) {
+      key.ifPresent(index::foldNow);
+    }
     return Optional.of(new Merged(stored, grown, key, liveEntries, othersCount, othersCount));
   }
 

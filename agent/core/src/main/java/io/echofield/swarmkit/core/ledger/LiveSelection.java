@@ -74,11 +74,12 @@ public final class LiveSelection {
    * @param selected a selection, in the order of IDs; not changed
    */
   static Optional<List<StoredEntry>> plus(List<StoredEntry> selected, StoredEntry added) {
-    return added.entry().body() instanceof Body.Life life
-        ? plusLife(selected, added, life)
-        : added.entry().body().isSkind()
-            ? inserted(selected, added, gone -> false)
-            : plusRemark(selected, added);
+    if (added.entry().body() instanceof Body.Life life) {
+      return plusLife(selected, added, life);
+    }
+    return added.entry().body().isSkind()
+        ? inserted(selected, added, gone -> false)
+        : plusRemark(selected, added);
   }
 
   /**

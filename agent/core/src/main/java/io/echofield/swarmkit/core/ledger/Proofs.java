@@ -228,9 +228,11 @@ public final class Proofs {
    * Returns the last checkpoint up to {@code seq}. A forked log has none: it has several chains.
    */
   private Optional<Map.Entry<Long, Bytes>> checkpoint(LogState state, long seq) {
-    return Optional.ofNullable(checkpoints.get(state.log()))
-        .filter(any -> !state.forked())
-        .map(all -> all.floorEntry(seq));
+    NavigableMap<Long, Bytes> chainBySeq = checkpoints.get(state.log());
+    if (chainBySeq == null || state.forked()) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(chainBySeq.floorEntry(seq));
   }
 
   private List<Bytes> chainsAfterProof(LogState state, long seq) {

@@ -83,7 +83,7 @@ final class RevokedLogs {
      * Returns the doubts with the next entry; {@code earliest}: no other one at its sequence number
      * has a lower timestamp.
      */
-    int doubts(Entry next, boolean earliest) {
+    int penaltyWith(Entry next, boolean earliest) {
       int falls = next.hlc().compareTo(stamp) < 0 ? BRANCHES_MAX : 0;
       return doubts + (earliest ? 0 : 1) + falls;
     }
@@ -248,7 +248,7 @@ final class RevokedLogs {
         grown.add(
             new Branch(
                 hash.chain(branch.chain(), taken.id()),
-                branch.doubts(taken, i == 0),
+                branch.penaltyWith(taken, i == 0),
                 taken.hlc(),
                 ofSeq.size() > 1 ? Optional.of(new Fork(taken, branch.last())) : branch.last()));
       }

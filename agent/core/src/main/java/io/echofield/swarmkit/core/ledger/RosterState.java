@@ -220,8 +220,11 @@ public final class RosterState implements Roster {
 
   @Override
   public Optional<Member> lost(Author author) {
-    return formerMember(author)
-        .filter(any -> revoked.get(author).stream().anyMatch(RemovalCut::isOpen));
+    Optional<Member> member = formerMember(author);
+    if (member.isPresent() && revoked.get(author).stream().anyMatch(RemovalCut::isOpen)) {
+      return member;
+    }
+    return Optional.empty();
   }
 
   /** Returns the entries that make this node a member; none if it never was one. */

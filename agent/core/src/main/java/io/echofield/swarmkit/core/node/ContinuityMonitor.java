@@ -154,9 +154,7 @@ public final class ContinuityMonitor {
   ContinuityView view(long nowWallMillis) {
     boolean elsewhere = node.incarnations.elsewhere(now);
     Optional<ContinuityBreak> shown =
-        standing(nowWallMillis)
-            .or(() -> lastBreak.filter(b -> elsewhere))
-            .map(b -> elsewhere ? b : past(b));
+        elsewhere ? lastBreak : standing(nowWallMillis).map(ContinuityMonitor::past);
     return new ContinuityView(shown, node.own.epoch(), fault);
   }
 

@@ -282,11 +282,11 @@ final class LedgerWriter {
    */
   void sign() {
     signDueMono = NEVER;
-    Optional<LogState> signed =
-        node.own
-            .chain()
-            .filter(chain -> node.roster.vouchesFor(node.self))
-            .flatMap(chain -> node.proofs.sign(node.own.id(), node.own.lastSeq(), chain));
+    Optional<Bytes> chain = node.own.chain();
+    if (chain.isEmpty() || !node.roster.vouchesFor(node.self)) {
+      return;
+    }
+    Optional<LogState> signed = node.proofs.sign(node.own.id(), node.own.lastSeq(), chain.get());
     if (signed.isPresent()) {
       node.out.log(new Write.Log(signed.get()));
       node.engine.signed(node.own.id(), Optional.empty(), node.now.monoMillis());

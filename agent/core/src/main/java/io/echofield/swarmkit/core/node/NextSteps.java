@@ -85,12 +85,11 @@ final class NextSteps {
           .<NextStep>map(first -> new NextStep.Behind(behind(first), first))
           .orElseGet(NextStep.Rests::new);
     }
-    Optional<Reason> restored =
-        restore
-            .holds(task)
-            .filter(
-                any -> task.target().isPresent() && !runs(task) && repairs.episode(task).isEmpty());
-    if (restored.isPresent()) {
+    Optional<Reason> restored = restore.holds(task);
+    if (restored.isPresent()
+        && task.target().isPresent()
+        && !runs(task)
+        && repairs.episode(task).isEmpty()) {
       transfers.remove(task.id().key());
       return new NextStep.Waits(restored.get());
     }

@@ -105,8 +105,10 @@ public final class OrphanedTasks {
     } else if (task.target().isEmpty() && isOfRemoved(task)) {
       return Optional.of(CancelReason.AUTHOR_REMOVED.text()); // a target refuses such a task itself
     }
+    if (task.isTaken()) {
+      return Optional.empty();
+    }
     return task.after()
-        .filter(any -> !task.isTaken())
         .flatMap(after -> node.ledger.task(after.key()))
         .filter(this::isLost)
         .map(earlier -> CancelReason.EARLIER_LOST.text());

@@ -321,12 +321,14 @@ final class RepairRecorder {
     }
     ActionName action = episode.get().action();
     boolean passes = done && dryRun && mayActLater(episode.get());
-    Healer.Ended ended =
-        remedied.untried()
-            ? healer.untried(episode.get(), run(now))
-            : passes
-                ? healer.passed(episode.get(), run(now))
-                : healer.ended(episode.get(), done, dryRun, run(now));
+    Healer.Ended ended;
+    if (remedied.untried()) {
+      ended = healer.untried(episode.get(), run(now));
+    } else if (passes) {
+      ended = healer.passed(episode.get(), run(now));
+    } else {
+      ended = healer.ended(episode.get(), done, dryRun, run(now));
+    }
     save(now);
     if (task.isEmpty()) {
       return true;
@@ -342,10 +344,14 @@ final class RepairRecorder {
       writer.writeOwn(key.bytes(), new Body.Result(remedied.gen(), remedied.term(), result));
     }
     if (ended == Healer.Ended.FAILED) {
-      String reason =
-          passes
-              ? "it only reported what it would do"
-              : done ? "that alone is no cure" : remedied.text();
+      String reason;
+      if (passes) {
+        reason = "it only reported what it would do";
+      } else if (done) {
+        reason = "that alone is no cure";
+      } else {
+        reason = remedied.text();
+      }
       running(key).ifPresent(one -> failed(one, RepairNote.of(action, reason), writer));
     }
     guard.follow(healer.episodes(), now);

@@ -80,8 +80,10 @@ final class RepairTasks {
       healer.cancelled(episode);
       return true;
     }
-    Optional<Body.Reopen> reopen =
-        TaskSteps.reopen(task).filter(any -> task.status() == TaskStatus.FAILED);
+    if (task.status() != TaskStatus.FAILED) {
+      return false;
+    }
+    Optional<Body.Reopen> reopen = TaskSteps.reopen(task);
     reopen.ifPresent(body -> writer.writeOwn(task.id().bytes(), body));
     return reopen.isPresent();
   }

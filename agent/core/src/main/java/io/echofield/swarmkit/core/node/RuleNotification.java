@@ -35,8 +35,10 @@ public record RuleNotification(String text, String via) {
     Map<String, String> facts = task.body().spec().parameters();
     boolean isRecord =
         task.body().action().equals(ACTION) && task.target().equals(Optional.of(task.creator()));
+    if (!isRecord) {
+      return Optional.empty();
+    }
     return Optional.ofNullable(facts.get("text"))
-        .filter(text -> isRecord)
         .map(text -> new RuleNotification(text, facts.getOrDefault("via", "")));
   }
 }

@@ -68,7 +68,10 @@ final class RunningActions {
   }
 
   private static Optional<TaskKey> ownTask(Job.RunRemedy job) {
-    return Optional.of(job.task().key()).filter(any -> job.term() != Job.RunRemedy.NO_TASK);
+    if (job.term() == Job.RunRemedy.NO_TASK) {
+      return Optional.empty();
+    }
+    return Optional.of(job.task().key());
   }
 
   /**

@@ -134,9 +134,10 @@ public record StalledTask(
   }
 
   private static Optional<StalledTask> ofUnsettled(SwarmNode node, TaskView task) {
-    return RepairNote.isWaiting(task)
-        ? of(node, For.APPROVAL, task)
-        : isTriedOften(task) ? of(node, For.REPAIR, task) : Optional.empty();
+    if (RepairNote.isWaiting(task)) {
+      return of(node, For.APPROVAL, task);
+    }
+    return isTriedOften(task) ? of(node, For.REPAIR, task) : Optional.empty();
   }
 
   /**
@@ -155,17 +156,19 @@ public record StalledTask(
   }
 
   private static StalledTask of(SwarmNode node, For kind, TaskView task, Author machine) {
+    String action = task.body().action().text();
+    if (kind == For.APPROVAL) {
+      action = RepairNote.asked(task).orElse(action);
+    }
     return new StalledTask(
         kind,
         machine,
         task.id().key(),
-        RepairNote.asked(task)
-            .filter(asked -> kind == For.APPROVAL)
-            .orElse(task.body().action().text()),
+        action,
         RepairNote.of(task),
         task.reason(),
         task.updated().wallMillis(),
         node.ledger().governs(node.self(), task),
-        GroupTasks.headOf(task).filter(any -> kind == For.FAILED));
+        kind == For.FAILED ? GroupTasks.headOf(task) : Optional.empty());
   }
 }

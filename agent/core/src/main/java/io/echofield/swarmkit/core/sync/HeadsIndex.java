@@ -64,7 +64,7 @@ public final class HeadsIndex {
    * changed last, and others if there is room.
    */
   public List<LogState> newest(int max) {
-    Set<LogId> chosen = own();
+    Set<LogId> chosen = newestOwnLog();
     addUpTo(max, recentLogs(0), chosen);
     addUpTo(max, ledger.logs().keySet(), chosen);
     return chosen.stream().sorted().map(ledger::log).toList();
@@ -85,7 +85,7 @@ public final class HeadsIndex {
   }
 
   /** Returns the newest log of this node. */
-  private Set<LogId> own() {
+  private Set<LogId> newestOwnLog() {
     Set<LogId> own = new LinkedHashSet<>();
     recentLogs(0).stream().filter(this::own).findFirst().ifPresent(own::add);
     ledger.logs().keySet().stream()

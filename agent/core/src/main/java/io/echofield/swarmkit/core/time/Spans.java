@@ -52,7 +52,12 @@ public final class Spans {
 
   /** Rounds to the nearest minute, hour or day: {@code 45 min}, {@code 3 days}. */
   public static String nearest(long millis) {
-    long unit = millis < 2 * HOUR ? MINUTE : millis < 2 * DAY ? HOUR : DAY;
+    long unit = DAY;
+    if (millis < 2 * HOUR) {
+      unit = MINUTE;
+    } else if (millis < 2 * DAY) {
+      unit = HOUR;
+    }
     return exact((millis + unit / 2) / unit * unit);
   }
 }

@@ -61,7 +61,7 @@ public final class LeaseTable {
       return settledMono != UNSETTLED;
     }
 
-    private Held renewed(Now now) {
+    private Held withRenewal(Now now) {
       return new Held(gen, term, claimedMono, settledMono, leaseMillis, now, withCreation, started);
     }
 
@@ -69,7 +69,7 @@ public final class LeaseTable {
       return new Held(gen, term, claimed, settled, leaseMillis, renewed, withCreation, started);
     }
 
-    private Held started(boolean runs) {
+    private Held withStarted(boolean runs) {
       return new Held(
           gen, term, claimedMono, settledMono, leaseMillis, renewed, withCreation, runs);
     }
@@ -106,7 +106,7 @@ public final class LeaseTable {
   }
 
   public void started(TaskKey key) {
-    held.computeIfPresent(key, (k, h) -> h.started(true));
+    held.computeIfPresent(key, (k, h) -> h.withStarted(true));
   }
 
   /** Notes that a claim has settled, and returns it. */
@@ -117,7 +117,7 @@ public final class LeaseTable {
   /** Ends a lease permanently, even if a clock steps back. */
   public void expire(TaskKey key) {
     held.computeIfPresent(
-        key, (k, h) -> h.renewed(new Now(h.renewed().wallMillis(), Long.MIN_VALUE / 2)));
+        key, (k, h) -> h.withRenewal(new Now(h.renewed().wallMillis(), Long.MIN_VALUE / 2)));
   }
 
   public void drop(TaskKey key) {
@@ -162,7 +162,7 @@ public final class LeaseTable {
   /** Takes over the leases of an earlier core of this process. */
   public void resume(LeaseTable earlier, List<TaskKey> running) {
     for (Map.Entry<TaskKey, Held> entry : earlier.held.entrySet()) {
-      held.put(entry.getKey(), entry.getValue().started(running.contains(entry.getKey())));
+      held.put(entry.getKey(), entry.getValue().withStarted(running.contains(entry.getKey())));
     }
   }
 
@@ -186,7 +186,7 @@ public final class LeaseTable {
     for (Map.Entry<TaskKey, Held> entry : held.entrySet()) {
       Held claim = entry.getValue();
       if (leases.size() < max && claim.started() == started && !lost(claim, now)) {
-        entry.setValue(claim.renewed(now));
+        entry.setValue(claim.withRenewal(now));
         leases.add(new Message.Beacon.Lease(number(entry.getKey()), claim.term()));
       }
     }

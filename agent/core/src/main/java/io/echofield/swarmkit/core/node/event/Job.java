@@ -49,7 +49,10 @@ public sealed interface Job {
 
     /** Returns the lane of a job with these properties. */
     public static String lane(ActionName action, boolean order, boolean parallel) {
-      return !order ? "action" : parallel ? "parallel-" + action : "order";
+      if (!order) {
+        return "action";
+      }
+      return parallel ? "parallel-" + action : "order";
     }
 
     /** Whether it runs a script, which can be stopped and outlives a change of the settings. */

@@ -83,11 +83,8 @@ final class HealthTopic {
     if (current.filter(document::equals).isPresent() && !document.offline()) {
       return; // an echo, or a bridge has reconnected
     }
-    disputed =
-        current
-            .filter(mine -> isMine())
-            .or(() -> disputed)
-            .filter(mine -> disputes(mine, document, nowMono));
+    Optional<HealthDocument> own = isMine() ? current : disputed;
+    disputed = own.filter(mine -> disputes(mine, document, nowMono));
     // An old document is no sign of life. If it returns a second time, its writer insists on it.
     boolean old = !document.offline() && document.second() <= newestSecond;
     writerReachableMono = old && !replayed ? nowMono : LONG_AGO;

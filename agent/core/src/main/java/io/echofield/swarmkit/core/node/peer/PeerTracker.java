@@ -107,7 +107,7 @@ public final class PeerTracker {
     }
     Optional<Peer> before = node.board.peer(sender);
     // A retained beacon may be from before a suspension, which has moved all known times.
-    long known = before.filter(any -> !goodbye).map(Peer::heardWallMillis).orElse(0L);
+    long known = goodbye ? 0 : before.map(Peer::heardWallMillis).orElse(0L);
     Peer news =
         new Peer(
             sender,

@@ -140,7 +140,7 @@ public final class LinkReceiver {
 
   /** Notes that the node that sent the feed is gone. */
   public void unfed(long nowMono) {
-    link.listening.unfed(nowMono);
+    link.listening.onFeedEnded(nowMono);
   }
 
   /** A retained beacon may be old: it prompts a HEAD, but starts no reconciliation. */

@@ -529,9 +529,12 @@ public final class LinkSession {
     if (fed && feeds()) {
       return new Hop(name, Channel.FEED, member, limits.frameBytesMax(), cost);
     }
+    if (!fed) {
+      return new Hop(name, Channel.DELTA, member, limits.frameBytesMax(), cost);
+    }
     Author next =
         peers.feeders(context.settings().beaconMillis(), nowMono).entrySet().stream()
-            .filter(feeder -> fed && feeder.getValue())
+            .filter(Map.Entry::getValue)
             .map(Map.Entry::getKey)
             .findFirst()
             .orElse(member);

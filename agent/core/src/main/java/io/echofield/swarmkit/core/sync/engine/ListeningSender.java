@@ -134,7 +134,7 @@ final class ListeningSender implements MessageSender {
   }
 
   /** Notes that the node that sent the feed is gone: another one takes its place soon, if any. */
-  void unfed(long nowMono) {
+  void onFeedEnded(long nowMono) {
     attend(FEED_MILLIS, nowMono);
   }
 

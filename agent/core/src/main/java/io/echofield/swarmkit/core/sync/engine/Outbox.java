@@ -100,11 +100,13 @@ final class Outbox implements MessageSender {
   @Override
   public void linkUp(long nowMono) {
     sent = link.context.ledger().arrivals();
-    replayMono =
-        link.isFeed() || link.limits.onAir()
-            ? NEVER
-            : nowMono
-                + (link.limits.radio() ? REPLAY_DELAY_MILLIS : MEETING_MILLIS + link.lagMillis());
+    if (link.isFeed() || link.limits.onAir()) {
+      replayMono = NEVER;
+    } else if (link.limits.radio()) {
+      replayMono = nowMono + REPLAY_DELAY_MILLIS;
+    } else {
+      replayMono = nowMono + MEETING_MILLIS + link.lagMillis();
+    }
     if (!link.small() && backlog() <= SLICE_ENTRIES) {
       // All members lack what was lost with the connection, and each of them would request it.
       sent = cursor;
@@ -255,7 +257,7 @@ final class Outbox implements MessageSender {
   /** Advances the cursor over entries that a peer has confirmed. */
   void confirmed(long nowMono) {
     long before = cursor;
-    advance(delivered(nowMono));
+    advance(deliveredUpTo(nowMono));
     if (cursor > before) {
       compared(nowMono);
     }
@@ -431,7 +433,7 @@ final class Outbox implements MessageSender {
    * Returns the arrival number up to which every entry came over this link or is confirmed by a
    * peer reachable there. If there is more to read than one event may, it plans the next look.
    */
-  private long delivered(long nowMono) {
+  private long deliveredUpTo(long nowMono) {
     confirmMono = NEVER;
     long to = afterLearned(cursor);
     // In a large cell most calls end at the first entry, and a page would be read in vain.

@@ -367,10 +367,9 @@ final class Reconciler implements MessageSender {
     frames.add(frame);
     frames.removeIf(part -> !describes(part));
     int from = Math.max(0, frames.size() - framesMax);
-    from =
-        from > 0 && link.context.random().nextBoolean()
-            ? link.context.random().nextInt(from + 1)
-            : from;
+    if (from > 0 && link.context.random().nextBoolean()) {
+      from = link.context.random().nextInt(from + 1);
+    }
     return frames.subList(from, Math.min(from + framesMax, frames.size()));
   }
 

@@ -76,7 +76,7 @@ final class ReportSender implements MessageSender {
         || (ofAll && link.isBusy(nowMono))) {
       return; // what its sender lacks is nearly always on its way; else RANGES find it
     }
-    List<LogId> more = more(heads);
+    List<LogId> more = logsAheadOf(heads);
     if (!more.isEmpty() && link.head.namesAll()) {
       link.head.promptAll(nowMono);
     } else {
@@ -84,7 +84,7 @@ final class ReportSender implements MessageSender {
     }
   }
 
-  private List<LogId> more(Message.Heads heads) {
+  private List<LogId> logsAheadOf(Message.Heads heads) {
     List<LogId> more = new ArrayList<>();
     SortedSet<LogId> named = new TreeSet<>();
     for (Message.Heads.Item item : heads.items()) {

@@ -122,7 +122,8 @@ final class TailSender implements MessageSender {
       entries += segment.entries().size();
     }
     boolean more = !unsent.isEmpty() || ring.isUnfinished();
-    sliceMono = more ? nowMono + (urgent ? 0 : 1) : NEVER;
+    long nextSliceMono = urgent ? nowMono : nowMono + 1;
+    sliceMono = more ? nextSliceMono : NEVER;
     urgent &= more || dueMono <= nowMono;
   }
 

@@ -178,11 +178,11 @@ public final class WantPlan implements MessageSender {
       return link.backoffMaxMillis(); // minutes already
     }
     // In a large group the answer itself may wait for the longest random time.
-    return link.limits.radio()
-        ? 4 * link.backoffMaxMillis()
-        : Math.max(
-            link.servesSlowLine() ? SlowLine.DELAY_MILLIS : PAUSE_MILLIS,
-            2 * link.backoffMaxMillis());
+    if (link.limits.radio()) {
+      return 4 * link.backoffMaxMillis();
+    }
+    return Math.max(
+        link.servesSlowLine() ? SlowLine.DELAY_MILLIS : PAUSE_MILLIS, 2 * link.backoffMaxMillis());
   }
 
   /** Requests everything again soon: a new peer may answer. */

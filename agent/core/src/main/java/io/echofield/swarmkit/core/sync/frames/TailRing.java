@@ -124,7 +124,9 @@ public final class TailRing {
       Segment segment = smallest(open, !inBulk && !smallTaken && revision.isEmpty());
       changed.put(segment.slot(), segment);
     }
-    revision.filter(any -> !smallTaken).ifPresent(entry -> overwriteSmall(entry, changed));
+    if (!smallTaken) {
+      revision.ifPresent(entry -> overwriteSmall(entry, changed));
+    }
     return List.copyOf(changed.values());
   }
 
