@@ -32,7 +32,7 @@ public final class Hops {
       if (hop.isPresent()) {
         return hop;
       }
-      next = view.get().via().filter(via -> state.isThere());
+      next = state.isThere() ? view.get().via() : Optional.empty();
     }
     return Optional.empty();
   }

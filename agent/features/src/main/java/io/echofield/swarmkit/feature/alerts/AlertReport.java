@@ -24,9 +24,10 @@ public final class AlertReport {
   public static String text(List<Map<String, Object>> rows, Senders senders) {
     if (!rows.isEmpty()) {
       long waiting = waiting(rows);
+      String verb = waiting == 1 ? " waits" : " wait";
       return "notices go to "
           + Texts.joined(rows.stream().map(row -> String.valueOf(row.get("to"))).toList())
-          + (waiting == 0 ? "" : ", " + waiting + (waiting == 1 ? " waits" : " wait"));
+          + (waiting == 0 ? "" : ", " + waiting + verb);
     }
     String absent = senders.speakers().isEmpty() ? " (not reachable)" : "";
     return senders.nearest().isEmpty()
@@ -60,8 +61,10 @@ public final class AlertReport {
   public static Optional<Reason> aliveProblem(Map<String, Object> row) {
     AlertProblem code =
         row.get("refuses").equals(true) ? AlertProblem.ALIVE_REFUSED : AlertProblem.ALIVE_MISSED;
-    return Optional.of(code.reason().with("cause", String.valueOf(row.get("fault"))))
-        .filter(reason -> row.get("needs_you").equals(true));
+    if (!row.get("needs_you").equals(true)) {
+      return Optional.empty();
+    }
+    return Optional.of(code.reason().with("cause", String.valueOf(row.get("fault"))));
   }
 
   /** Returns a row of {@code notices test}. */

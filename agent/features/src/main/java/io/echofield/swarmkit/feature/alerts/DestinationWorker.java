@@ -216,7 +216,7 @@ final class DestinationWorker {
 
   private synchronized void ended(DeliveryException e) {
     if (e.isPartial()) {
-      works(Optional.of(e.getMessage()).filter(why -> e.outcome() == Outcome.PARTLY_REFUSED));
+      works(e.outcome() == Outcome.PARTLY_REFUSED ? Optional.of(e.getMessage()) : Optional.empty());
       return;
     }
     fails(e.getMessage(), e.isLasting(), false);

@@ -69,14 +69,14 @@ record IncidentTexts(AlertTimes times) {
                     + (one ? " has" : " have")
                     + (never ? " never been reachable, expected since " : " been silent since ")
                     + since;
-            String where =
-                !alert.subject().isEmpty()
-                    ? "The link " + alert.subject() + " is down: " + silent
-                    : silent
-                        + (alert.over().isEmpty() || OwnLinks.has(alert.over())
-                            ? ""
-                            : ", last heard over " + alert.over());
-            yield where + battery;
+            if (!alert.subject().isEmpty()) {
+              yield "The link " + alert.subject() + " is down: " + silent + battery;
+            }
+            String lastLink =
+                alert.over().isEmpty() || OwnLinks.has(alert.over())
+                    ? ""
+                    : ", last heard over " + alert.over();
+            yield silent + lastLink + battery;
           }
           case OFF -> names + " switched itself off at " + since + battery(first, ", battery ");
           case SHUTDOWN ->
@@ -267,13 +267,13 @@ record IncidentTexts(AlertTimes times) {
     if (rest.size() == critical.size()) {
       return checks(ended) + " recovered after " + span + "; still critical: " + checks(critical);
     }
-    return checks(ended)
-        + " improved after "
-        + span
-        + (subjects.size() > 1
-            ? "; still critical: " + checks(critical)
-            : ", but is still critical"
-                + (rest.isEmpty() ? "" : "; also critical: " + checks(rest)));
+    String improved = checks(ended) + " improved after " + span;
+    if (subjects.size() > 1) {
+      return improved + "; still critical: " + checks(critical);
+    }
+    return improved
+        + ", but is still critical"
+        + (rest.isEmpty() ? "" : "; also critical: " + checks(rest));
   }
 
   /** Returns one summary of many alerts, with missing machines first. */

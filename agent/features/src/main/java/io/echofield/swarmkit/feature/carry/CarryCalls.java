@@ -104,15 +104,22 @@ public final class CarryCalls implements AgentCalls {
                   .with("node", node.nameOf(author))
                   .with("readable", readable);
           boolean open = node.roster().open();
-          boolean member = node.roster().member(author).isPresent();
-          boolean removed = node.roster().revoked().containsKey(author);
-          document.put(
-              "state", open ? "open" : member ? "member" : removed ? "removed" : "unknown");
+          document.put("state", membershipState(node, author));
           if (!open) {
             node.roster().publicKey(author).ifPresent(key -> document.put("key", key.hex()));
           }
           return document.ok();
         });
+  }
+
+  private static String membershipState(SwarmNode node, Author author) {
+    if (node.roster().open()) {
+      return "open";
+    }
+    if (node.roster().member(author).isPresent()) {
+      return "member";
+    }
+    return node.roster().revoked().containsKey(author) ? "removed" : "unknown";
   }
 
   private Optional<Bytes> key(Arguments arguments) {

@@ -27,9 +27,12 @@ public final class EventListeners implements AutoCloseable {
   private void run(EventFeed feed, Consumer<Map<String, Object>> listener, CountDownLatch end) {
     try {
       while (!end.await(EventFeed.LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-        feed.next().stream()
-            .takeWhile(any -> end.getCount() > 0)
-            .forEach(event -> tell(listener, event));
+        for (Map<String, Object> event : feed.next()) {
+          if (end.getCount() == 0) {
+            break;
+          }
+          tell(listener, event);
+        }
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

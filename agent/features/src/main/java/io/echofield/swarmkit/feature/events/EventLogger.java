@@ -66,7 +66,7 @@ final class EventLogger {
   private long last;
   private int states;
   private int skipped;
-  private boolean begun;
+  private boolean initialised;
   private boolean failing;
   private boolean undescribed;
 
@@ -81,8 +81,8 @@ final class EventLogger {
 
   /** Records what has changed; the first call also reads the earlier events. One thread. */
   void poll() {
-    if (!begun) {
-      begun = true;
+    if (!initialised) {
+      initialised = true;
       begin();
     }
     if (skipped < Math.min(SKIPS_MAX, states / STATES_FOR_A_SKIP)) {

@@ -59,6 +59,9 @@ final class EventsFeature implements Feature {
 
   @Override
   public Optional<Record> addition(Record answer) {
-    return logger.filter(any -> answer instanceof Overview).map(EventLogger::repairs);
+    if (!(answer instanceof Overview)) {
+      return Optional.empty();
+    }
+    return logger.map(EventLogger::repairs);
   }
 }

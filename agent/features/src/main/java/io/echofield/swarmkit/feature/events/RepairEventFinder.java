@@ -104,8 +104,14 @@ final class RepairEventFinder {
                             RepairNote.plainSeen(rule.seen()),
                             unsure ? "Its rule calls for" : "It tries",
                             action));
-    String state =
-        cured.isPresent() ? "done" : back.isPresent() ? "failed" : asks ? "degraded" : "running";
+    String state;
+    if (cured.isPresent()) {
+      state = "done";
+    } else if (back.isPresent()) {
+      state = "failed";
+    } else {
+      state = asks ? "degraded" : "running";
+    }
     return Optional.of(FleetEvent.of(at, state, List.of(name), text, cured.isPresent()));
   }
 

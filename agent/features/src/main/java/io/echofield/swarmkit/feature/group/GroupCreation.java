@@ -81,7 +81,7 @@ final class GroupCreation {
         group.plan(),
         notices,
         Optional.of(group.head().id().toString()),
-        request.map(any -> earlier.isPresent()));
+        request.isPresent() ? Optional.of(earlier.isPresent()) : Optional.empty());
   }
 
   private GroupReader write(Arguments arguments, Optional<String> request, List<String> notices) {
@@ -135,7 +135,7 @@ final class GroupCreation {
     }
     return new TaskAdded.OfGroup(
         client.ask(node -> plan.machines().stream().map(node::nameOf).toList()),
-        Optional.of(plan.batch()).filter(any -> plan.isRoll()),
+        plan.isRoll() ? Optional.of(plan.batch()) : Optional.empty(),
         Documents.unlessEmpty(String.join("\n", shown)),
         id,
         addedBefore);

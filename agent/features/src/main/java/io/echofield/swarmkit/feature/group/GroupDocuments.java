@@ -158,7 +158,7 @@ final class GroupDocuments {
           + (silent.size() == 1 ? ", which is" : ", which are")
           + " silent.";
     }
-    Optional<String> stop = group.notes().stop().filter(any -> isHalted);
+    Optional<String> stop = isHalted ? group.notes().stop() : Optional.empty();
     return counts + "." + stop.map(cause -> " The roll stopped: " + cause + ".").orElse("");
   }
 
@@ -194,7 +194,7 @@ final class GroupDocuments {
         Optional.empty(),
         Optional.of(
             new TaskRow.Roll(
-                Optional.of(plan.batch()).filter(any -> plan.isRoll()),
+                plan.isRoll() ? Optional.of(plan.batch()) : Optional.empty(),
                 group.notes().stop().isPresent())),
         parameters);
   }
@@ -279,10 +279,11 @@ final class GroupDocuments {
       SwarmNode node, TaskDocuments documents, GroupHook.Describer describer, GroupMember one) {
     Optional<TaskView> task = group.task(node, one.index());
     Optional<TaskRow> brief =
-        task.filter(any -> one.state() == State.WAITING || cancelling.contains(one))
-            .map(documents::row);
+        one.state() == State.WAITING || cancelling.contains(one)
+            ? task.map(documents::row)
+            : Optional.empty();
     Optional<String> result =
-        task.filter(any -> !one.state().isOpen()).flatMap(GroupDocuments::result);
+        one.state().isOpen() ? Optional.empty() : task.flatMap(GroupDocuments::result);
     String last =
         result.stream()
             .flatMap(String::lines)

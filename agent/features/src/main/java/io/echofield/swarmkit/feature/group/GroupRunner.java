@@ -276,8 +276,10 @@ final class GroupRunner implements AutoCloseable {
     if (one.isReachable() && group.objection(node, one.index()).isPresent()) {
       return Math.min(silentAfterMillis, OBJECTION_MILLIS_MAX);
     }
+    if (!one.isReachable()) {
+      return silentAfterMillis;
+    }
     return node.links().stream()
-        .filter(link -> one.isReachable())
         .mapToLong(link -> node.patienceMillis(link.name(), silentAfterMillis))
         .max()
         .orElse(silentAfterMillis);

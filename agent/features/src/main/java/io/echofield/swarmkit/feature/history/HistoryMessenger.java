@@ -110,7 +110,7 @@ final class HistoryMessenger {
     } else if (mine && !message.to().equals(self)) {
       Optional<Kind> unused = pass(signed, part.value().hops() + 1, nowMono);
     }
-    return Optional.of(message).filter(reply -> news);
+    return news ? Optional.of(message) : Optional.empty();
   }
 
   /** Returns the message that a part completes. Parts must arrive in their order. */

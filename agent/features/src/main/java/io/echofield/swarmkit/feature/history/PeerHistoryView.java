@@ -44,8 +44,9 @@ record PeerHistoryView(HistoryExchange exchange, Author author, String name, boo
     // The name comes from another machine, and goes into a command that people copy.
     String name = NodeId.isLegal(node.nameOf(author)) ? node.nameOf(author) : author.toString();
     boolean heard = node.board().peer(author).isPresent();
-    return Optional.of(new PeerHistoryView(exchange, author, name, heard))
-        .filter(other -> !author.equals(node.self()));
+    return author.equals(node.self())
+        ? Optional.empty()
+        : Optional.of(new PeerHistoryView(exchange, author, name, heard));
   }
 
   /** Fetches what this node lacks of a period, and adds to a document what it still lacks then. */

@@ -25,12 +25,13 @@ record Route(Optional<Hop> hop) {
 
   /** Returns why no history may go this way; empty if it may. */
   Optional<Kind> refusal(boolean paid) {
-    return hop.isEmpty()
-        ? Optional.of(Kind.UNREACHABLE)
-        : switch (hop.get().cost()) {
-          case NONE, TIME -> Optional.empty();
-          case MONEY -> paid ? Optional.empty() : Optional.of(Kind.METERED);
-          case AIRTIME -> Optional.of(Kind.RADIO);
-        };
+    if (hop.isEmpty()) {
+      return Optional.of(Kind.UNREACHABLE);
+    }
+    return switch (hop.get().cost()) {
+      case NONE, TIME -> Optional.empty();
+      case MONEY -> paid ? Optional.empty() : Optional.of(Kind.METERED);
+      case AIRTIME -> Optional.of(Kind.RADIO);
+    };
   }
 }

@@ -49,32 +49,32 @@ final class SampleCodec {
     SortedMap<String, Long> means = new TreeMap<>();
     Sample before = NONE;
     for (Sample sample : samples) {
-      signed(out, sample.first() - before.number());
-      signed(out, sample.number() - sample.first());
-      signed(out, sample.run() - before.run());
-      signed(out, sample.fromMillis() - before.fromMillis());
-      signed(out, sample.toMillis() - sample.fromMillis());
-      signed(out, sample.monoMillis() - before.monoMillis());
-      number(out, sample.spans().size());
+      writeSigned(out, sample.first() - before.number());
+      writeSigned(out, sample.number() - sample.first());
+      writeSigned(out, sample.run() - before.run());
+      writeSigned(out, sample.fromMillis() - before.fromMillis());
+      writeSigned(out, sample.toMillis() - sample.fromMillis());
+      writeSigned(out, sample.monoMillis() - before.monoMillis());
+      writeVarint(out, sample.spans().size());
       for (ReadingSummary span : sample.spans()) {
-        span(out, span, index(texts, span.name()), means.getOrDefault(span.name(), 0L));
+        writeSummary(out, span, index(texts, span.name()), means.getOrDefault(span.name(), 0L));
         means.put(span.name(), span.mean());
       }
-      number(out, sample.reasons().size());
+      writeVarint(out, sample.reasons().size());
       for (Map.Entry<String, String> reason : sample.reasons().entrySet()) {
-        number(out, index(texts, reason.getKey()));
-        number(out, index(texts, reason.getValue()));
+        writeVarint(out, index(texts, reason.getKey()));
+        writeVarint(out, index(texts, reason.getValue()));
       }
       before = sample;
     }
     ByteArrayOutputStream all = new ByteArrayOutputStream();
     Deflater deflater = new Deflater(Deflater.DEFAULT_COMPRESSION, true);
     try (DataOutputStream packed = new DataOutputStream(new DeflaterOutputStream(all, deflater))) {
-      number(packed, texts.size());
+      writeVarint(packed, texts.size());
       for (String text : texts.keySet()) {
         packed.writeUTF(text);
       }
-      number(packed, samples.size());
+      writeVarint(packed, samples.size());
       body.writeTo(packed);
     } finally {
       deflater.end();
@@ -82,19 +82,19 @@ final class SampleCodec {
     return all.toByteArray();
   }
 
-  private static void span(DataOutputStream out, ReadingSummary span, int name, long before)
+  private static void writeSummary(DataOutputStream out, ReadingSummary span, int name, long before)
       throws IOException {
     boolean flat = span.low() == span.high() && span.looks() == 1;
-    number(out, name);
+    writeVarint(out, name);
     out.writeByte(STATES.indexOf(span.state()) | (flat ? FLAT : 0));
-    signed(out, span.mean() - before);
+    writeSigned(out, span.mean() - before);
     if (!flat) {
-      signed(out, span.mean() - span.low());
-      signed(out, span.high() - span.mean());
-      number(out, span.looks());
+      writeSigned(out, span.mean() - span.low());
+      writeSigned(out, span.high() - span.mean());
+      writeVarint(out, span.looks());
       if (span.isBad()) {
-        signed(out, span.badFromMillis());
-        signed(out, span.badToMillis());
+        writeSigned(out, span.badFromMillis());
+        writeSigned(out, span.badToMillis());
       }
     }
   }
@@ -137,17 +137,17 @@ final class SampleCodec {
   private static Sample sample(
       DataInputStream in, String[] texts, SortedMap<String, Long> means, Sample before)
       throws IOException {
-    long first = before.number() + signed(in);
-    long number = first + signed(in);
-    long run = before.run() + signed(in);
-    long from = before.fromMillis() + signed(in);
-    long to = from + signed(in);
-    long mono = before.monoMillis() + signed(in);
+    long first = before.number() + readSigned(in);
+    long number = first + readSigned(in);
+    long run = before.run() + readSigned(in);
+    long from = before.fromMillis() + readSigned(in);
+    long to = from + readSigned(in);
+    long mono = before.monoMillis() + readSigned(in);
     int count = count(in);
     List<ReadingSummary> spans = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       String name = texts[count(in)];
-      ReadingSummary span = span(in, name, means.getOrDefault(name, 0L));
+      ReadingSummary span = readSummary(in, name, means.getOrDefault(name, 0L));
       means.put(name, span.mean());
       spans.add(span);
     }
@@ -159,20 +159,20 @@ final class SampleCodec {
     return new Sample(first, number, run, from, to, mono, spans, reasons);
   }
 
-  private static ReadingSummary span(DataInputStream in, String name, long before)
+  private static ReadingSummary readSummary(DataInputStream in, String name, long before)
       throws IOException {
     int flags = in.readUnsignedByte();
     HealthState state = STATES.get(flags & 3);
-    long mean = before + signed(in);
+    long mean = before + readSigned(in);
     if ((flags & FLAT) != 0) {
       return new ReadingSummary(name, mean, mean, mean, 1, state, 0, 0);
     }
-    long low = mean - signed(in);
-    long high = mean + signed(in);
+    long low = mean - readSigned(in);
+    long high = mean + readSigned(in);
     int looks = count(in);
     boolean bad = state != HealthState.OK;
     return new ReadingSummary(
-        name, low, mean, high, looks, state, bad ? signed(in) : 0, bad ? signed(in) : 0);
+        name, low, mean, high, looks, state, bad ? readSigned(in) : 0, bad ? readSigned(in) : 0);
   }
 
   private static int index(Map<String, Integer> texts, String text) {
@@ -180,16 +180,16 @@ final class SampleCodec {
     return known == null ? texts.size() - 1 : known;
   }
 
-  private static void signed(DataOutputStream out, long value) throws IOException {
-    number(out, (value << 1) ^ (value >> 63));
+  private static void writeSigned(DataOutputStream out, long value) throws IOException {
+    writeVarint(out, (value << 1) ^ (value >> 63));
   }
 
-  private static long signed(DataInputStream in) throws IOException {
-    long value = number(in);
+  private static long readSigned(DataInputStream in) throws IOException {
+    long value = readVarint(in);
     return (value >>> 1) ^ -(value & 1);
   }
 
-  private static void number(DataOutputStream out, long value) throws IOException {
+  private static void writeVarint(DataOutputStream out, long value) throws IOException {
     long rest = value;
     while ((rest & ~0x7FL) != 0) {
       out.writeByte((int) (rest & 0x7F) | 0x80);
@@ -198,7 +198,7 @@ final class SampleCodec {
     out.writeByte((int) rest);
   }
 
-  private static long number(DataInputStream in) throws IOException {
+  private static long readVarint(DataInputStream in) throws IOException {
     long value = 0;
     for (int shift = 0; shift < 64; shift += 7) {
       int next = in.readUnsignedByte();
@@ -211,7 +211,7 @@ final class SampleCodec {
   }
 
   private static int count(DataInputStream in) throws IOException {
-    long value = number(in);
+    long value = readVarint(in);
     if (value < 0 || value > COUNT_MAX) {
       throw new IOException("not a count: " + value);
     }

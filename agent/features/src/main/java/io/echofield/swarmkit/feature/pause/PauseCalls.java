@@ -65,7 +65,10 @@ record PauseCalls(FeatureContext node, PauseTargets targets, Pauses pauses) {
   }
 
   private Pause pause(Arguments arguments) {
-    Optional<Instant> until = arguments.optionalText("until").map(given -> arguments.time("until"));
+    Optional<Instant> until =
+        arguments.optionalText("until").isPresent()
+            ? Optional.of(arguments.time("until"))
+            : Optional.empty();
     if (until.filter(end -> !end.isAfter(pauses.now())).isPresent()) {
       throw new IllegalArgumentException(until.get() + " has passed; give a later time");
     }

@@ -67,8 +67,10 @@ record PauseRequest(List<Author> machines, Optional<String> service, Optional<Pa
     return new PauseRequest(
         AlertTasks.machines(facts.getOrDefault("machines", "")),
         Optional.ofNullable(facts.get("service")),
-        Optional.of(new Pause(until, facts.getOrDefault("reason", "").replaceAll("\\s+", " ")))
-            .filter(any -> "yes".equals(facts.get("paused"))));
+        "yes".equals(facts.get("paused"))
+            ? Optional.of(
+                new Pause(until, facts.getOrDefault("reason", "").replaceAll("\\s+", " ")))
+            : Optional.empty());
   }
 
   private static String summary(RecordFacts facts) {

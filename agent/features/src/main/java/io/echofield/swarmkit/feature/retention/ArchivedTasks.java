@@ -176,8 +176,12 @@ final class ArchivedTasks implements Feature, TaskArchive {
     for (Path volume : volumes) {
       String name = volume.getFileName().toString();
       int order = after.map(place -> name.compareTo(place.group(1))).orElse(-1);
-      int before =
-          order < 0 ? Integer.MAX_VALUE : order == 0 ? Integer.parseInt(after.get().group(2)) : 0;
+      int before = 0;
+      if (order < 0) {
+        before = Integer.MAX_VALUE;
+      } else if (order == 0) {
+        before = Integer.parseInt(after.get().group(2));
+      }
       if (before == 0) {
         continue;
       } else if (read++ == VOLUMES_MAX) {

@@ -122,8 +122,9 @@ final class FloorService implements AutoCloseable {
       FloorWriter.Result result = floors.run();
       if (result != FloorWriter.Result.UNFINISHED) {
         problem =
-            Optional.of(RetentionProblem.TOO_MANY_KEPT.reason())
-                .filter(any -> result == FloorWriter.Result.TOO_MANY_KEPT);
+            result == FloorWriter.Result.TOO_MANY_KEPT
+                ? Optional.of(RetentionProblem.TOO_MANY_KEPT.reason())
+                : Optional.empty();
       }
       if (result == FloorWriter.Result.WRITTEN) {
         LOG.info(

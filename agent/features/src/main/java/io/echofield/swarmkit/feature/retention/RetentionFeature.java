@@ -119,9 +119,11 @@ final class RetentionFeature implements Feature {
 
   @Override
   public Optional<Suggestion> suggestion() {
-    return node.swarmTitle()
-        .flatMap(any -> client.ask(RetentionFeature::advice))
-        .filter(any -> port.authority().isPresent());
+    if (node.swarmTitle().isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<Suggestion> advice = client.ask(RetentionFeature::advice);
+    return advice.isPresent() && port.authority().isPresent() ? advice : Optional.empty();
   }
 
   /** Does not wait for the index: until that is built, it advises nothing. */
@@ -129,11 +131,13 @@ final class RetentionFeature implements Feature {
     if (core.ledger().index().unreadEntries() > 0) {
       return Optional.empty();
     } else if (!KeepPoll.of(core).isAsked()) {
+      if (core.ledger().live().count() < SUGGESTED_FROM_LIVE_ENTRIES) {
+        return Optional.empty();
+      }
       return Optional.of(
-              new Suggestion(
-                  "every machine keeps all finished tasks for ever, and there are many",
-                  "echofield swarm keep 100000"))
-          .filter(any -> core.ledger().live().count() >= SUGGESTED_FROM_LIVE_ENTRIES);
+          new Suggestion(
+              "every machine keeps all finished tasks for ever, and there are many",
+              "echofield swarm keep 100000"));
     }
     List<String> names =
         KeepPoll.of(core).missing().stream().map(core::nameOf).sorted(NaturalOrder.NAMES).toList();
@@ -160,11 +164,11 @@ final class RetentionFeature implements Feature {
     try {
       List<String> missing =
           restored && port.authority().isPresent() ? missingVolumes() : List.of();
+      if (missing.isEmpty()) {
+        return Optional.empty();
+      }
       return Optional.of(
-              RetentionProblem.ARCHIVE_INCOMPLETE
-                  .reason()
-                  .with("files", String.join(", ", missing)))
-          .filter(any -> !missing.isEmpty());
+          RetentionProblem.ARCHIVE_INCOMPLETE.reason().with("files", String.join(", ", missing)));
     } catch (IOException e) {
       return Optional.of(RetentionProblem.ARCHIVE_FAILS.reason().with("text", FileErrors.of(e)));
     }

@@ -56,7 +56,10 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
     int value(String text) {
       int named = List.of(names.split(" ")).indexOf(text.toLowerCase(Locale.ROOT));
       int number = text.matches("[0-9]{1,6}") ? Integer.parseInt(text) : -1;
-      return named >= 0 ? first + named : number >= first && number <= last ? number : -1;
+      if (named >= 0) {
+        return first + named;
+      }
+      return number >= first && number <= last ? number : -1;
     }
 
     /** Adds the values of one part of a list; returns what to write instead, or an empty text. */
@@ -67,7 +70,10 @@ public record CronLine(String text, List<BitSet> values, boolean eitherDay, bool
       }
       boolean single = part.group(1) != null && part.group(2) == null;
       int from = part.group(1) == null ? first : value(part.group(1));
-      int to = part.group(1) == null ? last : single ? from : value(part.group(2));
+      int to = last;
+      if (part.group(1) != null) {
+        to = single ? from : value(part.group(2));
+      }
       int step = part.group(3) == null ? 1 : Integer.parseInt(part.group(3));
       if (from < 0 || to < 0) {
         String named = names.isEmpty() ? "" : ", or " + names.replaceFirst(" .* ", " to ");

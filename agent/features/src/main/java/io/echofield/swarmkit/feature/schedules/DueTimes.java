@@ -114,7 +114,9 @@ final class DueTimes {
       long settled = moved.applyAsLong(settledMillis);
       settledMillis = Math.abs(settled - settledMillis) < ZONE_SHIFT_MILLIS_MAX ? settled : NONE;
       handled.replaceAll(moved::applyAsLong);
-      handled.removeIf(any -> settledMillis == NONE);
+      if (settledMillis == NONE) {
+        handled.clear();
+      }
     }
     zone = other;
     latestMillis = Long.MAX_VALUE; // so that the next look starts again
@@ -162,8 +164,9 @@ final class DueTimes {
         return true;
       }
       due =
-          Optional.of(new Due(millis, false, millis, mono))
-              .filter(any -> settledMillis != latestMillis);
+          settledMillis == latestMillis
+              ? Optional.empty()
+              : Optional.of(new Due(millis, false, millis, mono));
     }
     return false;
   }

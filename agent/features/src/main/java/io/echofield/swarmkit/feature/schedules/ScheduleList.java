@@ -152,7 +152,10 @@ record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
   }
 
   private static String ended(boolean hasRun, long failures) {
-    return failures > 0 ? "failed" : hasRun ? "done" : "new";
+    if (failures > 0) {
+      return "failed";
+    }
+    return hasRun ? "done" : "new";
   }
 
   private static Row row(

@@ -99,15 +99,21 @@ public final class ScheduleReader {
   }
 
   private static Decoded<ActionName> actionName(String text) {
-    return ActionName.isLegal(text)
-        ? new Decoded.Accepted<>(new ActionName(text))
-        : ValueReader.refused(
-            "the name of a script or an action, not " + Wording.shown(text),
-            text.startsWith(Orders.RESTART + " ")
-                ? "write {restart: SERVICE}"
-                : ActionName.isLegal(text.replace('_', '-'))
-                    ? "write " + text.replace('_', '-')
-                    : "write it like update-maps, without a folder or a suffix");
+    if (ActionName.isLegal(text)) {
+      return new Decoded.Accepted<>(new ActionName(text));
+    }
+    return ValueReader.refused(
+        "the name of a script or an action, not " + Wording.shown(text), actionNameAdvice(text));
+  }
+
+  private static String actionNameAdvice(String text) {
+    if (text.startsWith(Orders.RESTART + " ")) {
+      return "write {restart: SERVICE}";
+    }
+    String hyphenated = text.replace('_', '-');
+    return ActionName.isLegal(hyphenated)
+        ? "write " + hyphenated
+        : "write it like update-maps, without a folder or a suffix";
   }
 
   private static Decoded<String> parameterName(String name) {

@@ -271,7 +271,7 @@ final class Scheduler {
   }
 
   private void finish(KeptSchedule one, RunResult result) {
-    Optional<TaskId> failed = one.log.shown.filter(any -> !result.done());
+    Optional<TaskId> failed = result.done() ? Optional.empty() : one.log.shown;
     if (closed && failed.isPresent()) {
       return; // only the next node can look at its task
     }
@@ -462,15 +462,15 @@ final class Scheduler {
 
   private ScheduleStatus status(KeptSchedule one) {
     RunLog log = one.log;
-    Optional<Reason> waits =
-        one.waits
-            .filter(any -> one.times.due().isPresent())
-            .or(
-                () ->
-                    storeFault
-                        .filter(any -> one.times.due().isPresent())
-                        .map(text -> WaitCode.WAIT_READ_ONLY.reason().with("text", text)))
-            .or(() -> log.asked.map(task -> WaitCode.WAIT_APPROVAL.reason()));
+    Optional<Reason> waits = Optional.empty();
+    if (one.times.due().isPresent()) {
+      waits =
+          one.waits.or(
+              () -> storeFault.map(text -> WaitCode.WAIT_READ_ONLY.reason().with("text", text)));
+    }
+    if (waits.isEmpty() && log.asked.isPresent()) {
+      waits = Optional.of(WaitCode.WAIT_APPROVAL.reason());
+    }
     return new ScheduleStatus(
         one.schedule,
         log.lastMillis,

@@ -200,7 +200,8 @@ final class ShareCalls {
     if (content.isEmpty()) {
       throw failure("this machine lacks the text of settings " + before.number(), "share its file");
     }
-    return new Draft(before.file(), content.filter(any -> !before.isStop()), Optional.of(before));
+    return new Draft(
+        before.file(), before.isStop() ? Optional.empty() : content, Optional.of(before));
   }
 
   /** Returns the faults of a text, and adds to the document what it has. */
@@ -262,11 +263,11 @@ final class ShareCalls {
 
   /** Returns the first part; none for an empty text. */
   private Optional<TaskKey> writeChained(String text) {
+    if (text.isEmpty()) {
+      return Optional.empty();
+    }
     Function<Map<String, String>, TaskKey> part = facts -> write(Rollout.PART, facts);
-    return Optional.of(text)
-        .filter(any -> !text.isEmpty())
-        .map(TextParts::cutChained)
-        .map(parts -> part.apply(TextParts.CHAINED.writeRest(parts, part)));
+    return Optional.of(part.apply(TextParts.CHAINED.writeRest(TextParts.cutChained(text), part)));
   }
 
   /** Returns the actions that members offer to tasks. */

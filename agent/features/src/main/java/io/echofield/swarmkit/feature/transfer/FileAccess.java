@@ -133,8 +133,12 @@ public final class FileAccess {
       losers.add("all other users");
     }
     // The old owner may still read it as a member of the group.
-    String what =
-        (after & 04) != 0 ? "write access" : (after & 040) != 0 ? "the owner's rights" : "access";
+    String what = "access";
+    if ((after & 04) != 0) {
+      what = "write access";
+    } else if ((after & 040) != 0) {
+      what = "the owner's rights";
+    }
     String runs = (before & ~after & 0111) == 0 ? "" : "; it is no longer executable";
     return losers.isEmpty()
         ? runs
@@ -168,7 +172,7 @@ public final class FileAccess {
     Stream.of(one, other).forEach(path -> words.add(path.toAbsolutePath().toString()));
     try {
       Program.Ended ended = Program.run(words, System.nanoTime() + PROGRAM_NANOS_MAX);
-      return Optional.of(ended.output()).filter(any -> ended.exit() == 0);
+      return ended.exit() == 0 ? Optional.of(ended.output()) : Optional.empty();
     } catch (IOException e) {
       return Optional.empty();
     } catch (InterruptedException e) {

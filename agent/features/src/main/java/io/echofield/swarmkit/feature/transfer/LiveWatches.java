@@ -64,12 +64,12 @@ final class LiveWatches {
         watch.map(one -> one.poll(offset, room, LinkThread.monoMillis())).orElse(Bytes.EMPTY);
     List<TaskLive.Piece> pieces = new ArrayList<>();
     long next = offset + LiveOutput.decode(range, piece -> pieces.add(encode(piece)));
-    Optional<String> limit =
-        next >= LiveOutput.BYTES_MAX
-            ? Optional.of("Live output ends after 1 MB.")
-            : watch
-                .filter(LiveWatch::isTooExpensive)
-                .map(any -> "Live output has reached the limit of a metered link.");
+    Optional<String> limit = Optional.empty();
+    if (next >= LiveOutput.BYTES_MAX) {
+      limit = Optional.of("Live output ends after 1 MB.");
+    } else if (watch.isPresent() && watch.get().isTooExpensive()) {
+      limit = Optional.of("Live output has reached the limit of a metered link.");
+    }
     return new TaskLive(task.gen() + "." + task.term(), pieces, next, limit);
   }
 

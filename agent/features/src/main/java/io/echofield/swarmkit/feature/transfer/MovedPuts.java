@@ -100,7 +100,9 @@ final class MovedPuts implements Feature {
                 sent,
                 Optional.of(machine.author()),
                 List.of(),
-                earlier.filter(any -> sent.equals(task)).map(id -> moved.getOrDefault(id, id)));
+                sent.equals(task)
+                    ? earlier.map(id -> moved.getOrDefault(id, id))
+                    : Optional.empty());
         TaskId id = added.computeIfAbsent(sent.body().salt(), salt -> client.write(again));
         moved.put(task.id(), id);
         // The last one first, so that a repetition still finds what each task waits for.

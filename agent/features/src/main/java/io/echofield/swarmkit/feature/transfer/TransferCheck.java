@@ -85,7 +85,7 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
   private FileCheck.Machine machine(Author machine, String path, SwarmNode core) {
     PeerAbilities peer = new PeerAbilities(core, machine);
     Optional<Boolean> isEarlier =
-        Optional.of(peer.isFirstRelease()).filter(any -> !peer.version().isEmpty());
+        peer.version().isEmpty() ? Optional.empty() : Optional.of(peer.isFirstRelease());
     return new FileCheck.Machine(
         core.nameOf(machine),
         isEarlier,

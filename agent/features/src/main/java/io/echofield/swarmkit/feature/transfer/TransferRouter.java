@@ -182,9 +182,10 @@ final class TransferRouter {
 
   /** Returns the way for an answer to a member. */
   Optional<NextHop> back(Author member) {
-    return Optional.ofNullable(waysBack.get(member))
-        .filter(any -> !member.equals(self))
-        .or(() -> to(member));
+    if (member.equals(self)) {
+      return to(member);
+    }
+    return Optional.ofNullable(waysBack.get(member)).or(() -> to(member));
   }
 
   private static <T> void put(Map<Author, T> map, Author key, T value) {
@@ -202,14 +203,16 @@ final class TransferRouter {
       return Optional.of(Refusal.METERED);
     }
     long needed = request.missing() + request.missing() / OVERHEAD_PARTS;
-    return dataUse
-        .use(nextHop.link().get().name())
-        .filter(use -> use.leftBytes().isPresent())
-        .filter(
-            use ->
-                use.leftBytes().getAsLong() - needed
-                    < use.tariff().orElseThrow().monthBytesMax() / BUDGET_RESERVE_PARTS)
-        .map(any -> Refusal.BUDGET);
+    boolean overBudget =
+        dataUse
+            .use(nextHop.link().get().name())
+            .filter(use -> use.leftBytes().isPresent())
+            .filter(
+                use ->
+                    use.leftBytes().getAsLong() - needed
+                        < use.tariff().orElseThrow().monthBytesMax() / BUDGET_RESERVE_PARTS)
+            .isPresent();
+    return overBudget ? Optional.of(Refusal.BUDGET) : Optional.empty();
   }
 
   /** Returns an attempt to send a message: false means that the link has no room now. */

@@ -358,9 +358,9 @@ final class TransferRunner implements AutoCloseable {
     // The tasks of a group may be added much later than the group itself.
     TaskView task = transfer.task();
     TaskView first =
-        GroupTasks.headOf(task)
-            .flatMap(any -> node.client().ask(core -> GroupTasks.head(task, core.ledger()::task)))
-            .orElse(task);
+        GroupTasks.headOf(task).isEmpty()
+            ? task
+            : node.client().ask(core -> GroupTasks.head(task, core.ledger()::task)).orElse(task);
     StoredPuts.Stamp stamp = StoredPuts.Stamp.of(first.create(), first.id().key().brief());
     return new TaskDownload(transfer, stamp, router, destinations, stored, isSigned);
   }
