@@ -86,8 +86,10 @@ final class PluginNumbers {
   /** Says how many values have no reading; empty if all have one. */
   Optional<String> leftOut() {
     int count = unreadable.size() + surplus.size();
-    return Optional.of(count == 1 ? "1 value is left out" : count + " values are left out")
-        .filter(text -> count > 0);
+    if (count == 0) {
+      return Optional.empty();
+    }
+    return Optional.of(count == 1 ? "1 value is left out" : count + " values are left out");
   }
 
   private static Value value(Matcher part) {

@@ -59,8 +59,10 @@ public record NotifyHandler(
 
   /** Returns the text of an action that names no address; empty if it names one. */
   public static Optional<String> textWithoutAddress(SortedMap<String, String> parameters) {
-    return Optional.ofNullable(parameters.get("text"))
-        .filter(text -> WAYS.stream().noneMatch(key -> parameters.containsKey(key)));
+    if (WAYS.stream().anyMatch(parameters::containsKey)) {
+      return Optional.empty();
+    }
+    return Optional.ofNullable(parameters.get("text"));
   }
 
   @Override
