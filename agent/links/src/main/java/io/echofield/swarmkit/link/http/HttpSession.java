@@ -274,10 +274,10 @@ final class HttpSession {
 
   /** Starts the calls that are due. */
   private void begin(boolean room, long now) {
-    boolean waits = room && !link.thread.isStopping();
-    if (poll == null && waits) {
+    boolean mayPoll = room && !link.thread.isStopping();
+    if (poll == null && mayPoll) {
       beginWait(now);
-    } else if (waits && feeds && push == null && isOutdated(now)) {
+    } else if (mayPoll && feeds && push == null && isOutdated(now)) {
       Exchange earlier = poll;
       beginWait(now);
       push = earlier.replacedBy(poll);

@@ -243,7 +243,7 @@ public final class BrokerProbe {
     String speed = (millisSince(begin) - pausedMillis) / places.size() + " ms a message";
     int row = findings.size();
     add("exchange", "the topics of tasks work, " + speed, Verdict.GOOD, "");
-    retained(topics.topic(Channel.TAIL, 0, self));
+    testRetained(topics.topic(Channel.TAIL, 0, self));
     int rows = findings.size();
     String feed = topics.topic(Channel.FEED, 0, self);
     optional(
@@ -312,7 +312,7 @@ public final class BrokerProbe {
    * Tests retained messages as nodes need them: each reads its own by name and those of all others
    * by a wildcard, which some brokers do not support.
    */
-  private void retained(String topic) throws ConnectException, InterruptedException {
+  private void testRetained(String topic) throws ConnectException, InterruptedException {
     boolean byName = false;
     boolean byWildcard = false;
     if (limits.retains() && returns(topic, payload(65), true)) {

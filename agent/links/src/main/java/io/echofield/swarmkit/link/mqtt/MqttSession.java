@@ -565,7 +565,10 @@ final class MqttSession implements BrokerConnection.Listener {
     }
     boolean byBroker =
         loss != null && loss.code() != SILENT && !denied && !link.thread.isStopping();
-    Optional<SendQueue.Item> oldest = link.queue.oldestInFlight().filter(item -> byBroker);
+    Optional<SendQueue.Item> oldest = link.queue.oldestInFlight();
+    if (!byBroker) {
+      return false;
+    }
     oldest.ifPresent(item -> link.peerDocuments.refused(item.topic(), LinkThread.monoMillis()));
     oldest.filter(SendQueue.Item::clears).ifPresent(item -> link.queue.settle(item.id()));
     if (oldest.filter(item -> !item.clears() && isHealthOfPeer(item.topic())).isPresent()) {

@@ -52,8 +52,8 @@ final class PeerHealthQueue {
 
   /** Passes the next document to the send queue if it is due. */
   synchronized void release(long nowMillis) {
-    Optional<String> next = next(nowMillis).filter(any -> nowMillis >= nextMillis);
-    if (next.isPresent()) {
+    Optional<String> next = next(nowMillis);
+    if (next.isPresent() && nowMillis >= nextMillis) {
       Bytes json = waiting.get(next.get());
       if (queue.offer(next.get(), true, !json.isEmpty(), json)) {
         waiting.remove(next.get());

@@ -244,7 +244,12 @@ record WebSocketStreams(InputStream input, OutputStream output) {
       }
       int kind = collected[0] & 0x0f;
       int shortLength = collected[1] & 0x7f;
-      int headerBytes = shortLength == 126 ? 4 : shortLength == 127 ? 10 : 2;
+      int headerBytes =
+          switch (shortLength) {
+            case 126 -> 4;
+            case 127 -> 10;
+            default -> 2;
+          };
       if ((collected[1] & MASKED) != 0 || (collected[0] & 0x70) != 0) {
         throw new IOException("a frame that no WebSocket server sends");
       }
