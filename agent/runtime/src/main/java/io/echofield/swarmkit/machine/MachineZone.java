@@ -48,7 +48,8 @@ public final class MachineZone {
     String tz = System.getenv().getOrDefault("TZ", "");
     Path file = tz.isEmpty() ? FILE : ZONES.resolve(tz.substring(tz.startsWith(":") ? 1 : 0));
     // Without such a file, TZ is a rule like CET-1CEST,M3.5.0,M10.5.0/3.
-    String rules = follows ? read(file).orElse(tz.isEmpty() ? "" : "\n" + tz + "\n") : "";
+    String tzRule = tz.isEmpty() ? "" : "\n" + tz + "\n";
+    String rules = follows ? read(file).orElse(tzRule) : "";
     if (!rules.isEmpty() && !rules.equals(lastRules)) {
       lastRules = rules;
       Optional<String> name = name(file, rules, ZONES);

@@ -189,7 +189,7 @@ public final class SafetyGate implements ExecutionGate {
         .fold(good -> forbidden(self, action.risk(), self, roster, now), Optional::of)
         .<Verdict>map(Refuse::new)
         .or(() -> brakes(action.risk(), isRehearsal(action, checked), roster.paused(), now))
-        .or(() -> machine(action, order.isPresent(), parallel, now))
+        .or(() -> checkMachine(action, order.isPresent(), parallel, now))
         .orElseGet(() -> run(checked, action, order.isPresent(), now.mode()));
   }
 
@@ -215,7 +215,11 @@ public final class SafetyGate implements ExecutionGate {
 
   /** The task of a rule is no order, even after its rule was removed. */
   private Optional<Action> order(TaskView task) {
-    return orders.get().action(task.body().action()).filter(any -> RepairNote.of(task).isEmpty());
+    Optional<Action> order = orders.get().action(task.body().action());
+    if (order.isPresent() && RepairNote.of(task).isEmpty()) {
+      return order;
+    }
+    return Optional.empty();
   }
 
   @Override
@@ -256,8 +260,8 @@ public final class SafetyGate implements ExecutionGate {
 
   Verdict judge(Asked asked, Author self, Roster roster, Situation now, long wallMillis) {
     TaskView task = asked.task();
-    Optional<TransferKind> transfer = TransferKind.of(task).filter(any -> asked.rule().isEmpty());
-    if (transfer.isPresent()) {
+    Optional<TransferKind> transfer = TransferKind.of(task);
+    if (transfer.isPresent() && asked.rule().isEmpty()) {
       return transfer(asked, transfer.get(), self, roster, now.forAction(true), wallMillis);
     }
     Optional<Action> order = asked.rule().isEmpty() ? order(task) : Optional.empty();
@@ -297,7 +301,7 @@ public final class SafetyGate implements ExecutionGate {
                     situation))
         .or(
             () ->
-                machine(action.get(), order.isPresent(), false, situation)
+                checkMachine(action.get(), order.isPresent(), false, situation)
                     .map(wait -> refusedLater(asked, action.get(), situation).orElse(wait)))
         // Last, because a node fetches the input only while nothing else holds the command back.
         .or(
@@ -384,8 +388,10 @@ public final class SafetyGate implements ExecutionGate {
    * allows.
    */
   private static Optional<String> notAccepted(Member member, RiskClass risk, FromMembers setting) {
+    if (setting.allows(risk)) {
+      return Optional.empty();
+    }
     return FromMembers.least(risk)
-        .filter(least -> !setting.allows(risk))
         .map(
             least ->
                 FailureText.bySetting(
@@ -422,18 +428,20 @@ public final class SafetyGate implements ExecutionGate {
         : Optional.empty();
   }
 
-  private Optional<Verdict> machine(
+  private Optional<Verdict> checkMachine(
       Action action, boolean order, boolean parallel, Situation situation) {
     boolean disturbs = action.risk().needsOperator() && situation.mode() != RemedyMode.DRY_RUN;
     // A command may be how somebody finds out why an installation of packages hangs.
     boolean isCommand =
         order && action.name().equals(RemoteCommands.ACTION) && !action.variable().isEmpty();
     Machine machine = situation.machine();
-    return disturbs
-        ? (isCommand ? machine.heldByOwner() : machine.held(policy.precautions(action).restarts()))
-            .or(() -> order ? machine.ordersHeld(parallel || isCommand) : Optional.empty())
-            .map(text -> new Wait(WaitCode.WAIT_MACHINE.reason().with("text", text)))
-        : Optional.empty();
+    if (!disturbs) {
+      return Optional.empty();
+    }
+    Optional<String> hold =
+        isCommand ? machine.heldByOwner() : machine.held(policy.precautions(action).restarts());
+    return hold.or(() -> order ? machine.ordersHeld(parallel || isCommand) : Optional.empty())
+        .map(text -> new Wait(WaitCode.WAIT_MACHINE.reason().with("text", text)));
   }
 
   /** Returns the refusal for which a person's task would wait in vain. Rules wait out a limit. */

@@ -43,8 +43,10 @@ public record LoginPage(String url, String site, boolean certain) {
       return page.or(() -> server.map(LoginPage::plain)).map(to -> page(to, true));
     }
     boolean plain = server.filter(from -> from.getScheme().matches("http|ws")).isPresent();
-    return page.filter(to -> TEMPORARY.contains(status) && plain)
-        .filter(to -> !to.getHost().equalsIgnoreCase(server.orElseThrow().getHost()))
+    if (!TEMPORARY.contains(status) || !plain) {
+      return Optional.empty();
+    }
+    return page.filter(to -> !to.getHost().equalsIgnoreCase(server.orElseThrow().getHost()))
         .map(to -> page(to, false));
   }
 

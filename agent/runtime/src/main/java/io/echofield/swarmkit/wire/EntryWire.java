@@ -29,7 +29,7 @@ public record EntryWire(SwarmHash hash) implements EntryCodec {
       throw new IllegalArgumentException("an entry is composed by the author of its log");
     }
     Bytes unsigned = EntryHeader.write(draft.log(), draft.seq()).concat(rest(draft));
-    Bytes canonical = draft.body().isSkind() ? signed(unsigned, signer) : unsigned;
+    Bytes canonical = draft.body().isSkind() ? appendSignature(unsigned, signer) : unsigned;
     if (canonical.size() > Entry.BYTES_MAX) {
       throw new IllegalArgumentException(
           "an entry has at most "
@@ -64,7 +64,7 @@ public record EntryWire(SwarmHash hash) implements EntryCodec {
         io.echofield.swarmkit.wire.v1.Entry.parser()
             .parseFrom(array, header.bytes(), array.length - header.bytes());
     Body body = BodyFromProto.read(proto);
-    boolean signed = signed(proto, array, body);
+    boolean signed = checkSignatureField(proto, array, body);
     Bytes task = Limits.bytes(proto.getTask());
     TaskReference.check(body, task);
     Limits.require(
@@ -82,8 +82,8 @@ public record EntryWire(SwarmHash hash) implements EntryCodec {
   }
 
   /** Checks that a signature is present exactly if the kind requires it, and at its only place. */
-  private static boolean signed(io.echofield.swarmkit.wire.v1.Entry proto, byte[] array, Body body)
-      throws InvalidBytes {
+  private static boolean checkSignatureField(
+      io.echofield.swarmkit.wire.v1.Entry proto, byte[] array, Body body) throws InvalidBytes {
     boolean signed = !proto.getSignature().isEmpty();
     Limits.require(signed || !body.isSkind(), "signature missing");
     Limits.require(!signed || body.isSkind(), "signature on a kind without one");
@@ -97,7 +97,7 @@ public record EntryWire(SwarmHash hash) implements EntryCodec {
     return signed;
   }
 
-  private Bytes signed(Bytes unsigned, Signer signer) {
+  private Bytes appendSignature(Bytes unsigned, Signer signer) {
     return unsigned
         .concat(Bytes.copyOf(new byte[] {SIGNATURE_TAG, SIGNATURE_BYTES}))
         .concat(signer.sign(hash.entrySignInput(unsigned)));

@@ -139,10 +139,12 @@ public final class FrameWire implements FrameCodec {
   }
 
   private static boolean isRoster(Message message) {
-    List<Entry> entries =
-        message instanceof Message.Entries some
-            ? some.entries()
-            : message instanceof Message.Delta delta ? delta.entries() : List.of();
+    List<Entry> entries = List.of();
+    if (message instanceof Message.Entries batch) {
+      entries = batch.entries();
+    } else if (message instanceof Message.Delta delta) {
+      entries = delta.entries();
+    }
     return !entries.isEmpty()
         && entries.stream().allMatch(entry -> entry.body() instanceof Body.RosterItem);
   }

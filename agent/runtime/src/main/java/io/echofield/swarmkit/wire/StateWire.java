@@ -34,10 +34,9 @@ final class StateWire {
               .setTo(Limits.uint32(range.to(), "seq")));
     }
     state.proof().ifPresent(proof -> proto.setProof(PartsWire.toProto(proof)));
-    state
-        .signature()
-        .filter(signature -> !state.proof().equals(state.signature()))
-        .ifPresent(signature -> proto.setSignature(PartsWire.toProto(signature)));
+    if (!state.proof().equals(state.signature())) {
+      state.signature().ifPresent(signature -> proto.setSignature(PartsWire.toProto(signature)));
+    }
     return proto.build();
   }
 

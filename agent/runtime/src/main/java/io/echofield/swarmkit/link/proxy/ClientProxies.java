@@ -102,7 +102,10 @@ public record ClientProxies(Proxies proxies) {
   }
 
   private static int port(URI target) {
-    return target.getPort() >= 0 ? target.getPort() : target.getScheme().equals("https") ? 443 : 80;
+    if (target.getPort() >= 0) {
+      return target.getPort();
+    }
+    return target.getScheme().equals("https") ? 443 : 80;
   }
 
   /** Makes a client use a proxy. Its requests need the {@link #login} too. */

@@ -123,14 +123,16 @@ public final class ProxyException extends IOException {
   /** There is no connection to the proxy itself. */
   public static ProxyException unreached(ProxyServer proxy, IOException e) {
     String name = "the proxy " + proxy.address();
-    String reason =
-        has(e, UnknownHostException.class) || has(e, UnresolvedAddressException.class)
-            ? "the host name of " + name + " is not known"
-            : has(e, SocketTimeoutException.class) || has(e, HttpTimeoutException.class)
-                ? "no answer from " + name + " in time"
-                : has(e, NoRouteToHostException.class)
-                    ? "no route to " + name
-                    : "nothing listens on " + name;
+    String reason;
+    if (has(e, UnknownHostException.class) || has(e, UnresolvedAddressException.class)) {
+      reason = "the host name of " + name + " is not known";
+    } else if (has(e, SocketTimeoutException.class) || has(e, HttpTimeoutException.class)) {
+      reason = "no answer from " + name + " in time";
+    } else if (has(e, NoRouteToHostException.class)) {
+      reason = "no route to " + name;
+    } else {
+      reason = "nothing listens on " + name;
+    }
     return new ProxyException(proxy, reason, "check " + proxy.place(), false, e);
   }
 
@@ -162,32 +164,33 @@ public final class ProxyException extends IOException {
     String target = HttpText.hostPort(host, port);
     String shown = proxy.kind() == ProxyServer.Kind.HTTP ? " (status " + status + ")" : "";
     if (status == ClientProxies.LOGIN_WANTED || status == ClientProxies.LOGIN_REFUSED) {
-      return proxy.userName().isEmpty()
-          ? new ProxyException(
-              proxy,
-              name + " wants a user name and a password",
-              proxy.isConfigured()
-                  ? "write proxy: "
-                      + proxy.scheme()
-                      + "://USER@"
-                      + proxy.address()
-                      + " and a proxy_password_file"
-                  : "write them into "
-                      + proxy.place()
-                      + ": "
-                      + proxy.scheme()
-                      + "://USER:PASSWORD@"
-                      + proxy.address(),
-              true,
-              null)
-          : new ProxyException(
-              proxy,
-              name + " does not accept this node's user name and password",
-              proxy.isConfigured()
-                  ? "correct the user in `proxy`, or the proxy_password_file"
-                  : "correct them in " + proxy.place(),
-              true,
-              null);
+      if (proxy.userName().isEmpty()) {
+        return new ProxyException(
+            proxy,
+            name + " wants a user name and a password",
+            proxy.isConfigured()
+                ? "write proxy: "
+                    + proxy.scheme()
+                    + "://USER@"
+                    + proxy.address()
+                    + " and a proxy_password_file"
+                : "write them into "
+                    + proxy.place()
+                    + ": "
+                    + proxy.scheme()
+                    + "://USER:PASSWORD@"
+                    + proxy.address(),
+            true,
+            null);
+      }
+      return new ProxyException(
+          proxy,
+          name + " does not accept this node's user name and password",
+          proxy.isConfigured()
+              ? "correct the user in `proxy`, or the proxy_password_file"
+              : "correct them in " + proxy.place(),
+          true,
+          null);
     }
     if (status == LOGIN_PAGE || (status >= 300 && status < 400)) {
       return new ProxyException(
@@ -209,14 +212,14 @@ public final class ProxyException extends IOException {
           false,
           null);
     }
+    String askOperator =
+        port == WEB_PORT
+            ? "ask its operator to allow that host"
+            : "ask its operator to allow port " + port + otherPort(port);
     return new ProxyException(
         proxy,
         name + " does not allow connections to " + target + shown,
-        proxy.isConfigured() && isInside(host)
-            ? directly
-            : port == WEB_PORT
-                ? "ask its operator to allow that host"
-                : "ask its operator to allow port " + port + otherPort(port),
+        proxy.isConfigured() && isInside(host) ? directly : askOperator,
         true,
         null);
   }

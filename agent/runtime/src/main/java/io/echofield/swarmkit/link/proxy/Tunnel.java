@@ -135,7 +135,12 @@ public final class Tunnel {
     }
     int unused = read();
     int kind = read();
-    int length = kind == 1 ? 4 : kind == 4 ? 16 : read();
+    int length =
+        switch (kind) {
+          case 1 -> 4;
+          case 4 -> 16;
+          default -> read();
+        };
     for (int i = 0; i < length + 2; i++) { // the proxy's own address and port
       unused = read();
     }

@@ -27,9 +27,10 @@ public final class Mounts {
 
   /** Remembers on which disk a path is, to notice later if that disk is missing. */
   public void remember(Path path) {
-    holder(path, MountTable.now(proc))
-        .filter(point -> missing(path).isEmpty())
-        .ifPresent(point -> remembered.put(path, point));
+    Optional<Path> point = holder(path, MountTable.now(proc));
+    if (point.isPresent() && missing(path).isEmpty()) {
+      remembered.put(path, point.get());
+    }
   }
 
   /** Returns the mount point above a path whose disk is missing; empty if none is. */

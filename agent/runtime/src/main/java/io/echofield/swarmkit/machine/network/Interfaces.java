@@ -116,9 +116,10 @@ public final class Interfaces {
     boolean carrier = awaitCarrier(name, deadlineNanos);
     NetworkSetup before = remembered.get(name);
     int back = before == null ? 0 : before.restore(name, deadlineNanos);
+    String noun = back == 1 ? " route" : " routes";
     return (carrier ? "it has a carrier" : "it has no carrier, look at the cable or the radio")
         + (before == null ? ", its earlier routes are unknown" : "")
-        + (back == 0 ? "" : ", restored " + back + (back == 1 ? " route" : " routes"));
+        + (back == 0 ? "" : ", restored " + back + noun);
   }
 
   /** Waits until the interface has a carrier. While it is down, the file cannot be read. */

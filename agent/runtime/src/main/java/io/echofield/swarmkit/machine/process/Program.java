@@ -370,13 +370,13 @@ public final class Program {
     for (long pid : ProcessTable.pids()) {
       boolean orphan =
           ProcessTree.mark(pid, MARKER)
-              .filter(mark -> mark.matches("[0-9]{1,18}-.*"))
-              .map(mark -> Long.parseLong(mark.substring(0, mark.indexOf('-'))))
-              .or(() -> LimitMark.of(pid).map(LimitMark::agent))
-              .filter(agent -> ProcessTable.stat(agent).isEmpty())
-              // In another container the number belongs to another process.
-              .filter(agent -> ProcessTable.isInOurContainer(pid))
-              .isPresent();
+                  .filter(mark -> mark.matches("[0-9]{1,18}-.*"))
+                  .map(mark -> Long.parseLong(mark.substring(0, mark.indexOf('-'))))
+                  .or(() -> LimitMark.of(pid).map(LimitMark::agent))
+                  .filter(agent -> ProcessTable.stat(agent).isEmpty())
+                  // In another container the number belongs to another process.
+                  .isPresent()
+              && ProcessTable.isInOurContainer(pid);
       if (orphan && ProcessHandle.of(pid).map(ProcessHandle::destroyForcibly).orElse(false)) {
         ended++;
       }

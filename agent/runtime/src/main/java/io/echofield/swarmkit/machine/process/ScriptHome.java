@@ -65,7 +65,7 @@ public record ScriptHome(Path account) {
 
   private void fill(Path folder, Predicate<Path> stays) {
     Stream<Path> always =
-        LINKED.stream().filter(any -> folder.equals(account)).map(account::resolve);
+        folder.equals(account) ? LINKED.stream().map(account::resolve) : Stream.empty();
     for (Path entry : Stream.concat(always, entries(folder)).toList()) {
       try {
         offer(entry, stays);

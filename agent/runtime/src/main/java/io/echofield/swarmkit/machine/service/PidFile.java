@@ -74,9 +74,10 @@ record PidFile(Path path) {
 
   /** Explains why that cannot be decided. */
   String doubt(ProcessTable.Stat process) throws IOException {
-    return isAboveUs(process)
-        ? "it runs this agent"
-        : isTrusted(process) ? "the clock was set since" : "others may write " + path;
+    if (isAboveUs(process)) {
+      return "it runs this agent";
+    }
+    return isTrusted(process) ? "the clock was set since" : "others may write " + path;
   }
 
   /**
