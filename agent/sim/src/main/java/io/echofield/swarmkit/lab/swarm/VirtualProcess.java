@@ -117,7 +117,11 @@ final class VirtualProcess {
     afterSuspend.clear();
     plannedMillis = NEVER;
     apply(Event.Tick::new);
-    late.stream().filter(what -> !ended).forEach(Runnable::run);
+    for (Runnable deferred : late) {
+      if (!ended) {
+        deferred.run();
+      }
+    }
     return sleptMillis;
   }
 
@@ -137,7 +141,11 @@ final class VirtualProcess {
       List<Function<Now, Event>> ends = List.copyOf(endedMeanwhile);
       endedMeanwhile.clear();
       apply(Event.StoreWritable::new);
-      ends.stream().filter(end -> !ended).forEach(this::endRemedy);
+      for (Function<Now, Event> end : ends) {
+        if (!ended) {
+          endRemedy(end);
+        }
+      }
     }
   }
 
