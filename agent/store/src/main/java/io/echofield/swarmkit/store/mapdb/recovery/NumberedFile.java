@@ -61,7 +61,10 @@ record NumberedFile(Path path, long first, long last, Kind kind, String plainNam
     boolean segment = name.group(2) == null;
     String first = plain(name.group(1));
     String last = segment ? first : plain(name.group(2));
-    Kind kind = segment ? Kind.SEGMENT : name.group(3).equals(".db") ? Kind.DATA : Kind.SEAL;
+    Kind kind = Kind.SEGMENT;
+    if (!segment) {
+      kind = name.group(3).equals(".db") ? Kind.DATA : Kind.SEAL;
+    }
     String numbers = segment ? first : first + "-" + last;
     return Optional.of(
         new NumberedFile(
