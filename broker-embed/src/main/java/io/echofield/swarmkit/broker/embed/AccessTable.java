@@ -29,7 +29,7 @@ final class AccessTable {
   private final List<Bytes> ownPins;
 
   /** Machines that may log in to join, and those whose invitation is over. */
-  private final Map<Boolean, List<Invited>> invited;
+  private final Map<Boolean, List<Invited>> invitationsByIsOpen;
 
   /** By name, each with the account that its password gives. */
   private final Map<String, Tool> tools = new HashMap<>();
@@ -43,7 +43,8 @@ final class AccessTable {
   AccessTable(BrokerAccess access, List<Bytes> ownPins) {
     this.access = access;
     this.ownPins = ownPins;
-    this.invited = access.invited().stream().collect(partitioningBy(one -> one.over().isEmpty()));
+    this.invitationsByIsOpen =
+        access.invited().stream().collect(partitioningBy(one -> one.over().isEmpty()));
     for (ToolAccount tool : access.tools()) {
       String credential =
           digest(String.join("\n", tool.passwordHash().hex(), "" + tool.read(), "" + tool.write()));
@@ -101,7 +102,7 @@ final class AccessTable {
     // unencrypted.
     return origin == Origin.PLAIN_NETWORK
         ? Optional.empty()
-        : invited.get(open).stream()
+        : invitationsByIsOpen.get(open).stream()
             .filter(one -> isFor(one, node))
             .filter(
                 one ->
@@ -142,7 +143,7 @@ final class AccessTable {
 
   /** Whether an invitation names this node. */
   boolean expects(String name) {
-    return invited.get(true).stream()
+    return invitationsByIsOpen.get(true).stream()
         .anyMatch(one -> one.node().map(NodeId::text).filter(name::equals).isPresent());
   }
 
@@ -170,7 +171,7 @@ final class AccessTable {
   }
 
   private boolean isInvited(Account account) {
-    return invited.get(true).stream()
+    return invitationsByIsOpen.get(true).stream()
         .filter(one -> isFor(one, new NodeId(account.name())))
         .anyMatch(one -> digest(one).equals(account.credential()));
   }
