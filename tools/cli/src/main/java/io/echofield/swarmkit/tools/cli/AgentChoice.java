@@ -51,11 +51,12 @@ public final class AgentChoice {
     if (running.isEmpty() && globals.effort().onlyRunning()) {
       throw notRunning(globals);
     }
-    return running.isPresent()
-        ? calls(running.get(), globals.timeoutMillis())
-        : openStore(
-            globals,
-            globals.effort().makesNode() ? settingsToCreate(globals) : settingsToWrite(globals));
+    if (running.isPresent()) {
+      return calls(running.get(), globals.timeoutMillis());
+    }
+    return openStore(
+        globals,
+        globals.effort().makesNode() ? settingsToCreate(globals) : settingsToWrite(globals));
   }
 
   /** Returns the failure of a command that needs the chosen agent, which is not running. */
@@ -418,10 +419,14 @@ public final class AgentChoice {
           "see: " + ServiceNode.checkCommand());
     }
     NodeId self = loaded.settings().nodeId();
-    return ServiceNode.loaded(flags)
-        .filter(service -> loaded.file().isEmpty() && others.isEmpty())
-        .filter(service -> globals.nodeId().isEmpty() || ServiceNode.isCalled(self))
-        .orElse(loaded);
+    Optional<SettingsResult.Loaded> service = ServiceNode.loaded(flags);
+    if (service.isPresent()
+        && loaded.file().isEmpty()
+        && others.isEmpty()
+        && (globals.nodeId().isEmpty() || ServiceNode.isCalled(self))) {
+      return service.get();
+    }
+    return loaded;
   }
 
   /** Returns the data folders of this user's other nodes; none if the user chose a node. */

@@ -43,11 +43,21 @@ public final class RemoteStream extends OutputStream {
     for (int count = 1; count <= Math.min(3, bytes.size()); count++) {
       int first = Byte.toUnsignedInt(bytes.at(bytes.size() - count));
       if (first < 0x80 || first >= 0xc0) {
-        int needed = first >= 0xf0 ? 4 : first >= 0xe0 ? 3 : first >= 0xc0 ? 2 : 1;
+        int needed = utf8Length(first);
         return bytes.size() - (count < needed ? count : 0);
       }
     }
     return bytes.size();
+  }
+
+  private static int utf8Length(int firstByte) {
+    if (firstByte >= 0xf0) {
+      return 4;
+    }
+    if (firstByte >= 0xe0) {
+      return 3;
+    }
+    return firstByte >= 0xc0 ? 2 : 1;
   }
 
   @Override

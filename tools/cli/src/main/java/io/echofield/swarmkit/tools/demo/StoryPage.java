@@ -102,8 +102,10 @@ record StoryPage(Map<String, String> links, boolean live) {
     page.append(shown.equals("offline") ? "cut off" : text(state)).append("</span></div><p>");
     for (int i = 0; i < tasks.size(); i++) {
       String id = tasks.get(i).id();
-      String kind =
-          !photo.has(id) ? "none" : all.stream().allMatch(other -> other.has(id)) ? "all" : "some";
+      String kind = "none";
+      if (photo.has(id)) {
+        kind = all.stream().allMatch(other -> other.has(id)) ? "all" : "some";
+      }
       String title = tasks.get(i).action() + " on " + tasks.get(i).target();
       page.append(Texts.format("<i class=\"%s\" title=\"%s\">%d</i>", kind, text(title), i + 1));
     }

@@ -55,20 +55,26 @@ public final class AlertFormatter {
     if (!answer.flag("running")) {
       return "stopped";
     }
-    return !row.has("fault") ? "ok" : row.flag("refuses") ? "refused" : "tries again";
+    if (!row.has("fault")) {
+      return "ok";
+    }
+    return row.flag("refuses") ? "refused" : "tries again";
   }
 
   private static List<String> nobody(AnswerFields answer) {
     Senders senders = answer.as(Senders.class);
     List<String> speakers = senders.nearest();
-    String who =
-        speakers.isEmpty()
-            ? "No alert is sent when a machine falls silent. To change that,"
-            : Table.printable(String.join(" and ", speakers))
-                + (speakers.size() == 1 ? " tells" : " tell")
-                + " people when a machine falls silent"
-                + (senders.speakers().isEmpty() ? ", but cannot be reached from here now" : "")
-                + ". To let this one do it too,";
+    String who;
+    if (speakers.isEmpty()) {
+      who = "No alert is sent when a machine falls silent. To change that,";
+    } else {
+      who =
+          Table.printable(String.join(" and ", speakers))
+              + (speakers.size() == 1 ? " tells" : " tell")
+              + " people when a machine falls silent"
+              + (senders.speakers().isEmpty() ? ", but cannot be reached from here now" : "")
+              + ". To let this one do it too,";
+    }
     return List.of(
         who + answer.fill(" add a line to the configuration of {node} and restart it:"), SETTING);
   }

@@ -60,7 +60,10 @@ public final class HealthFormatter {
 
   /** Returns the value of a reading; {@code up} or {@code down} in place of 1 or 0. */
   static String value(String name, BigDecimal value) {
-    return !ReadingText.isSwitch(name) ? value.toString() : value.signum() == 0 ? "down" : "up";
+    if (!ReadingText.isSwitch(name)) {
+      return value.toString();
+    }
+    return value.signum() == 0 ? "down" : "up";
   }
 
   /** Words a reading of an answer: {@code nginx is down}. */

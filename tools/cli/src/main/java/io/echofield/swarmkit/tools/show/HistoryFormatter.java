@@ -62,15 +62,15 @@ public final class HistoryFormatter {
           period.has("value")
               ? HealthFormatter.value(period.text("reading"), new BigDecimal(period.text("value")))
               : "";
-      String why = period.text("why");
+      String why = period.text("why").isEmpty() ? value : period.text("why");
+      String problem = why + (period.flag("lasting") ? ", still" : "");
+      String absence = period.has("state") ? "the node was not running" : "no contact with it";
       table.row(
           time(period, "from"),
           period.has("seconds") ? TimeText.seconds(period.number("seconds")) : "-",
           absent ? "-" : period.text("reading"),
           period.has("state") ? period.text("state") : "away",
-          absent
-              ? (period.has("state") ? "the node was not running" : "no contact with it")
-              : (why.isEmpty() ? value : why) + (period.flag("lasting") ? ", still" : ""));
+          absent ? absence : problem);
     }
     String more =
         "and " + answer.number("left_out") + " earlier; choose a shorter period with --since";
@@ -118,7 +118,8 @@ public final class HistoryFormatter {
     int high = (int) Math.round((point.real("high") - least) / step);
     StringBuilder bar = new StringBuilder();
     for (int i = 0; i <= high; i++) {
-      bar.append(i == mean ? '#' : i < low ? ' ' : '-');
+      char fill = i < low ? ' ' : '-';
+      bar.append(i == mean ? '#' : fill);
     }
     return bar.toString();
   }

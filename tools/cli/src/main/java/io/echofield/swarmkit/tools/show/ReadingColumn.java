@@ -36,7 +36,8 @@ public enum ReadingColumn {
 
   /** The values of an old report, or of a machine that is gone, stand in brackets. */
   String text(NodeRow node) {
-    String form = this == LOAD ? "%.2f" : reading.endsWith("_pct") ? "%.0f%%" : "%.0f";
+    String integerForm = reading.endsWith("_pct") ? "%.0f%%" : "%.0f";
+    String form = this == LOAD ? "%.2f" : integerForm;
     boolean isOld = node.isGone() || node.reported().reportAgeS().orElse(0L) > FRESH_SECONDS;
     String shown = isOld ? "(" + form + ")" : form;
     return of(node).map(value -> String.format(Locale.ROOT, shown, value)).orElse("-");

@@ -47,10 +47,11 @@ public final class ScheduleFormatter {
     Instant next = TimeText.parse(row.text("next_run"));
     Instant reported = TimeText.parse(row.text("reported"));
     if (!row.flag("present")) {
-      return row.has("when")
-          ? "no agent runs"
-          : "away"
-              + (reported == null ? "" : "; as of " + TimeText.near(row.text("reported"), now));
+      if (row.has("when")) {
+        return "no agent runs";
+      }
+      return "away"
+          + (reported == null ? "" : "; as of " + TimeText.near(row.text("reported"), now));
     } else if (row.has("task")) {
       return "task " + Lists.shortId(row.text("task"));
     } else if (row.has("reason")) {

@@ -68,11 +68,9 @@ public final class StatusFormatter {
   private static Lines self(
       AnswerFields answer, NodeStatus status, Optional<TaskCounts> tasks, Colours colours) {
     String up =
-        status
-            .uptimeS()
-            .filter(any -> !status.state().equals("stopped"))
-            .map(seconds -> ", up " + TimeText.seconds(seconds))
-            .orElse("");
+        status.state().equals("stopped")
+            ? ""
+            : status.uptimeS().map(seconds -> ", up " + TimeText.seconds(seconds)).orElse("");
     Lines lines =
         new Lines()
             .painted(

@@ -95,10 +95,12 @@ public final class WhyFormatter {
     String link = why.link().orElse("");
     String onLink = link.isEmpty() || OwnLinks.has(link) ? "" : " on the link " + link;
     String way = why.via().map(", through "::concat).orElse(onLink);
-    why.ageS()
-        .filter(any -> !why.self())
-        .ifPresent(
-            age -> lines.add("Its last report came " + TimeText.seconds(age) + " ago" + way + "."));
+    if (!why.self()) {
+      why.ageS()
+          .ifPresent(
+              age ->
+                  lines.add("Its last report came " + TimeText.seconds(age) + " ago" + way + "."));
+    }
     why.accepts()
         .ifPresent(
             words ->

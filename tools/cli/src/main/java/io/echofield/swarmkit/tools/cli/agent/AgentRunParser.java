@@ -82,7 +82,12 @@ public final class AgentRunParser {
 
   /** Returns the option with this name, if it takes at most one value. */
   private static Optional<Flag> flag(String word) {
-    String name = word.equals("-n") ? "--node-id" : word.equals("-c") ? "--config" : word;
+    String name =
+        switch (word) {
+          case "-n" -> "--node-id";
+          case "-c" -> "--config";
+          default -> word;
+        };
     return Arrays.stream(Flag.values())
         .filter(flag -> flag != Flag.PEERS && flag.text().equals(name))
         .findFirst();

@@ -111,10 +111,11 @@ public final class DoctorCommand extends Subcommand {
     folder.flatMap(there -> new LastRun(there).limitDiagnosis()).ifPresent(exams::add);
     if (running.isPresent()) {
       ask(running.get());
-      agentSettings
-          .filter(settings -> answers.containsKey(LINKS))
-          .flatMap(settings -> ProxyDiagnosis.of(settings, answers.get(LINKS), System.getenv()))
-          .ifPresent(exams::add);
+      if (answers.containsKey(LINKS)) {
+        agentSettings
+            .flatMap(settings -> ProxyDiagnosis.of(settings, answers.get(LINKS), System.getenv()))
+            .ifPresent(exams::add);
+      }
     } else {
       stopped(loaded, folder);
     }

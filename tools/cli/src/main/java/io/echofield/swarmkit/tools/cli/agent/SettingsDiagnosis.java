@@ -49,11 +49,10 @@ final class SettingsDiagnosis {
             .distinct()
             .collect(Collectors.joining(" "));
     String found = file.isEmpty() ? "no file" : file;
-    return Diagnosis.ok(
-        "settings",
-        flags.isEmpty()
-            ? found + (file.isEmpty() ? ", so the defaults apply" : "")
-            : found + ", " + flags);
+    if (!flags.isEmpty()) {
+      return Diagnosis.ok("settings", found + ", " + flags);
+    }
+    return Diagnosis.ok("settings", file.isEmpty() ? found + ", so the defaults apply" : found);
   }
 
   /** Returns all settings, one per line, with their origins. */

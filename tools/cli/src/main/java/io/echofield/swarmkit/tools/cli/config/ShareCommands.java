@@ -177,10 +177,12 @@ public final class ShareCommands {
 
     @Override
     public Integer call() {
-      AnswerFormatter page =
-          script != null
-              ? (doc, colours, now) -> scriptLines(doc)
-              : text ? (doc, colours, now) -> SharedFormatter.texts(doc) : SharedFormatter::shared;
+      AnswerFormatter page = SharedFormatter::shared;
+      if (script != null) {
+        page = (doc, colours, now) -> scriptLines(doc);
+      } else if (text) {
+        page = (doc, colours, now) -> SharedFormatter.texts(doc);
+      }
       return request("config.shared").judgedBy(this::judge).print("settings", page);
     }
 

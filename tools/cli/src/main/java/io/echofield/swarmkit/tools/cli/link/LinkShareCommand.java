@@ -51,14 +51,15 @@ public final class LinkShareCommand extends Subcommand {
           stop ? "--stop takes no URL and no --replace" : "--replace needs a URL",
           "see echofield link share --help");
     }
+    if (urls.isEmpty() && !stop) {
+      return request("link.shared").print((doc, colours, now) -> lines(doc));
+    }
     AgentRequest request =
-        urls.isEmpty() && !stop
-            ? request("link.shared")
-            : request("link.share")
-                .with("urls", urls)
-                .with("replace", replace)
-                .effort(AgentRequirement.MANY_MACHINES)
-                .intent(stop ? "stop sharing addresses" : "share addresses with all members");
+        request("link.share")
+            .with("urls", urls)
+            .with("replace", replace)
+            .effort(AgentRequirement.MANY_MACHINES)
+            .intent(stop ? "stop sharing addresses" : "share addresses with all members");
     return request.print((doc, colours, now) -> lines(doc));
   }
 

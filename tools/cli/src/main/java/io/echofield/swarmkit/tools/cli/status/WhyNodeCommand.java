@@ -96,12 +96,12 @@ public class WhyNodeCommand extends Subcommand {
         row.absence().awayUntil(),
         row.absence().lateSince(),
         row.absence().comesAndGoes(),
-        row.link().filter(any -> row.isGone()).map(link -> reachableOn(link, nodes)),
+        row.isGone() ? row.link().map(link -> reachableOn(link, nodes)) : Optional.empty(),
         row.self(),
         row.profile().accepts(),
         row.profile().needs(),
         List.of(),
-        Optional.of(forget).filter(any -> NodeRow.isGone(health.state())));
+        NodeRow.isGone(health.state()) ? Optional.of(forget) : Optional.empty());
   }
 
   /** Returns the other nodes that are reachable on a link. */

@@ -105,14 +105,17 @@ abstract class AddingCommand extends Subcommand {
     notice(checked);
     TaskAdded.OfGroup group = checked.as(TaskAdded.OfGroup.class);
     List<String> names = group.nodes();
-    String where =
-        machines.isSeveral()
-            ? "each of "
-                + DryRun.counted(names)
-                + group.batch().map(size -> ", " + size + " at a time").orElse("")
-            : machines.hasNames()
-                ? machines.names()
-                : any || machines.isGiven() ? "any node" : "this node";
+    String where;
+    if (machines.isSeveral()) {
+      where =
+          "each of "
+              + DryRun.counted(names)
+              + group.batch().map(size -> ", " + size + " at a time").orElse("");
+    } else if (machines.hasNames()) {
+      where = machines.names();
+    } else {
+      where = any || machines.isGiven() ? "any node" : "this node";
+    }
     String end = expires == null ? "" : " that expires in " + DurationArgument.inSeconds(expires);
     return DryRun.say(globals, what + " " + where + end, names);
   }

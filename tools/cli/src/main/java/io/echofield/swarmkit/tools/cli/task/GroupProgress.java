@@ -98,7 +98,12 @@ final class GroupProgress {
     boolean failed =
         answer.row().roll().filter(TaskRow.Roll::stopped).isPresent()
             || counts.getOrDefault(ReportedStatus.DONE, 0) + open < answer.allMachines().size();
-    int exit = failed ? Exit.FAILED : open > 0 ? Exit.DEGRADED : Exit.OK;
+    int exit = Exit.OK;
+    if (failed) {
+      exit = Exit.FAILED;
+    } else if (open > 0) {
+      exit = Exit.DEGRADED;
+    }
     return AnswerPrinter.print(
         globals,
         new ApiAnswer(exit, last.document()),

@@ -134,11 +134,12 @@ final class RunOutput {
   RunOutcome result() {
     transfer.ifPresent(this::await);
     CommandOutput output = collected();
-    Optional<String> error =
-        exitCode().isEmpty()
-            ? Optional.of(whyNoExitCode())
-            : Optional.of("the output is incomplete: " + whyIncomplete())
-                .filter(any -> !output.complete());
+    Optional<String> error = Optional.empty();
+    if (exitCode().isEmpty()) {
+      error = Optional.of(whyNoExitCode());
+    } else if (!output.complete()) {
+      error = Optional.of("the output is incomplete: " + whyIncomplete());
+    }
     return new RunOutcome(
         task.holder().orElse(task.target()),
         Optional.of(task.id()),

@@ -196,11 +196,12 @@ public final class RunReport {
       }
     }
     HintPrinter.print(globals, GroupFormatter.summary(group, true, new Colours(false)));
-    return results.values().stream().allMatch(this::isGood)
-        ? Exit.OK
-        : results.values().stream().allMatch(one -> isGood(one) || one.isOpen())
-            ? Exit.DEGRADED
-            : Exit.FAILED;
+    if (results.values().stream().allMatch(this::isGood)) {
+      return Exit.OK;
+    }
+    return results.values().stream().allMatch(one -> isGood(one) || one.isOpen())
+        ? Exit.DEGRADED
+        : Exit.FAILED;
   }
 
   /** Each line begins with its machine, so that grep and sort work on the whole fleet. */

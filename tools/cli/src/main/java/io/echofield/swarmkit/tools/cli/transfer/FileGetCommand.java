@@ -79,7 +79,7 @@ public final class FileGetCommand extends Subcommand {
         return tree.run(node, plain, isFolder);
       }
       LocalFile file = LocalFile.of(globals, to, AcceptedFolders.nameOf(plain));
-      fetch.destination = Optional.of(file.file().toString()).filter(any -> !to.isEmpty());
+      fetch.destination = to.isEmpty() ? Optional.empty() : Optional.of(file.file().toString());
       try {
         return fetch.run(
             TransferKind.GET, node, Map.of(Transfer.PATH, plain), done -> save(fetch, done, file));

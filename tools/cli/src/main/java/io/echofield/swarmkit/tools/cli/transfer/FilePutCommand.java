@@ -195,7 +195,8 @@ public final class FilePutCommand extends Subcommand {
     int dot = own.lastIndexOf('.');
     boolean isFile =
         name == null && files.size() == 1 && dot > 0 && folder.endsWith(own.substring(dot));
-    return Fetch.plainPath(isFile ? folder : folder + "/" + (name == null ? own : name));
+    String remoteName = name == null ? own : name;
+    return Fetch.plainPath(isFile ? folder : folder + "/" + remoteName);
   }
 
   /** Whether only the receiver can tell if --to is a folder or the file. */

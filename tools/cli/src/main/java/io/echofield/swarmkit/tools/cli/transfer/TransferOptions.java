@@ -44,12 +44,10 @@ public final class TransferOptions {
   /** Returns the call that adds the task. */
   public Row task(TransferKind kind, String on, Map<String, String> parameters) {
     boolean isFile = kind == TransferKind.GET || kind == TransferKind.PUT;
-    Optional<Duration> span =
-        Optional.ofNullable(expires)
-            .or(
-                () ->
-                    Optional.of(FILES_EXPIRE)
-                        .filter(any -> isFile && WallTime.isPossible(System.currentTimeMillis())));
+    Optional<Duration> span = Optional.ofNullable(expires);
+    if (span.isEmpty() && isFile && WallTime.isPossible(System.currentTimeMillis())) {
+      span = Optional.of(FILES_EXPIRE);
+    }
     return new Row()
         .with("action", kind.action().text())
         .with("on", on)

@@ -301,7 +301,12 @@ final class TreeFetch {
           Paragraph.lines(
               "To fetch the rest, repeat this command" + how + ", later or with --wait."));
     }
-    int exit = !errors.isEmpty() ? Exit.FAILED : waiting.isEmpty() ? Exit.OK : Exit.DEGRADED;
+    int exit = Exit.OK;
+    if (!errors.isEmpty()) {
+      exit = Exit.FAILED;
+    } else if (!waiting.isEmpty()) {
+      exit = Exit.DEGRADED;
+    }
     Row document = Documents.of("file.get", new Report(saved, unchanged, skipped, waiting, errors));
     String summary =
         Texts.format(

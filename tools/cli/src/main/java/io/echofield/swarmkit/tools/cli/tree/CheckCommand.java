@@ -178,7 +178,8 @@ final class CheckCommand extends Subcommand {
         overview.problems().stream()
             .filter(problem -> !problem.byItself())
             .anyMatch(problem -> problem.state().equals("critical"));
-    State usual = needs == 0 ? State.OK : worst ? State.CRITICAL : State.WARNING;
+    State severity = worst ? State.CRITICAL : State.WARNING;
+    State usual = needs == 0 ? State.OK : severity;
     State judged = result.judge("needs", needs, "", usual);
     overview.counts().forEach(result::count);
     Overview.Headline headline = overview.headline();

@@ -214,12 +214,15 @@ public final class CommandLineRun {
               "to start a node, type echofield agent run OPTIONS",
               thrown));
     }
-    String line =
-        thrown instanceof UnmatchedArgumentException unmatched
-            ? unmatched(spec, unmatched)
-            : thrown instanceof MissingParameterException missing && !missing.getMissing().isEmpty()
-                ? missing(spec, missing)
-                : plain(thrown.getMessage());
+    String line;
+    if (thrown instanceof UnmatchedArgumentException unmatched) {
+      line = unmatched(spec, unmatched);
+    } else if (thrown instanceof MissingParameterException missing
+        && !missing.getMissing().isEmpty()) {
+      line = missing(spec, missing);
+    } else {
+      line = plain(thrown.getMessage());
+    }
     if (thrown instanceof OverwrittenOptionException twice
         && twice.getOverwritten() instanceof OptionSpec option) {
       line = RepeatedOptions.refusal(option.longestName());
