@@ -59,7 +59,7 @@ final class FieldProcess implements AutoCloseable {
     while (first.isEmpty() && System.nanoTime() < end) {
       Thread.sleep(LOOK_MILLIS);
       String text = Files.readString(log, StandardCharsets.UTF_8);
-      first = text.lines().findFirst().filter(line -> text.indexOf('\n') >= 0).orElse("");
+      first = text.indexOf('\n') >= 0 ? text.lines().findFirst().orElse("") : "";
     }
     if (!first.matches("\\d+")) {
       shell.destroyForcibly();

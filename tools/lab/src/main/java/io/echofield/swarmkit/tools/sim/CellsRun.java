@@ -200,7 +200,12 @@ public final class CellsRun {
       case CHAIN -> cells - 1;
       case RING -> cells / 2;
       // The right half may lack the lowest level.
-      case TREE -> cells == 1 ? 0 : 2 * depth - (cells < 3 << (depth - 1) ? 1 : 0);
+      case TREE -> {
+        if (cells == 1) {
+          yield 0;
+        }
+        yield 2 * depth - (cells < 3 << (depth - 1) ? 1 : 0);
+      }
     };
   }
 

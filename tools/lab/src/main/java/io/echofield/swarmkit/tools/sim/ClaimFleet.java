@@ -83,10 +83,8 @@ final class ClaimFleet {
   private VirtualCell fast(String name, long legMillisMax) {
     boolean folder = random.nextInt(3) == 0;
     VirtualCell cell = swarm.cell(name, folder ? FOLDER : VirtualSwarm.LAN);
-    long longest =
-        random.nextBoolean() && !folder
-            ? 5
-            : random.nextLong(100, Math.max(legMillisMax, folder ? 2_500 : 0));
+    long boundMillis = Math.max(legMillisMax, folder ? 2_500 : 0);
+    long longest = random.nextBoolean() && !folder ? 5 : random.nextLong(100, boundMillis);
     cell.quality = new LinkQuality(0, 0.02, 1 + longest / 2, longest);
     cell.wills = !folder;
     parts.add((folder ? "folder" : "broker") + " of " + 2 * longest + " ms");

@@ -91,19 +91,32 @@ public final class ClaimSchedule implements SwarmWatcher {
     swarm.run(fleet.hasRadio() ? 20 * MINUTE : random.nextLong(MINUTE));
     for (int i = 0; i < STEPS; i++) {
       step();
-      swarm.run(
-          random.nextLong(random.nextBoolean() ? 3_000 : fleet.hasRadio() ? 20 * MINUTE : MINUTE));
+      swarm.run(random.nextLong(pauseMillisMax()));
     }
     swarm.nodes().stream().filter(node -> !node.running()).forEach(VirtualNode::start);
     awaitAll();
     return new ScenarioCampaign.Result(seed, swarm.nodes().size(), runs.size(), violations);
   }
 
+  private long pauseMillisMax() {
+    if (random.nextBoolean()) {
+      return 3_000;
+    }
+    return fleet.hasRadio() ? 20 * MINUTE : MINUTE;
+  }
+
+  private int taskCount(int kind) {
+    if (fleet.hasRadio()) {
+      return random.nextInt(1, 4);
+    }
+    return kind == 0 ? 80 : random.nextInt(1, 12);
+  }
+
   private void step() {
     VirtualNode leaf = fleet.leaves.get(random.nextInt(fleet.leaves.size()));
     int kind = random.nextInt(20);
     if (kind < 11) {
-      add(fleet.hasRadio() ? random.nextInt(1, 4) : kind == 0 ? 80 : random.nextInt(1, 12));
+      add(taskCount(kind));
     } else if (kind == 11) {
       long usual = leaf.remedyMillis;
       leaf.remedyMillis = LONG_ACTION_MILLIS;

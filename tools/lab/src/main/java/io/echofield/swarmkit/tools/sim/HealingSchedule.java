@@ -132,9 +132,16 @@ public final class HealingSchedule {
 
     void follow(long now) {
       boolean connected = node.running() && !node.suspended() && cell.connected(node);
-      connectedMillis = connected ? (connectedMillis < 0 ? now : connectedMillis) : -1;
-      unwellMillis = up() ? -1 : unwellMillis < 0 ? now : unwellMillis;
-      wellMillis = !up() ? -1 : wellMillis < 0 ? now : wellMillis;
+      connectedMillis = trueSince(connected, connectedMillis, now);
+      unwellMillis = trueSince(!up(), unwellMillis, now);
+      wellMillis = trueSince(up(), wellMillis, now);
+    }
+
+    private static long trueSince(boolean condition, long previousMillis, long now) {
+      if (!condition) {
+        return -1;
+      }
+      return previousMillis < 0 ? now : previousMillis;
     }
 
     /** Counts an action; returns the limit that it exceeds. */

@@ -73,10 +73,13 @@ public record Scenario(
     if (statement.word(0).equals(SEED)) {
       return once.add(SEED) ? Optional.empty() : Optional.of("the seed is set above");
     }
+    if (!statement.has("adds")) {
+      return Optional.empty();
+    }
     return statement
         .withoutText()
         .after("as")
-        .filter(name -> statement.has("adds") && !once.add("task " + name))
+        .filter(name -> !once.add("task " + name))
         .map(name -> "another task is called " + name);
   }
 

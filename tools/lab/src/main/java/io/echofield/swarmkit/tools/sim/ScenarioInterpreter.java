@@ -113,7 +113,9 @@ final class ScenarioInterpreter {
               s.after("after").flatMap(simulation::task),
               s.has("exclusive"));
       added.ifPresent(id -> s.after("as").ifPresent(name -> simulation.add(name, id)));
-      added.filter(id -> many).ifPresent(simulation::addOneOfMany);
+      if (many) {
+        added.ifPresent(simulation::addOneOfMany);
+      }
     }
   }
 

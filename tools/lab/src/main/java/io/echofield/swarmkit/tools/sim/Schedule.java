@@ -148,7 +148,10 @@ public final class Schedule {
   /** A third of the nodes has metered links, and some others are of an earlier release. */
   private String sort() {
     int draw = random.nextInt(6);
-    return draw < 2 ? " metered" : draw == 2 ? " earlier" : "";
+    if (draw < 2) {
+      return " metered";
+    }
+    return draw == 2 ? " earlier" : "";
   }
 
   private String lan() {

@@ -100,18 +100,15 @@ final class WorkIsDone extends Checker {
   /** Whether the operator must cancel the task, because its only node was removed (C-20). */
   private boolean lostItsNode(TaskView task) {
     VirtualNode operator = simulation().swarm().node(0);
-    return operator.running()
-        && task.target()
-            .or(
-                () ->
-                    task.holder()
-                        .filter(
-                            any ->
-                                givenUp(task)
-                                    || (task.body().exclusive()
-                                        && task.status() != TaskStatus.FAILED)))
-            .filter(key -> operator.core().roster().revoked().containsKey(key))
-            .isPresent();
+    if (!operator.running()) {
+      return false;
+    }
+    Optional<Author> onlyNode = task.target();
+    if (onlyNode.isEmpty()
+        && (givenUp(task) || (task.body().exclusive() && task.status() != TaskStatus.FAILED))) {
+      onlyNode = task.holder();
+    }
+    return onlyNode.filter(key -> operator.core().roster().revoked().containsKey(key)).isPresent();
   }
 
   private boolean canRun(TaskView task) {

@@ -89,14 +89,15 @@ public final class KeyedNode implements RosterPort {
     watch = new RosterWatch(keys, router);
     wakeMono = Long.MAX_VALUE;
     FrameCodec codec = new FrameWire(parts.hash(), keys, node.author(), parts.codec());
-    return earlier
-        ? new DecodingBy(
-            codec,
-            frame ->
-                FrameCipher.isEncrypted(frame)
-                    ? new Decoded.Rejected<>(FrameCodec.WRONG_MAC)
-                    : codec.decode(frame))
-        : codec;
+    if (!earlier) {
+      return codec;
+    }
+    return new DecodingBy(
+        codec,
+        frame ->
+            FrameCipher.isEncrypted(frame)
+                ? new Decoded.Rejected<>(FrameCodec.WRONG_MAC)
+                : codec.decode(frame));
   }
 
   /** Does what the agent does after each commit. */

@@ -172,13 +172,16 @@ public final class RetentionSchedule implements Tamper {
     } else if (kind == 1 && earlier.isPresent()) {
       creator.cancel(earlier.get());
     } else {
+      Optional<VirtualNode> target = Optional.empty();
+      if (kind % 4 != 2) {
+        target = Optional.of(kind % 2 == 0 ? creator : any());
+      }
+      Optional<TaskId> predecessor = Optional.empty();
+      if (kind < 8) {
+        predecessor = earlier.filter(first -> creator.task(first).isPresent());
+      }
       creator
-          .add(
-              kind % 4 == 2 ? Optional.empty() : Optional.of(kind % 2 == 0 ? creator : any()),
-              kind == 3 ? "broken" : "noop",
-              1,
-              earlier.filter(first -> kind < 8 && creator.task(first).isPresent()),
-              false)
+          .add(target, kind == 3 ? "broken" : "noop", 1, predecessor, false)
           .ifPresent(tasks::add);
     }
   }
