@@ -40,7 +40,7 @@ public record Lookup(SwarmNode node) {
     String prefix = typed.toLowerCase(Locale.ROOT);
     if (!TASK_PREFIX.matcher(prefix).matches()) {
       throw new IllegalArgumentException(
-          "a task ID is 4 to 32 hex digits, but this is \"" + prefix + "\"");
+          "a task ID must be 4 to 32 hex digits, but was \"" + prefix + "\"");
     }
     List<TaskView> found = tasks(prefix);
     if (found.isEmpty()) {

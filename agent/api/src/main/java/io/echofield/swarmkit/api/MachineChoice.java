@@ -90,7 +90,8 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
   public Matched among(SwarmNode node) {
     List<String> wanted = names.stream().filter(name -> !name.startsWith(NOT)).toList();
     if (isEmpty() || (all && !wanted.isEmpty())) {
-      throw new CallRefusal(Exit.USAGE, "name the machines in one way", "use either --all or --on");
+      throw new CallRefusal(
+          Exit.USAGE, "missing or conflicting machine selection", "use either --all or --on");
     }
     SortedMap<Author, String> known = known(node);
     Set<Author> found = new LinkedHashSet<>(wanted.isEmpty() ? matching("*", known) : List.of());

@@ -58,7 +58,7 @@ public final class MessageCatalog {
   /** Returns what a reason says. */
   public static String of(Reason reason) {
     return text(reason, reason.code().word(), SHOWS_CODES)
-        .orElseThrow(() -> new IllegalStateException("no words for " + reason.code().word()));
+        .orElseThrow(() -> new IllegalStateException("no message for " + reason.code().word()));
   }
 
   /** Returns a further part of a reason's words, such as {@code next}; empty if it has none. */

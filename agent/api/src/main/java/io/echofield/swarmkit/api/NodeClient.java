@@ -59,7 +59,7 @@ public final class NodeClient {
     while (!ask(step)) {
       if (ask(node -> node.ledger().index().lacksRoom())) {
         throw new CallRefusal(
-            Exit.CANNOT_CREATE, "the disk has no room for the index of old tasks", MAKE_SPACE);
+            Exit.CANNOT_CREATE, "not enough disk space to index old tasks", MAKE_SPACE);
       }
     }
   }
@@ -215,7 +215,8 @@ public final class NodeClient {
   public static ApiAnswer refused(StoreRefusedException e) {
     return switch (e.reason()) {
       case NO_SPACE -> ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), MAKE_SPACE);
-      case TOO_LARGE -> ApiAnswer.error(Exit.USAGE, e.getMessage(), "ask for less at once");
+      case TOO_LARGE ->
+          ApiAnswer.error(Exit.USAGE, e.getMessage(), "split the request into smaller ones");
       case HELD, NOT_WRITABLE, TOO_NEW, DAMAGED, IO ->
           ApiAnswer.error(Exit.CANNOT_CREATE, e.getMessage(), TRY_AGAIN);
     };

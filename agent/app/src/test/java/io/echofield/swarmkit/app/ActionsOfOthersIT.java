@@ -52,8 +52,8 @@ class ActionsOfOthersIT {
     ApiAnswer refused = rover.api().call("node.away", away);
     assertThat(refused.exit()).isEqualTo(Exit.DENIED);
     assertThat(refused.text("error"))
-        .isEqualTo("rover is not an operator, so it cannot say when van is away");
-    assertThat(refused.text("next")).isEqualTo("type the same on van or base");
+        .isEqualTo("rover is not an operator, so it cannot change the absence of van");
+    assertThat(refused.text("next")).isEqualTo("run the command on van or base");
     ok(rover, "node.away", Map.of("node", "rover", "until", until));
     ok(base, "node.away", away);
   }

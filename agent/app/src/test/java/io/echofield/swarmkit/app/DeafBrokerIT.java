@@ -55,7 +55,7 @@ class DeafBrokerIT {
       ApiAnswer wrong = a.api().call("outbox.show", Map.of("link", "dear"));
       assertThat(wrong.text("error")).isEqualTo("no link is called \"dear\"; there are deaf, drop");
       assertThat(a.api().call("link.show", Map.of()).text("error"))
-          .isEqualTo("this node has several links: name one of deaf, drop");
+          .isEqualTo("this node has several links: specify one of deaf, drop");
     }
   }
 

@@ -24,7 +24,7 @@ class RefusedArgumentsIT {
             agent
                 .api()
                 .call("task.add", Map.of("action", "collect-diagnostics", "priority", priority));
-        assertThat(answer.text("next")).startsWith("it means: 0 to 9");
+        assertThat(answer.text("next")).startsWith("`priority`: 0 to 9");
       }
       List<ApiAnswer> answers = new ArrayList<>();
       for (CallSignature call :

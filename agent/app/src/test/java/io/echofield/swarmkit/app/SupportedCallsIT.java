@@ -355,7 +355,7 @@ class SupportedCallsIT {
       assertThat(http.call("task.list", Map.of("search", "a ".repeat(512))).isError()).isFalse();
       ApiAnswer refused = http.call("task.list", Map.of("search", "ok 12 ".repeat(330_000)));
       assertThat(refused.exit()).isEqualTo(Exit.USAGE);
-      assertThat(refused.text("error")).contains("`search` may have 1024 characters");
+      assertThat(refused.text("error")).contains("`search` may have at most 1024 characters");
 
       List<Object> many = Collections.nCopies(400_000, List.of(0));
       assertThat(http.call("task.list", Map.of("more", many)).text("error"))

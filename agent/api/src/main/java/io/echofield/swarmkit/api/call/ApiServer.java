@@ -154,11 +154,13 @@ public final class ApiServer implements AutoCloseable {
           403,
           allowed(exchange)
               ? ApiAnswer.error(
-                  Exit.USAGE, "a call is a POST request", "send its arguments as a JSON object")
+                  Exit.USAGE,
+                  "a call must be a POST request",
+                  "send its arguments as a JSON object")
               : ApiAnswer.error(
                   Exit.DENIED,
                   "the agent did not accept the token",
-                  "use the data folder's owner; the token is new after each start"));
+                  "run as the owner of the data folder; the token changes with each start"));
       return;
     }
     byte[] body = exchange.getRequestBody().readNBytes(BODY_BYTES_MAX + 1);
@@ -166,7 +168,8 @@ public final class ApiServer implements AutoCloseable {
       answer(
           exchange,
           413,
-          ApiAnswer.error(Exit.USAGE, "a call has at most " + BODY_BYTES_MAX + " bytes", ""));
+          ApiAnswer.error(
+              Exit.USAGE, "the request body must not exceed " + BODY_BYTES_MAX + " bytes", ""));
     } else if (stream != null) {
       stream.handle(exchange, ignored(call, body, exchange.getRequestURI()));
     } else {

@@ -35,7 +35,7 @@ public record CallSignature(
 
   public CallSignature {
     if (caller == Caller.READER && !change.isEmpty()) {
-      throw new IllegalArgumentException(name + " changes something, so it is not for readers");
+      throw new IllegalArgumentException(name + " changes state, so it is not for readers");
     }
   }
 

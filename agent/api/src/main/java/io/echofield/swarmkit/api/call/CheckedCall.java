@@ -125,11 +125,11 @@ public final class CheckedCall {
       Argument argument = cause.get();
       return argument.help().isEmpty()
           ? "correct `" + argument.name() + "` and try again"
-          : "it means: " + argument.help();
+          : "`" + argument.name() + "`: " + argument.help();
     }
     return ignored.isEmpty() || form.arguments().isEmpty()
         ? ""
-        : "it takes " + String.join(", ", form.argumentNames());
+        : "valid arguments: " + String.join(", ", form.argumentNames());
   }
 
   private boolean hasWrongType(Argument argument) {
@@ -150,8 +150,8 @@ public final class CheckedCall {
       throw new CallRefusal(
           Exit.USAGE,
           Texts.format(
-              "a call has at most %d arguments, but this has %d", ARGUMENTS_MAX, given.size()),
-          "leave out those that " + form.name() + " does not take");
+              "a call may have at most %d arguments, but this has %d", ARGUMENTS_MAX, given.size()),
+          "omit the arguments that " + form.name() + " does not take");
     }
     given.forEach(this::read);
     if (form.argument("unchecked").isPresent()) {
@@ -184,7 +184,7 @@ public final class CheckedCall {
       throw new CallRefusal(
           Exit.USAGE,
           Texts.format(
-              "%s may have %d characters, but has %d",
+              "%s may have at most %d characters, but has %d",
               name, argument.charactersMax(), text.length()),
           "shorten it");
     } else if (argument.type() == JsonType.TIME && isOutOfRange(text)) {

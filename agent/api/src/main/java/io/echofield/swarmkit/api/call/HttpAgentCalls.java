@@ -121,7 +121,7 @@ public final class HttpAgentCalls implements AgentCalls {
                     ? ", but the task may have been added"
                     : ", but the change may have been made"),
             addsTask
-                ? "look before you add it again: echofield task list"
+                ? "check before you add it again: echofield task list"
                 : "check before you repeat the command");
     answer.document().put(Documents.UNANSWERED, true);
     return answer;

@@ -81,13 +81,13 @@ record MisspeltArguments(
         throw new CallRefusal(
             Exit.USAGE,
             "task.add has no argument `%s`; did you mean `%s`?".formatted(key, meant.get()),
-            "it takes " + String.join(", ", form.argumentNames()));
+            "valid arguments: " + String.join(", ", form.argumentNames()));
       }
     } else if (DECISIVE.contains(key) && !known.get().type().fits(used.get(key))) {
       throw new CallRefusal(
           Exit.USAGE,
           "`" + key + "` must be " + known.get().type().word(),
-          "it means: " + known.get().help());
+          "`" + key + "`: " + known.get().help());
     }
   }
 

@@ -51,11 +51,13 @@ record AbsenceCalls(NodeClient client, AgentInfo info, AlertIndex alertIndex) {
     if (choice.isOne() || choice.isEmpty()) {
       String typed = arguments.optionalText("on").orElseGet(() -> arguments.text("node"));
       Author machine = client.ask(node -> new Lookup(node).node(typed, info.node()));
-      client.run(node -> requireRight(node, machine, "when %s is away"));
+      client.run(node -> requireRight(node, machine, "change the absence of %s"));
       return declare(machine, state, untilMillis);
     }
     List<Author> machines = client.ask(choice::among).machines();
-    client.run(node -> machines.forEach(machine -> requireRight(node, machine, "when %s is away")));
+    client.run(
+        node ->
+            machines.forEach(machine -> requireRight(node, machine, "change the absence of %s")));
     Row all = new Row();
     List<String> changed = new ArrayList<>();
     for (Author machine : machines) {
@@ -111,10 +113,10 @@ record AbsenceCalls(NodeClient client, AgentInfo info, AlertIndex alertIndex) {
             .sorted(NaturalOrder.NAMES)
             .toList();
     List<String> able = Stream.concat(Stream.of(named), operators.stream()).toList();
-    String fault = " is not an operator, so it cannot say " + what.replace("%s", named);
+    String fault = " is not an operator, so it cannot " + what.replace("%s", named);
     throw new CallRefusal(
         Exit.DENIED,
         node.nameOf(node.self()) + fault,
-        "type the same on " + String.join(" or ", able));
+        "run the command on " + String.join(" or ", able));
   }
 }

@@ -144,7 +144,7 @@ final class AckCalls {
           continue;
         }
         Author id = mark.machine().id();
-        AbsenceCalls.requireRight(snapshot.node(), id, "that a problem of %s is known");
+        AbsenceCalls.requireRight(snapshot.node(), id, "acknowledge a problem of %s");
         HealthState level = mark.part().marks.get(mark.about());
         records.add(AlertTasks.known(id, mark.about(), level, untilMillis, note));
         chosen.add(problem);
@@ -227,7 +227,7 @@ final class AckCalls {
             + (machines.size() == 1 ? " has" : " have")
             + " no problem"
             + about.map(word -> " \"" + word + "\"").orElse("")
-            + (untilMillis > 0 ? " that needs a person" : " that is known"),
+            + (untilMillis > 0 ? " that needs attention" : " that is acknowledged"),
         others.isEmpty()
             ? "see all problems: echofield status; for a long absence: echofield node away "
                 + target

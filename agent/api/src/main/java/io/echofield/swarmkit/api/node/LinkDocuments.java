@@ -128,7 +128,7 @@ final class LinkDocuments {
       throw new IllegalArgumentException("this node has no links");
     }
     if (name.isEmpty() && links.size() > 1) {
-      throw new IllegalArgumentException("this node has several links: name one of " + names);
+      throw new IllegalArgumentException("this node has several links: specify one of " + names);
     }
     return links.stream()
         .filter(link -> name.isEmpty() || link.name().text().equals(name.get()))

@@ -118,7 +118,7 @@ final class Metrics {
   private void problems(List<Problem> problems) {
     out.single(
         "echofield_needs_you",
-        "Problems that need a person.",
+        "Problems that need attention.",
         problems.stream().filter(Problem::needsPerson).count());
     out.begin("echofield_problem", "1 for each machine of each problem that status lists.");
     problems.stream()

@@ -72,7 +72,8 @@ public record RecordType<T>(
       String name, Parser<T> parser, Writers writers, Function<T, String> words) {
     if (!ActionName.isLegal(name)) {
       throw new IllegalArgumentException(
-          "a record type's name has 1 to 32 letters a-z, digits and hyphens, but was " + name);
+          "a record type's name must have 1 to 32 letters a-z, digits and hyphens, but was "
+              + name);
     }
     Reader<T> reader = (task, tasks) -> RecordEnvelope.value(task, tasks, parser);
     return new RecordType<>(

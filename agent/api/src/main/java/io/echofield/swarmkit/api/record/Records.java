@@ -86,7 +86,7 @@ public record Records(NodeClient client) {
         || value.getSerializedSize() > RecordEnvelope.VALUE_BYTES_MAX) {
       throw new CallRefusal(
           Exit.USAGE,
-          "too long: " + type.name() + " has at most 32 kB, and its subject 128 bytes",
+          "too long: " + type.name() + " is limited to 32 kB, and its subject to 128 bytes",
           "");
     }
     Optional<StoredRecord<T>> present =

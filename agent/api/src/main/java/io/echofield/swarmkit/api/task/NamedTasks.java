@@ -94,7 +94,7 @@ record NamedTasks(
       throw new CallRefusal(
           Exit.FAILED,
           "task " + id + " is archived, so no task can wait for it",
-          "leave out --after; for its result: echofield task show " + id);
+          "omit --after; for its result: echofield task show " + id);
     }
     return group(found);
   }

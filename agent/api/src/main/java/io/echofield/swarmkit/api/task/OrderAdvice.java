@@ -53,7 +53,8 @@ final class OrderAdvice {
     String action = task.action().text();
     String fault = name + " has no action \"" + action + "\"";
     String put =
-        "on %s, put a script at %s/%s (if it is no service: actions.d in its data folder; for all machines: echofield config share)"
+        ("on %s, put a script at %s/%s (if not run as a service: actions.d in its data"
+                + " folder; for all machines: echofield config share)")
             .formatted(name, Orders.FOLDER, action);
     List<String> names = known.catalog().actions().stream().map(one -> one.name().text()).toList();
     Optional<String> near = DidYouMean.of(action, names);
@@ -70,7 +71,7 @@ final class OrderAdvice {
       Found refused =
           Found.wrong(
               fault + ", and does not accept shared scripts",
-              "on " + name + ", type sudo echofield config accept scripts");
+              "on " + name + ", run sudo echofield config accept scripts");
       return Optional.of(mayWait ? waits(refused) : refused);
     }
     return Optional.of(
@@ -106,10 +107,10 @@ final class OrderAdvice {
               name + " does not accept the order " + action,
               "on "
                   + name
-                  + ", type sudo echofield config accept "
+                  + ", run sudo echofield config accept "
                   + MissingConsent.forOrder(task.action(), task.spec().parameters())
                   + (service == null
-                      ? ", or write accept: {orders: true} into its configuration"
+                      ? ", or add accept: {orders: true} to its configuration"
                       : "")));
     }
     if (task.action().equals(UpgradeConsent.ACTION) && known.isEmpty()) {
@@ -118,18 +119,19 @@ final class OrderAdvice {
               name + " does not accept upgrades",
               "on "
                   + name
-                  + ", type sudo echofield config accept upgrades=KEY, as tools/package --sign prints it"));
+                  + ", run sudo echofield config accept upgrades=KEY, as tools/package"
+                  + " --sign prints it"));
     }
     String typed = service == null ? "NAME" : service;
     String next =
-        "on " + name + ", type sudo echofield config accept " + ShellWord.of("repairs=" + typed);
+        "on " + name + ", run sudo echofield config accept " + ShellWord.of("repairs=" + typed);
     Optional<Found> danger =
         ManagedUnits.danger(typed, "")
             .map(
                 why ->
                     Found.wrong(
                         name + " does not restart " + typed + ": " + why,
-                        "name an ordinary service"));
+                        "specify an ordinary service"));
     if (!action.equals(Orders.RESTART)) {
       return Optional.empty();
     } else if (known.isEmpty()) {

@@ -201,7 +201,7 @@ public final class TaskCalls {
     String text = arguments.text("action");
     if (!ActionName.isLegal(text)) {
       throw new IllegalArgumentException(
-          "an action's name has 1 to 32 letters a-z, digits and hyphens, but this is \""
+          "an action name must have 1 to 32 letters a-z, digits and hyphens, but was \""
               + text
               + "\"");
     }

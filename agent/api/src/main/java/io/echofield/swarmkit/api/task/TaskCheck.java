@@ -104,7 +104,7 @@ public record TaskCheck(SwarmNode node, KnownActions own) {
               : node.profile(target).filter(told -> !told.partial()).isPresent())) {
         return Found.wrong(
             name + " does not accept commands",
-            "on " + name + ", type sudo echofield config accept scripts");
+            "on " + name + ", run sudo echofield config accept scripts");
       } else if (CommandInput.isRequired(task.spec().parameters())
           && !new PeerAbilities(node, target)
               .takes(task.action(), CommandInput.PARAMETER)
@@ -338,7 +338,7 @@ public record TaskCheck(SwarmNode node, KnownActions own) {
     for (String name : given.keySet()) {
       if (!names.contains(name)) {
         return names.isEmpty()
-            ? Found.wrong(action.name() + " takes no parameters", "leave out --param " + name)
+            ? Found.wrong(action.name() + " takes no parameters", "omit --param " + name)
             : Found.wrong(
                 action.name() + " has no parameter \"" + name + "\"", meant(name, names) + all);
       }

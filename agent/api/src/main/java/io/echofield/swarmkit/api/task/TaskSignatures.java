@@ -14,9 +14,10 @@ final class TaskSignatures {
   private static final int SEARCH_CHARACTERS_MAX = 1_024;
 
   private static final Argument ID =
-      text("id").meaning("of the task; its first 4 or more digits are enough");
-  private static final Argument LIMIT = number("limit").meaning("most rows, 1 to 1000 (default)");
-  private static final String NEXT = "`next` of an answer that was not complete";
+      text("id").meaning("the task's ID; its first 4 or more digits are enough");
+  private static final Argument LIMIT =
+      number("limit").meaning("maximum number of rows, 1 to 1000 (default)");
+  private static final String NEXT = "`next` from the previous page";
 
   private static final Argument[] OF_NEW_TASK = {
     text("action").meaning("what to run; required"),
@@ -25,23 +26,22 @@ final class TaskSignatures {
         .meaning(
             "the node that runs it (default: this one); several like \"van-1,van-2\" or \"van-*\""),
     flag("all").meaning("every member runs it; with `labels`, every member that has them"),
-    number("batch")
-        .meaning("of several nodes, so many run it at a time; the first failure stops the rest"),
+    number("batch").meaning("how many nodes run it at a time; the first failure stops the rest"),
     flag("any").meaning("any one node runs it"),
     texts("labels").meaning("any one node with these labels runs it, like {\"site\": \"north\"}"),
     number("priority").meaning("0 to 9, the highest first (default: 4)"),
-    number("attempts").meaning("how often it may be tried (default: 1)"),
+    number("attempts").meaning("maximum number of attempts (default: 1)"),
     number("expires_s").meaning("seconds after which it no longer starts"),
     text("after").meaning("ID of a task that must be done first"),
     flag("exclusive").meaning("never repeated once started"),
     flag("risked")
         .meaning(
             "permits `exclusive` for any node, although two may run it in a partition, and a reboot of several"),
-    flag("check").meaning("also refuse it if its node would not run it for this one"),
+    flag("check").meaning("fail if the target would refuse the task from this node"),
     flag("unchecked")
         .meaning(
             "add it even if its node lacks the action or a parameter, or an argument looks wrong"),
-    text("request").meaning("32 random hex digits; calls with the same ones add one task"),
+    text("request").meaning("32 random hex digits; calls with the same value add only one task"),
     flag("repeated")
         .meaning("an earlier call with this `request` got no answer")
         .onlyWith("request")
@@ -76,7 +76,7 @@ final class TaskSignatures {
               flag("hide_internal")
                   .meaning(
                       "leave internal tasks out of the list and the counts; without a filter, a group has one row"),
-              flag("archived").meaning("the archive of the base instead, without `counts`"),
+              flag("archived").meaning("list the archive of the base instead, without `counts`"),
               LIMIT,
               text("after").meaning(NEXT))
           .supported("`counts` by status, and `tasks`: open ones first, then the newest")
@@ -95,7 +95,7 @@ final class TaskSignatures {
           .supported("`id`; the task may run")
           .forLogins();
   static final CallSignature CANCEL =
-      CallSignature.of("task.cancel", ID, text("reason").meaning("for its history"))
+      CallSignature.of("task.cancel", ID, text("reason").meaning("recorded in the task's history"))
           .changing("cancel the task")
           .supported("`id`")
           .forLogins();

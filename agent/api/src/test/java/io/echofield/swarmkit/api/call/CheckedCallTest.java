@@ -65,7 +65,7 @@ class CheckedCallTest {
             Map.of("task", "3f2a"),
             new NodeId("base"),
             (arguments, dryRun) -> ApiAnswer.error(Exit.USAGE, "`id` is missing", ""));
-    assertThat(answer.text("next")).startsWith("it means: of the task");
+    assertThat(answer.text("next")).startsWith("`id`: of the task");
 
     assertThat(answer.isError()).isTrue();
     assertThat(answer.document()).containsEntry("ignored_arguments", List.of("task"));

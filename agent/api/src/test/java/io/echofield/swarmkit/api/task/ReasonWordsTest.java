@@ -73,10 +73,13 @@ class ReasonWordsTest {
     assertThat(next("parameter port is missing"))
         .isEqualTo("add it again with this parameter: ADD --param port=VALUE" + cancel);
     assertThat(next(FailureText.NO_SERVICE))
-        .startsWith("on van, type sudo echofield config accept repairs=SERVICE; then");
+        .startsWith("on van, run sudo echofield config accept repairs=SERVICE; then");
     assertThat(next("unsupported"))
         .isEqualTo(
-            "put a script of that name into actions.d on van (of a service: /etc/echofield/actions.d), share it (a shared script needs sudo echofield config accept scripts on van), or name the action in its configuration and reload it (sudo systemctl reload echofield); then echofield task retry 3f2a"
+            "put a script of that name into actions.d on van (for a service:"
+                + " /etc/echofield/actions.d), share it (a shared script needs sudo echofield"
+                + " config accept scripts on van), or name the action in its configuration and"
+                + " reload it (sudo systemctl reload echofield); then echofield task retry 3f2a"
                 + cancel);
   }
 

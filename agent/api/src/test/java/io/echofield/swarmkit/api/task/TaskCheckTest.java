@@ -67,13 +67,16 @@ class TaskCheckTest {
         "reset-modm | - | - | van has no action \"reset-modm\" | did you mean \"reset-modem\"? All:"
             + " echofield task actions van",
         "frobnicate | - | - | van has no action \"frobnicate\" | on van, put a script at "
-            + "/etc/echofield/actions.d/frobnicate (if it is no service: actions.d in its data folder; for all machines: echofield config share) and wait up to 30 s; if it is there, echofield status on van says what is wrong with it; all: echofield task actions van",
+            + "/etc/echofield/actions.d/frobnicate (if not run as a service: actions.d in"
+            + " its data folder; for all machines: echofield config share) and wait up to 30"
+            + " s; if it is there, echofield status on van says what is wrong with it; all:"
+            + " echofield task actions van",
         "reset-modem | prot | a | reset-modem has no parameter \"prot\" | did you mean \"port\"? "
             + "All: echofield task actions van",
         "reset-modem | port | c | port must be one of a, b, but this is \"c\" | "
             + "see echofield task actions van",
         "collect-diagnostics | x | 1 | collect-diagnostics takes no parameters | "
-            + "leave out --param x",
+            + "omit --param x",
         "notify | - | - | notify needs the parameter text | "
             + "add --param text=..., text of up to 512 bytes",
         "clean-own-temp | older_than | 5m | older_than must be 1h to 366d, but this is \"5m\" | "
@@ -112,7 +115,7 @@ class TaskCheckTest {
         .contains(
             TaskCheck.Found.wrong(
                 "van restarts only web",
-                "for another one, on van, type sudo echofield config accept repairs=db"));
+                "for another one, on van, run sudo echofield config accept repairs=db"));
   }
 
   @ParameterizedTest
@@ -132,7 +135,7 @@ class TaskCheckTest {
     assertThat(OrderAdvice.of(task, "van", known, false, List.of()))
         .contains(
             TaskCheck.Found.wrong(
-                "van does not restart " + unit + ": " + why, "name an ordinary service"));
+                "van does not restart " + unit + ": " + why, "specify an ordinary service"));
   }
 
   @Test

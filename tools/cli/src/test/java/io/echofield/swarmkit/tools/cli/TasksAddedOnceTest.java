@@ -149,7 +149,7 @@ class TasksAddedOnceTest {
   void nothingIsPromisedIfTheCommandCannotBeRemembered() throws IOException {
     Files.createFile(folder.resolve("unanswered"));
     assertThat(addToFrozenAgent("pump").text("next"))
-        .isEqualTo("look before you add it again: echofield task list");
+        .isEqualTo("check before you add it again: echofield task list");
   }
 
   private ApiAnswer addToFrozenAgent(String text) {

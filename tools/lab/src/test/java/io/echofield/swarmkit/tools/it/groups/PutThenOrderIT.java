@@ -166,7 +166,7 @@ class PutThenOrderIT {
         .containsExactlyInAnyOrder(
             "echofield task cancel " + moved.substring(0, 8),
             "echofield task cancel " + unlabelled.substring(0, 8));
-    assertThat(fleet.type("status").out()).contains("No machine takes the task unpack");
+    assertThat(fleet.type("status").out()).contains("No machine can run the task unpack");
 
     assertThat(fleet.type("task cancel " + unlabelled).exit()).isEqualTo(Exit.OK);
     shareUnpack();

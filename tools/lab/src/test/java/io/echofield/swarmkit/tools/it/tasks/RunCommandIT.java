@@ -371,7 +371,7 @@ class RunCommandIT {
                     .call("why.task", Map.of("id", further))
                     .document()
                     .toString()
-                    .contains("16 commands run"));
+                    .contains("16 commands are already running"));
     assertThat(fleet.type("task cancel --wait " + hung.remove(0)).exit()).isZero();
     await(PATIENCE).until(() -> status(further).equals("done"));
 

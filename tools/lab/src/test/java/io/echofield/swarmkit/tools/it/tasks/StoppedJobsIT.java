@@ -56,7 +56,7 @@ class StoppedJobsIT {
     assertThat(task(next).text("why")).contains("behind hang", hung.substring(0, 8));
     assertThat(blocked().text("command"))
         .startsWith("echofield task cancel " + hung.substring(0, 8));
-    assertThat(fleet.type("status").out()).contains("hang holds up other work on van-1");
+    assertThat(fleet.type("status").out()).contains("hang is blocking other work on van-1");
     await(PATIENCE.multipliedBy(2))
         .until(
             () ->
