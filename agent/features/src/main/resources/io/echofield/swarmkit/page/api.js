@@ -148,7 +148,7 @@ export async function request(path, options = {}) {
     throw new Refusal(0, e.message);
   }
   if (response.status === 401) {
-    throw new Refusal(0, 'a proxy wants its password'); // the login is still good
+    throw new Refusal(0, 'a proxy requires a password'); // the login is still good
   } else if (response.status === UNKNOWN_SECRET && used) {
     if (login === used) {
       setSession(null); // it was ended

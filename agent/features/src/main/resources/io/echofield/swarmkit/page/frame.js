@@ -76,7 +76,7 @@ export function lostBanner({ overview }, heard, excuse) {
 export const noKey = () =>
   html`<section>
     <div>
-      <h1 tabindex="-1">Open the dashboard by the link that <code>echofield open</code> prints.</h1>
+      <h1 tabindex="-1">Open the dashboard with the link that <code>echofield open</code> prints.</h1>
       <p>
         The link has a key, so that only you can read what this node knows. Type this on the machine
         where the node runs:

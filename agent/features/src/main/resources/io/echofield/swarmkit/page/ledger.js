@@ -35,7 +35,7 @@ export function show(page) {
       }
     </div>
     <div ${overview.nodes.length === 1 && html`hidden`}>
-      <h2>Ledgers <small>A ledger has all tasks and what became of them.</small></h2>
+      <h2>Ledgers <small>A ledger holds all tasks and their results.</small></h2>
       <ul class="lists">
         ${same.length > 0 && group(`The same as ${overview.node}`, own, same, overview)}
         ${byLedger(others).map(([ledger, nodes]) => group('Catching up', ledger, nodes, overview))}
@@ -93,7 +93,7 @@ function byLedger(nodes) {
 function sameBefore(nodes, own) {
   const before = nodes.filter((node) => node.ledger === own).length;
   return before > 0
-    ? `${before === nodes.length ? 'At their last message, they' : `${number(before)} of them`} had the same tasks as now here.`
+    ? `${before === nodes.length ? 'At their last message, they' : `${number(before)} of them`} had the same tasks as this node has now.`
     : '';
 }
 

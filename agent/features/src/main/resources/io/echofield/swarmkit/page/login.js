@@ -19,7 +19,7 @@ export async function takeCode() {
   history.replaceState(null, '', location.pathname + location.search);
   try {
     if (!isSecureContext) {
-      throw new Refusal(403, 'from another machine, acting needs https');
+      throw new Refusal(403, 'actions from another machine require https');
     }
     const { name, token } = await post('login', { code });
     setSession({ name, token });
@@ -49,6 +49,6 @@ export function showLogin() {
     isOperator()
       ? html`Logged in as ${session().name}.
           <button type="button" class="act" data-act='{"verb":"logout"}'>Log out</button>`
-      : html`This browser only reads. To act, log it in: <code>echofield open --operator</code>`,
+      : html`This browser is read-only. To make changes, log in: <code>echofield open --operator</code>`,
   );
 }

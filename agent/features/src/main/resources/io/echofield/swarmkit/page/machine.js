@@ -152,7 +152,7 @@ const accepts = ({ node, accepts: words, needs = [] }) =>
     <p>${words.length > 0 ? html`<code>${words.join(' ')}</code>` : 'Nothing.'}</p>
     ${
       needs.length > 0 &&
-      html`<p>Shared settings need more. Type on ${whole(node)}:</p>
+      html`<p>Shared settings need more consent. Type on ${whole(node)}:</p>
         <div class="do"><div>${typed('sudo echofield config accept ' + needs.map(quoted).join(' '))}</div></div>`
     }
   </div>`;

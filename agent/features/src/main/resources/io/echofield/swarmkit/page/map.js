@@ -51,7 +51,7 @@ export function show({ overview }) {
       <p class="small">${legend(graph)}</p>
     </figure>
     <div class="side">
-      <h2>The same in words</h2>
+      <h2>The map as text</h2>
       ${overview.links.length === 0 && html`<p>${overview.node} has no links.</p>`}
       <ul>
         ${overview.links.map((link) => inWords(link, overview))}

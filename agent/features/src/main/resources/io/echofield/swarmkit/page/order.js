@@ -62,7 +62,7 @@ async function actionsOf(nodes, wanted) {
     (known.length === 0 && answers[0].reason) ||
     new Refusal(
       400,
-      `${few(nodes)} ${nodes.length > 1 ? 'take' : 'takes'} no order to ${wanted || 'run a script'}`,
+      `${few(nodes)} ${nodes.length > 1 ? 'accept' : 'accepts'} no order to ${wanted || 'run a script'}`,
       'On that machine, type: sudo echofield config accept manage (or less: orders repairs=SERVICE)',
     )
   );
@@ -83,7 +83,7 @@ function field({ name, allowed, needed }, nodes, service) {
   return html`${
     isRefused &&
     html`<p data-key="refused">
-      ${wanted} is down, but ${nodes[0]} takes no order to restart it. On that machine, type:
+      ${wanted} is down, but ${nodes[0]} accepts no order to restart it. On that machine, type:
       <code>sudo echofield config accept repairs=${wanted}</code>
     </p>`
   }${choice(name, 'param-' + name, [...words].sort((a, b) => isWanted(b) - isWanted(a)))}`;

@@ -144,7 +144,7 @@ function refusal(e) {
   if (!(e instanceof Refusal)) {
     throw e;
   } else if (e.status === 0 || e.status >= 500) {
-    return 'The node did not answer. Try it again: the same request is not done twice.';
+    return 'The node did not answer. It is safe to retry: the request will not run twice.';
   }
   return html`${sentence(e.message)} ${e.next && html`<small>${e.next}</small>`}`;
 }

@@ -67,7 +67,7 @@ function told(task) {
  */
 export async function follow(id, changed) {
   const details = html`<a href="#tasks/${id}">Details</a>`;
-  let isShown = tell('running', html`The node has it. ${details}`);
+  let isShown = tell('running', html`The node accepted it. ${details}`);
   let last = '';
   for (let looks = 1; isShown(); looks++) {
     const { task } = await ask('task.show', { id }).catch(() => ({}));

@@ -85,7 +85,7 @@ function line({ what, parts, count }, page, isOpen) {
   const [first] = parts;
   const { id, state, why, known_until: known, by_itself: isQuiet } = first;
   const look = known ? `${sign(state)} known` : isQuiet ? 'running known' : sign(state);
-  const tag = known ? 'acknowledged' : isQuiet ? 'needs nobody' : count > 1 && counted(count, 'problem');
+  const tag = known ? 'acknowledged' : isQuiet ? 'no action needed' : count > 1 && counted(count, 'problem');
   return html`<details class="problem ${look}" data-key="${id || what}" ${isOpen && html`open`}>
     <summary>
       <b>${what}</b><span>${why || first.next}</span>${tag && html`<em>${tag}</em>`}

@@ -54,10 +54,10 @@ record AlertCalls(
     String name = node.name().text();
     if (!node.isLive()) {
       throw new CallRefusal(
-          Exit.UNAVAILABLE, name + " does not run", "start it: echofield agent run");
+          Exit.UNAVAILABLE, name + " is not running", "start it: echofield agent run");
     } else if (!dispatcher.hasReceivers() && heartbeat.get().isEmpty()) {
       throw new CallRefusal(
-          Exit.FAILED, name + " sends no notices", "see how to change that: echofield notices");
+          Exit.FAILED, name + " sends no notices", "to set them up, see: echofield notices");
     }
     List<Map<String, Object>> rows =
         dispatcher.test(

@@ -190,7 +190,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
       Thread.currentThread().interrupt();
       return Optional.empty();
     } catch (ExecutionException e) {
-      throw new IllegalStateException("an outlet reports every failure", e.getCause());
+      throw new IllegalStateException("unexpected failure in a destination worker", e.getCause());
     }
   }
 
@@ -234,7 +234,7 @@ public final class AlertDispatcher implements AlertSink, AutoCloseable {
     try {
       threads.execute(work);
     } catch (RejectedExecutionException e) {
-      LOG.debug("notice=waits reason=\"the node stops\"");
+      LOG.debug("notice=waits reason=\"the node is stopping\"");
     }
   }
 

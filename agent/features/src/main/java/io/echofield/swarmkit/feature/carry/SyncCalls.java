@@ -30,17 +30,19 @@ record SyncCalls(FeatureContext node, InboxStore store, Inboxes inboxes) {
       throw new CallRefusal(
           Exit.USAGE,
           asked + " is not a folder",
-          "name the folder where a USB drive is mounted; for a single file: echofield sync import FILE");
+          "specify the folder where a USB drive is mounted; for a single file: echofield"
+              + " sync import FILE");
     }
     if (!asked.isAbsolute()) {
-      throw new CallRefusal(Exit.USAGE, asked + " is not an absolute path", "name the whole path");
+      throw new CallRefusal(
+          Exit.USAGE, asked + " is not an absolute path", "specify the full path");
     }
     Path place = knownPath(asked);
     if (overlap(place, data) || overlap(real(place), real(data))) {
       throw new CallRefusal(
           Exit.USAGE,
           place + " cannot be used: the node's own data is in " + data,
-          "name the folder where a USB drive is mounted");
+          "specify the folder where a USB drive is mounted");
     }
     boolean isNew = !store.all().containsValue(place);
     if (isNew) {
@@ -122,7 +124,7 @@ record SyncCalls(FeatureContext node, InboxStore store, Inboxes inboxes) {
   Map<String, Object> now(Arguments unused) {
     if (!node.isLive()) {
       throw new CallRefusal(
-          Exit.UNAVAILABLE, "no agent runs here, so no link is up", "echofield agent run");
+          Exit.UNAVAILABLE, "no agent is running here, so no link is up", "echofield agent run");
     }
     inboxes.lookSoon();
     node.driver().introduceAgain();

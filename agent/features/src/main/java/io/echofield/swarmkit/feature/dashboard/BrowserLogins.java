@@ -112,8 +112,8 @@ final class BrowserLogins {
     if (!NAME.matcher(name).matches()) {
       throw new CallRefusal(
           Exit.USAGE,
-          "a login's name has 1 to 40 letters, digits, spaces and . _ @ ' -",
-          "give one like: --as \"Ada's phone\"");
+          "a login name must be 1 to 40 letters, digits, spaces or . _ @ ' -",
+          "for example: --as \"Ada's phone\"");
     }
     requireRoom();
     String code = secret(CODE_BYTES);
@@ -141,7 +141,9 @@ final class BrowserLogins {
   private void requireRoom() {
     if (all().size() >= LOGINS_MAX) {
       throw new CallRefusal(
-          Exit.FAILED, LOGINS_MAX + " browsers are logged in", "end one: echofield open --logins");
+          Exit.FAILED,
+          LOGINS_MAX + " browsers are logged in",
+          "log one out: echofield open --logins");
     }
   }
 
@@ -191,7 +193,7 @@ final class BrowserLogins {
       } catch (IOException e) {
         throw new CallRefusal(
             Exit.CANNOT_CREATE,
-            "the login has ended, but returns when the node restarts: " + FileErrors.of(e),
+            "the login is revoked only until the node restarts: " + FileErrors.of(e),
             "make the data folder writable, and delete " + file,
             e);
       }

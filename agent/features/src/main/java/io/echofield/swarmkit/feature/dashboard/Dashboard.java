@@ -79,7 +79,7 @@ final class Dashboard {
     } catch (IOException e) {
       throw new CallRefusal(
           Exit.UNAVAILABLE,
-          "cannot show the page on " + other.text() + ": " + FileErrors.of(e),
+          "cannot serve the dashboard on " + other.text() + ": " + FileErrors.of(e),
           "choose another address with --http-page or http.page",
           e);
     }

@@ -74,7 +74,7 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
     } else if (!path.startsWith(DOCUMENTS)) {
       file(exchange, path);
     } else if (!mayRead(exchange)) {
-      refuse(exchange, 401, "the reader's key is missing or an old one", "echofield open");
+      refuse(exchange, 401, "the reader's key is missing or out of date", "echofield open");
     } else if (path.equals(NEWS)) {
       news(exchange);
     } else {
@@ -101,7 +101,7 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
     Optional<CallSignature> readable =
         calls.signature(call).filter(one -> one.caller() == CallSignature.Caller.READER);
     if (readable.isEmpty()) {
-      refuse(exchange, 404, "the page has no document " + call, "");
+      refuse(exchange, 404, "the dashboard has no document " + call, "");
       return;
     }
     String query = exchange.getRequestURI().getRawQuery();
@@ -187,7 +187,7 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
       refuse(
           exchange,
           503,
-          SseBroadcaster.READERS_MAX + " pages are open already",
+          SseBroadcaster.READERS_MAX + " dashboards are already open",
           "close one of them");
       return;
     }
@@ -220,7 +220,7 @@ final class DashboardHandler implements HttpHandler, AutoCloseable {
       @Override
       public void write(byte[] bytes, int offset, int length) throws IOException {
         if (!mayRead(exchange)) {
-          throw new IOException("the key or login has ended");
+          throw new IOException("the key or login is no longer valid");
         }
         out.write(bytes, offset, length);
       }

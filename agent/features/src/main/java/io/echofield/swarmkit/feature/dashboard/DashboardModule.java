@@ -92,6 +92,6 @@ public final class DashboardModule extends FeatureModule {
 
   private Dashboard running() {
     return dashboard.orElseThrow(
-        () -> new CallRefusal(Exit.UNAVAILABLE, "no agent runs here", "echofield agent run"));
+        () -> new CallRefusal(Exit.UNAVAILABLE, "no agent is running here", "echofield agent run"));
   }
 }

@@ -44,7 +44,7 @@ final class OperatorRequests {
       return ApiAnswer.error(
           Exit.DENIED, "the dashboard cannot do that", "use the echofield command");
     } else if (!Arguments.isRequestId(request)) {
-      return ApiAnswer.error(Exit.USAGE, "the header Idempotency-Key needs 32 hex digits", "");
+      return ApiAnswer.error(Exit.USAGE, "the Idempotency-Key header must be 32 hex digits", "");
     }
     CompletableFuture<ApiAnswer> own = new CompletableFuture<>();
     CompletableFuture<ApiAnswer> first;
@@ -79,7 +79,7 @@ final class OperatorRequests {
       return ApiAnswer.error(
           Exit.FAILED,
           "the node got this request before it restarted, and does not repeat it",
-          "look whether it was done");
+          "check whether it took effect");
     }
     ApiAnswer answer = calls.call(call, given);
     if (isNew || !answer.isError()) {

@@ -44,7 +44,7 @@ final class RequestOrigin {
     boolean isPlain =
         isNamed && parts.group(1).equals("http") && !LOOPBACK.matcher(parts.group(2)).matches();
     return isPlain || !isPrivate
-        ? Optional.of("from another machine, acting needs https")
+        ? Optional.of("changes from another machine require https")
         : Optional.empty();
   }
 }

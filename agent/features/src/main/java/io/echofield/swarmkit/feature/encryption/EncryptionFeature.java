@@ -95,7 +95,7 @@ final class EncryptionFeature implements Feature {
 
   private static void requireAnswers(SwarmNode core) {
     if (!EncryptionPoll.of(core).missing().isEmpty()) {
-      throw new IllegalArgumentException("a machine has joined just now; repeat the command");
+      throw new IllegalArgumentException("a machine has just joined; repeat the command");
     }
   }
 
@@ -139,9 +139,9 @@ final class EncryptionFeature implements Feature {
         poll.missing().stream().map(core::nameOf).sorted(NaturalOrder.NAMES).toList();
     return names.isEmpty()
         ? "all members can read encrypted messages now"
-        : "encryption waits for "
+        : "encryption is waiting for "
             + MessageCatalog.names(names)
-            + ": away, or of an earlier version";
+            + ": unreachable, or running an earlier version";
   }
 
   @Override

@@ -77,7 +77,7 @@ record EarlierRolls(
           Exit.FAILED,
           earlier + " has stopped",
           (group.plan().isExpired() ? "" : "continue it: echofield task retry " + id + "; or ")
-              + "end it: echofield task cancel "
+              + "cancel it: echofield task cancel "
               + id);
     } else if (!roll.next().isEmpty()
         || !roll.missing().isEmpty()

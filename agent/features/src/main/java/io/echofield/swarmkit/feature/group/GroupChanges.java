@@ -51,8 +51,8 @@ final class GroupChanges {
     if (group.plan().isExpired() && !roll.isDone()) {
       throw new CallRefusal(
           Exit.FAILED,
-          "the group has expired, so no task of it can start",
-          "add it again, after: echofield task cancel " + group.key().brief());
+          "the group has expired, so none of its tasks can start",
+          "cancel it, then add it again: echofield task cancel " + group.key().brief());
     }
     int changed =
         writer.retry(group, roll.in(GroupMember.State.FAILED))

@@ -143,8 +143,7 @@ final class GroupCreation {
 
   private GroupPlan plan(Arguments arguments, List<String> notices) {
     if (arguments.flag("any")) {
-      throw new CallRefusal(
-          Exit.USAGE, "a task is for several machines or for any one, not both", "leave out --any");
+      throw new CallRefusal(Exit.USAGE, "--any cannot be used with several machines", "omit --any");
     } else if (context.swarmTitle().isEmpty()) {
       throw new CallRefusal(
           Exit.DENIED,
@@ -222,7 +221,7 @@ final class GroupCreation {
     if (arguments.flag("any") || !(choice.isEmpty() || choice.isOne())) {
       throw new CallRefusal(
           Exit.USAGE,
-          "after a group, each machine waits for its own task, so this task needs its machines",
+          "a task that runs after a group must specify its machines",
           "name them with --on or --all, or wait first: echofield task show " + id + " --wait");
     }
     List<Author> one =
@@ -235,7 +234,7 @@ final class GroupCreation {
                 () ->
                     new CallRefusal(
                         Exit.FAILED,
-                        "the roll " + id + " has not come to that machine yet",
+                        "the roll " + id + " has not reached that machine yet",
                         "choose it with a pattern, such as --on 'NAME*': a group waits for its turn"));
     Map<String, Object> changed = new TreeMap<>(arguments.values());
     changed.put("after", own.id().toString());
@@ -316,7 +315,7 @@ final class GroupCreation {
 
   private void requireReboots(List<Author> machines, int batch) {
     if (batch > 1) {
-      throw new CallRefusal(Exit.USAGE, "machines reboot one at a time", "leave out --batch");
+      throw new CallRefusal(Exit.USAGE, "machines reboot one at a time", "omit --batch");
     }
     long now = System.currentTimeMillis();
     List<Author> unable =
@@ -327,7 +326,7 @@ final class GroupCreation {
           client.ask(node -> MessageCatalog.names(unable.stream().map(node::nameOf).toList()));
       throw new CallRefusal(
           Exit.DENIED,
-          names + " cannot report being back after a reboot, so nothing was added",
+          names + " cannot confirm a reboot, so nothing was added",
           "update EchoField there, or reboot each with --on NODE; " + leaveOut(unable));
     }
   }

@@ -414,7 +414,7 @@ final class GroupDocuments {
   /** Returns what people should know of a reachable machine that has its task. */
   private String notStarted(Optional<String> described) {
     if (isHalted && group.notes().cancel().isEmpty()) {
-      return "has its task, and still runs it";
+      return "already has its task and will still run it";
     }
     return described.orElse("");
   }

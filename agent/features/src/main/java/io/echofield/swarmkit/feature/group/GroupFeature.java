@@ -83,7 +83,7 @@ final class GroupFeature implements Feature, TaskGroups {
                         client, hooks, key, new TaskEntries(archive.withParts(bare.tasks()))));
     return found(
         group,
-        "the archive lacks a part of that group",
+        "part of that group is missing from the archive",
         "see its tasks: echofield task list --archived");
   }
 

@@ -191,7 +191,7 @@ public final class HealthHistory extends SampleStore implements AutoCloseable {
     } catch (ExecutionException e) {
       throw new IOException("cannot read the health history: " + e.getCause().getMessage(), e);
     } catch (TimeoutException e) {
-      throw new IOException("the disk of the health history does not answer", e);
+      throw new IOException("timed out reading the health history from disk", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);

@@ -30,7 +30,7 @@ record HistoryCalls(FeatureContext node, HealthHistory history, HistoryExchange 
   Map<String, Object> answer(Arguments arguments, boolean paid) throws IOException {
     if (paid && arguments.optionalText("node").isEmpty()) {
       throw new CallRefusal(
-          Exit.USAGE, "--fetch is for the history of another machine", "add --on NODE");
+          Exit.USAGE, "--fetch applies only to the history of another machine", "add --on NODE");
     }
     Optional<PeerHistoryView> other =
         PeerHistoryView.find(node, exchange, arguments.optionalText("node"));
@@ -86,6 +86,6 @@ record HistoryCalls(FeatureContext node, HealthHistory history, HistoryExchange 
             ? "start the node: echofield agent run"
             : Wording.misspelt(name, there)
                 .map(near -> "type: echofield health history " + near + option)
-                .orElse("there are " + String.join(", ", there)));
+                .orElse("available readings: " + String.join(", ", there)));
   }
 }

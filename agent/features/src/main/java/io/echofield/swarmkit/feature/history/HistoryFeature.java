@@ -15,11 +15,11 @@ import java.util.Optional;
 /** Answers calls about past health, and exchanges it with peers while the node runs. */
 final class HistoryFeature implements Feature {
   private static final Argument[] ARGUMENTS = {
-    text("node").meaning("default: this one"),
+    text("node").meaning("default: this node"),
     text("reading").meaning("name of one reading"),
     number("since_s").meaning("seconds to look back (default: a day)"),
-    number("points").meaning("most points of the reading, 1 to 1000").onlyWith("reading"),
-    number("wait_s").meaning("longest wait for the other node's answer")
+    number("points").meaning("maximum number of data points, 1 to 1000").onlyWith("reading"),
+    number("wait_s").meaning("seconds to wait for the other node")
   };
 
   private final HealthHistory history;

@@ -4,19 +4,19 @@ import java.util.Locale;
 
 /** Why this node lacks a part of another one's history. */
 public enum HistoryGap {
-  ASKING("It is being fetched from NODE. Look again in a moment."),
+  ASKING("It is being fetched from NODE. Try again in a moment."),
   NO_ANSWER(
       "NODE is reachable, but does not answer."
-          + " Earlier versions neither send nor pass on a history."
-          + " Update NODE and any gateway on the way, or look there."),
-  METERED("The way to NODE leads over a metered link."),
+          + " Earlier versions neither send nor forward history. Update NODE and any gateway"
+          + " on the way, or view the history there."),
+  METERED("The route to NODE uses a metered link."),
   RADIO("NODE is reachable only by radio, which never carries a history. It needs another link."),
-  UNREACHABLE("NODE is not reachable. Look again when it is back."),
+  UNREACHABLE("NODE is not reachable. Try again when it is back."),
   NEVER_REACHABLE("NODE was never reachable from here. A USB drive carries no health history."),
-  LIMIT("NODE, or a machine on the way, has sent as much history as it may. Look again later."),
-  NOT_KEPT("NODE has no summaries of that time: it did not run, or keeps them no longer."),
+  LIMIT("NODE, or a machine on the way, has reached its rate limit for history. Try again later."),
+  NOT_KEPT("NODE has no summaries of that time: it was not running, or no longer keeps them."),
   STOPPED(
-      "This node does not run, so it cannot ask NODE. To see how to start it: echofield doctor"),
+      "This node is not running, so it cannot ask NODE. To see how to start it: echofield doctor"),
   NO_CLOCK("The clock of this machine is not set, so it cannot ask NODE."),
   DISK("This node cannot store what NODE sent. Check its disk.");
 

@@ -207,13 +207,13 @@ final class SampleCodec {
         return value;
       }
     }
-    throw new IOException("a number without end");
+    throw new IOException("unterminated varint");
   }
 
   private static int count(DataInputStream in) throws IOException {
     long value = readVarint(in);
     if (value < 0 || value > COUNT_MAX) {
-      throw new IOException("not a count: " + value);
+      throw new IOException("invalid count: " + value);
     }
     return (int) value;
   }

@@ -85,7 +85,7 @@ final class DeviceText {
     try {
       return Bytes.copyOf(JSON.std.asString(document).getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw new IllegalStateException("texts and numbers can be written as JSON", e);
+      throw new IllegalStateException("cannot encode the message as JSON", e);
     }
   }
 

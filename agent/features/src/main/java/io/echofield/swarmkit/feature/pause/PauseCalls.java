@@ -174,6 +174,6 @@ record PauseCalls(FeatureContext node, PauseTargets targets, Pauses pauses) {
         node.name() + " has no check of " + Wording.shown(typed),
         known.isEmpty()
             ? "pause the whole node: echofield agent pause"
-            : "there are " + String.join(", ", known));
+            : "available checks: " + String.join(", ", known));
   }
 }

@@ -95,7 +95,7 @@ final class PauseFeature implements Feature {
         targets.pauseSwarm(false);
       }
       pauses.endOfSwarm();
-      LOG.info("swarm=resumed reason=\"the time of its pause is over\"");
+      LOG.info("swarm=resumed reason=\"the pause has expired\"");
     } catch (CallRefusal | IOException | CompletionException e) {
       LOG.warn("swarm=paused reason=\"cannot end the pause: {}\"", e.getMessage());
     }

@@ -55,14 +55,16 @@ final class PauseSender {
       throw new CallRefusal(
           Exit.DENIED,
           "the swarm is open, so nobody can pause other nodes",
-          "type it on each node, without --on");
+          "run it on each node, without --on");
     } else if (!core.ledger().operator(core.self())) {
       throw new CallRefusal(
           Exit.DENIED,
-          "only operators pause and resume other machines, and " + node.name() + " is none",
+          "only operators can pause and resume other machines; "
+              + node.name()
+              + " is not an operator",
           NodeNames.operators(core)
               .sorted(NaturalOrder.NAMES)
-              .collect(Collectors.joining(" or ", "type the same on ", "")));
+              .collect(Collectors.joining(" or ", "run the command on ", "")));
     }
   }
 

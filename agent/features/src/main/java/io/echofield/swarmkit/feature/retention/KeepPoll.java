@@ -53,7 +53,7 @@ public final class KeepPoll {
   public static OptionalLong tasks(Arguments arguments, String name) {
     long tasks = arguments.number(name, -1, ALL, TASKS_MAX);
     if (tasks > ALL && tasks < TASKS_MIN) {
-      throw new IllegalArgumentException("a swarm keeps at least " + TASKS_MIN + " tasks");
+      throw new IllegalArgumentException("a swarm must keep at least " + TASKS_MIN + " tasks");
     }
     return tasks < 0 ? OptionalLong.empty() : OptionalLong.of(tasks);
   }

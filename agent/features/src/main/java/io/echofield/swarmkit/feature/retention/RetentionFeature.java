@@ -75,7 +75,7 @@ final class RetentionFeature implements Feature {
       throw new CallRefusal(
           Exit.DENIED,
           "only the node with the authority key can change what the swarm keeps",
-          "type it there: on the base, or the machine that has taken over");
+          "run it on the base, or on the machine that has taken over");
     } else if (tasks >= 0
         && !arguments.flag("check")
         && tasks != client.<Long>ask(KeepPoll::tasks)) {
@@ -144,9 +144,9 @@ final class RetentionFeature implements Feature {
     if (names.isEmpty() || KeepPoll.tasks(core) == KeepPoll.ALL) {
       return Optional.empty();
     }
-    String cause = MessageCatalog.names(names) + ": away, or of an earlier version";
+    String cause = MessageCatalog.names(names) + ": unreachable, or running an earlier version";
     return Optional.of(
-        new Suggestion("old tasks stay because of " + cause, "echofield swarm keep"));
+        new Suggestion("old tasks are kept because of " + cause, "echofield swarm keep"));
   }
 
   @Override

@@ -65,7 +65,7 @@ record ScheduleList(FeatureContext node, List<ScheduleStatus> own) {
       throw new CallRefusal(
           Exit.FAILED,
           "no node " + only.orElseThrow() + " has reported here",
-          "see which have: echofield node list");
+          "list the nodes: echofield node list");
     }
     List<Author> present = core.board().present(System.currentTimeMillis());
     for (Peer peer : peers) {

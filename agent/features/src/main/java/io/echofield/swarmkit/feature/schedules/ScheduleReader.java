@@ -58,7 +58,7 @@ public final class ScheduleReader {
         entry.pairs(
             "params", PARAMETERS_MAX, ScheduleReader::parameterName, ValueReader::someText));
     if (parameters.toString().getBytes(StandardCharsets.UTF_8).length > PARAMETER_BYTES_MAX) {
-      entry.fault("params", "more than " + PARAMETER_BYTES_MAX + " bytes in all; shorten them");
+      entry.fault("params", "more than " + PARAMETER_BYTES_MAX + " bytes in total; shorten them");
     }
     Optional<Timetable> when = timetable();
     boolean restarts = action.filter(name -> Orders.isBuiltIn(name.text())).isPresent();
@@ -70,7 +70,7 @@ public final class ScheduleReader {
       entry.fault(CRON, "the machine would reboot after each boot; write a time");
     }
     if (parallel && restarts) {
-      entry.fault(PARALLEL, "a restart or reboot always waits for its turn; remove it");
+      entry.fault(PARALLEL, "a restart or reboot cannot run in parallel; remove it");
     }
     return action.flatMap(
         name ->
@@ -120,7 +120,7 @@ public final class ScheduleReader {
     return NodeProfile.Parameter.isLegalName(name)
         ? new Decoded.Accepted<>(name)
         : new Decoded.Rejected<>(
-            "no parameter can be called " + Wording.shown(name) + "; see echofield task actions");
+            "invalid parameter name " + Wording.shown(name) + "; see echofield task actions");
   }
 
   private Optional<Timetable> timetable() {
@@ -137,9 +137,9 @@ public final class ScheduleReader {
       return Optional.empty();
     } else if (entry.has(CRON)) {
       if (entry.has("weekdays")) {
-        entry.fault("weekdays", "a cron line has them in its fifth field; remove it");
+        entry.fault("weekdays", "a cron line sets weekdays in its fifth field; remove it");
       } else if (spread.isPresent() && cron.filter(CronLine::atBoot).isPresent()) {
-        entry.fault("spread", "@reboot has no time to spread; remove it");
+        entry.fault("spread", "cannot be used with @reboot; remove it");
       }
       return cron.map(line -> Timetable.of(line, spread.orElse(0L)));
     }

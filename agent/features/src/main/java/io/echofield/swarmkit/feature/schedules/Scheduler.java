@@ -358,7 +358,9 @@ final class Scheduler {
         LOG.info(
             "schedule={} run=left-out reason=\"{}\"",
             one.schedule.name(),
-            overlaps ? "the run before it has not ended" : "this schedule is not made up");
+            overlaps
+                ? "the previous run has not ended"
+                : "this schedule does not catch up on missed runs");
       }
       one.overlapped = overlaps;
       one.drop(now.monoMillis(), runs.isEndless(one.schedule));

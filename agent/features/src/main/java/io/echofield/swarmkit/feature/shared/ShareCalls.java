@@ -291,7 +291,7 @@ final class ShareCalls {
     String label = given.orElse("");
     if (given.isPresent() && !Rollout.LABEL.matcher(label).matches()) {
       throw new IllegalArgumentException(
-          "a label is written like site=north or node=van-1, not " + Wording.shown(label));
+          "a label must look like site=north or node=van-1, not " + Wording.shown(label));
     }
     return label;
   }
@@ -310,12 +310,12 @@ final class ShareCalls {
         node -> node.ledger().mayWrite(node.self()) && node.ledger().operator(node.self()))) {
       throw new CallRefusal(
           Exit.DENIED,
-          "only operators share settings, and this machine is none",
+          "only operators can share settings; this machine is not an operator",
           client.ask(
               node ->
                   NodeNames.operators(node)
                       .sorted(NaturalOrder.NAMES)
-                      .collect(Collectors.joining(" or ", "type the same on ", ""))));
+                      .collect(Collectors.joining(" or ", "run the command on ", ""))));
     }
   }
 

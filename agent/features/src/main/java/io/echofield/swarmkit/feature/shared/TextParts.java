@@ -39,7 +39,7 @@ final class TextParts {
     try (DeflaterOutputStream out = new DeflaterOutputStream(packed)) {
       out.write(text.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw new IllegalStateException("no file is written", e);
+      throw new IllegalStateException("in-memory compression failed", e);
     }
     return Base64.getUrlEncoder().withoutPadding().encodeToString(packed.toByteArray());
   }

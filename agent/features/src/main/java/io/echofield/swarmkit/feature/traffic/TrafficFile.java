@@ -80,7 +80,7 @@ final class TrafficFile {
   private static TrafficAmount amount(Object pair) {
     List<?> numbers = (List<?>) pair;
     if (numbers.size() != 2) {
-      throw new IllegalArgumentException("an amount has two numbers, not " + numbers.size());
+      throw new IllegalArgumentException("an amount must have two numbers, not " + numbers.size());
     }
     long bytes = number(numbers.get(0), 0, DAY_BYTES_MAX);
     return new TrafficAmount(bytes, number(numbers.get(1), bytes, bytes * BudgetThrottle.SLOWEST));
@@ -89,7 +89,7 @@ final class TrafficFile {
   private static long number(Object value, long min, long max) {
     long number = ((Number) value).longValue();
     if (number < min || number > max) {
-      throw new IllegalArgumentException(number + " is not from " + min + " to " + max);
+      throw new IllegalArgumentException(number + " must be between " + min + " and " + max);
     }
     return number;
   }

@@ -135,8 +135,8 @@ final class TrafficMeter {
             long moved = line.account.correct(now);
             if (moved > 0) {
               LOG.info(
-                  "link={} traffic=corrected bytes={} reason=\"their date was wrong, they count for"
-                      + " today\"",
+                  "link={} traffic=corrected bytes={} reason=\"traffic with an invalid date"
+                      + " was moved to today\"",
                   link,
                   moved);
             }

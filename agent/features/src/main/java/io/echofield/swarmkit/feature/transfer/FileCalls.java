@@ -84,7 +84,7 @@ record FileCalls(FeatureContext node, TransferParts parts) {
             () ->
                 new CallRefusal(
                     Exit.FAILED,
-                    "this node does not have that file, or no longer",
+                    "that file is not stored on this node",
                     "fetch it again: echofield file get NODE PATH"));
   }
 
@@ -150,7 +150,7 @@ record FileCalls(FeatureContext node, TransferParts parts) {
       throw new CallRefusal(
           Exit.USAGE,
           "this is a group, and each machine has its own output",
-          "its tasks are listed by: echofield task show " + task.id().key().brief());
+          "list its tasks: echofield task show " + task.id().key().brief());
     }
     Optional<String> stored = parts.texts().stored(task);
     Optional<Author> runner = task.target().or(task::holder);

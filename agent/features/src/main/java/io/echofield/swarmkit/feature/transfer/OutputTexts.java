@@ -61,7 +61,7 @@ final class OutputTexts {
           case DOCTOR -> doctor();
           case GET ->
               JSON.std.asString(JsonRecords.write(folders.list(transfer.text(Transfer.FOLDER))));
-          case PUT -> throw new IllegalStateException("a file is no text");
+          case PUT -> throw new IllegalStateException("a put has no text");
         };
     ByteArrayOutputStream packed = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(packed)) {

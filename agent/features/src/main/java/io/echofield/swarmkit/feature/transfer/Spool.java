@@ -122,7 +122,7 @@ final class Spool {
     }
     Manifest.Builder builder = uploads.get(name);
     if (builder == null || builder.offset() != offset || bytes.size() > builder.missing()) {
-      throw new IOException("the copy was interrupted; type the command again");
+      throw new IOException("the copy was interrupted; run the command again");
     }
     try (OpenFolder here = open();
         FileChannel file = here.write(UPLOAD + name)) {

@@ -50,7 +50,7 @@ record TransferCheck(FeatureContext node, TransferParts parts) {
       throw new CallRefusal(
           Exit.DENIED,
           "only operators may ask other machines for logs and files",
-          "type it on an operator's machine; echofield swarm members lists them");
+          "run it on an operator's machine; echofield swarm members lists them");
     }
     List<FileCheck.Machine> rows =
         machines.stream().map(machine -> machine(machine, path, core)).toList();

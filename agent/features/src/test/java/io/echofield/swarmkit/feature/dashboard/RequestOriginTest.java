@@ -18,9 +18,9 @@ class RequestOriginTest {
     "127.0.0.1:9000, http://127.0.0.1:9001, , true, another site",
     "base:8443, https://other.example, cross-site, true, another site",
     "base:8443, null, , true, another site",
-    "base, http://base, , true, needs https",
-    "localhost.example, http://localhost.example, , true, needs https",
-    "base:8443, , , false, needs https"
+    "base, http://base, , true, require https",
+    "localhost.example, http://localhost.example, , true, require https",
+    "base:8443, , , false, require https"
   })
   void onlyThePageItselfActsAndOnlyInPrivate(
       String host, String origin, String site, boolean isPrivate, String fault) {

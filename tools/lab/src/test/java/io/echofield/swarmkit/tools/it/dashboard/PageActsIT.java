@@ -102,7 +102,7 @@ class PageActsIT {
     assertThat(requests()).containsExactly("phone task.approve accepted");
 
     fleet.ask("page.logout", Map.of("which", "phone"));
-    browser.awaitText("#login", "only reads");
+    browser.awaitText("#login", "is read-only");
     browser.open(used);
     browser.awaitText("#outcome", "was used");
     assertThat(browser.count("[data-act]")).isZero();

@@ -58,7 +58,7 @@ class PageProxyIT extends InLab {
     try (PageBrowser browser = new PageBrowser(lab.folder())) {
       browser.visit(address.replace("//", "//" + USER + "@") + "/base.css");
       browser.open(behindProxy(base.ask("page.link", Map.of()).text("link")));
-      assertThat(reopenedWithoutStorage(browser)).contains("only reads");
+      assertThat(reopenedWithoutStorage(browser)).contains("is read-only");
 
       browser.open(behindProxy(base.ask("page.login", Map.of("name", "phone")).text("link")));
       browser.awaitText("#login", "Logged in as phone");
@@ -69,8 +69,8 @@ class PageProxyIT extends InLab {
       browser.awaitText("#outcome", "Paused");
 
       base.ask("page.logout", Map.of("which", "phone"));
-      browser.awaitText("#login", "only reads");
-      assertThat(reopenedWithoutStorage(browser)).contains("only reads");
+      browser.awaitText("#login", "is read-only");
+      assertThat(reopenedWithoutStorage(browser)).contains("is read-only");
     }
   }
 

@@ -105,7 +105,7 @@ class PutThenOrderIT {
     assertThat(fleet.group(next).docs("machines").get(1).text("text"))
         .endsWith("must be done first");
     assertThat(fleet.type("task add update-maps --on van-2 --after " + roll).err())
-        .contains("has not come to that machine yet");
+        .contains("has not reached that machine yet");
 
     Files.delete(hold);
     fleet.awaitStates(next, "done", "blocked");

@@ -154,7 +154,7 @@ class EncryptionIT extends InLab {
     Lab.Result waiting = type("swarm encrypt --yes -n base");
     assertThat(waiting.exit()).isEqualTo(Exit.FAILED);
     assertThat(waiting.out()).contains("when they return: old");
-    assertThat(type("status -n base").out()).contains("encryption waits for old");
+    assertThat(type("status -n base").out()).contains("encryption is waiting for old");
 
     // The van is away at the switch, and replaces what it left when it returns.
     van.stop();

@@ -67,7 +67,7 @@ class RetentionIT extends InLab {
     assertThat(type("agent pause --on away -n base").out()).contains("follows on return");
     fill(base, 200);
     await("old has all tasks", Lab.START_MAX).until(() -> old.ledger().equals(base.ledger()));
-    assertThat(type("status -n base").out()).contains("old tasks stay because of old");
+    assertThat(type("status -n base").out()).contains("old tasks are kept because of old");
     assertThat(keep(base).number("floor")).isZero();
     assertThat(format("base")).startsWith("echofield-store 2");
 
