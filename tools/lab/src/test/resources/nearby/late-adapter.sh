@@ -43,7 +43,7 @@ ip link set usb master hall up
 step 'it hears the station, and names the port'
 await grep -q 'nearby=unreachable node=station' "$folder/laptop/log"
 doctor_says laptop 'open TCP port 8480 in the firewall of station' || fail 'doctor does not name the port'
-[[ $(on laptop link list) == *'station is heard at'* ]] || fail 'link list does not name the station'
+[[ $(on laptop link list) == *'station was discovered at'* ]] || fail 'link list does not name the station'
 
 step 'the port is opened'
 for family in -4 -6; do ip -n station "$family" rule del ipproto tcp sport 8480 blackhole; done

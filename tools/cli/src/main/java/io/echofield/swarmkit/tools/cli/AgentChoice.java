@@ -114,14 +114,14 @@ public final class AgentChoice {
     String typed = globals.nodeId().orElseThrow();
     return notFound(
         "this machine has no node " + typed + ", only " + MessageCatalog.names(here),
-        "if it is on another machine, type the command there, or ask about it: echofield why node "
+        "if it is on another machine, run the command there, or see: echofield why node "
             + typed
             + (here.size() == 1 ? "" : " -n " + ShellWord.of(here.get(0))));
   }
 
   private static Failure serviceStopped() {
     return notFound(
-        "the service of this machine is not running", "start it: " + ServiceNode.startCommand());
+        "the echofield service is not running", "start it: " + ServiceNode.startCommand());
   }
 
   /** Returns the settings that apply without any option; empty if they are faulty. */
@@ -259,7 +259,7 @@ public final class AgentChoice {
       }
       throw new Failure(
           Exit.UNAVAILABLE,
-          agent.node().text() + " runs, but its data is no longer in " + agent.dataDir(),
+          agent.node().text() + " is running, but its data is no longer in " + agent.dataDir(),
           "mount its disk again, or stop the agent: kill " + agent.pid(),
           e);
     } catch (IOException e) {
@@ -275,7 +275,7 @@ public final class AgentChoice {
   private record Stopping(NodeId node) implements AgentCalls {
     @Override
     public ApiAnswer call(String name, Map<String, Object> arguments) {
-      return ApiAnswer.error(Exit.UNAVAILABLE, node + " is stopping", "type the command again");
+      return ApiAnswer.error(Exit.UNAVAILABLE, node + " is stopping", "try again");
     }
 
     @Override
@@ -378,7 +378,7 @@ public final class AgentChoice {
         String list = names(others);
         throw new Failure(
             Exit.USAGE,
-            "no agent is running, and several have data here: " + list,
+            "no agent is running, and several nodes have data here: " + list,
             "choose one with -n");
       }
       throw notFound(
@@ -467,10 +467,9 @@ public final class AgentChoice {
             service ->
                 new Failure(
                     Exit.UNAVAILABLE,
-                    "the agent of this machine runs as %s and answers only root and the group %s"
+                    "the agent runs as %s and allows only root and the group %s"
                         .formatted(service.user(), service.group()),
-                    "type: sudo usermod -aG %s $USER, and log in again"
-                        .formatted(service.group())));
+                    "run: sudo usermod -aG %s $USER, and log in again".formatted(service.group())));
   }
 
   private static void requireDisk(Path folder) {
@@ -490,10 +489,10 @@ public final class AgentChoice {
       throw serviceStopped();
     }
     throw notFound(
-        "no agent is running that this user may command, and the data in "
+        "no agent is running that this user may access, and the data in "
             + folder
-            + " is another user's",
-        "ask as root, or start that agent");
+            + " belongs to another user",
+        "run this command as root, or start that agent");
   }
 
   private static List<Path> subfolders(Path parent) {

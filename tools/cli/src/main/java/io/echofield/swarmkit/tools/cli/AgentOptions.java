@@ -13,16 +13,16 @@ public final class AgentOptions {
   @Option(
       names = "--sync-path",
       paramLabel = "DIR",
-      description = "a shared folder as a link to all agents that use the same folder")
+      description = "sync with other agents through this shared folder")
   private String syncPath;
 
   @Option(
       names = "--link",
       paramLabel = "URI",
       description = {
-        "a link; may be repeated:",
+        "connect to other nodes through this link; may be repeated:",
         "mqtt://[USER@]HOST[:PORT][?password_file=FILE], mqtts:// over TLS,",
-        "mqtt://HOST:PORT?swarm=true for our own swarm's broker here,",
+        "mqtt://HOST:PORT?swarm=true for this swarm's broker at that address,",
         "https://HOST:PORT[?pin=KEY] or http:// for a node with --http-links, file:DIR,",
         "meshtastic:usb for a radio"
       })
@@ -33,14 +33,14 @@ public final class AgentOptions {
       paramLabel = "HOST:PORT",
       arity = "0..1",
       fallbackValue = "",
-      description = "an embedded MQTT broker (default: loopback and a free port)")
+      description = "run an embedded MQTT broker (default: loopback and a free port)")
   private String broker;
 
   @Option(
       names = "--insecure",
       description = {
         "let the broker and --http-links accept other machines without TLS:",
-        "everybody on that network can read passwords and messages"
+        "anyone on that network can read passwords and messages"
       })
   private boolean insecure;
 
@@ -61,13 +61,13 @@ public final class AgentOptions {
   @Option(
       names = "--http",
       paramLabel = "HOST:PORT",
-      description = "address for commands to this agent (default: loopback and a free port)")
+      description = "listen address for commands (default: loopback and a free port)")
   private String http;
 
   @Option(
       names = "--http-links",
       paramLabel = "HOST:PORT",
-      description = "address for links from other nodes over HTTP (default: none)")
+      description = "listen address for HTTP links from other nodes (default: none)")
   private String httpLinks;
 
   @Option(
@@ -79,26 +79,26 @@ public final class AgentOptions {
   @Option(
       names = "--health-interval",
       paramLabel = "TIME",
-      description = "time between two health checks (default: 30s)")
+      description = "interval between health checks (default: 30s)")
   private String healthInterval;
 
   @Option(
       names = "--sync-interval",
       paramLabel = "TIME",
-      description = "time between two beacons, and between two folder scans (default: 10s)")
+      description = "interval between beacons and between folder scans (default: 10s)")
   private String syncInterval;
 
   @Option(
       names = "--max-sync-age",
       paramLabel = "TIME",
-      description = "age at which a peer's health report counts as silent (default: 15m)")
+      description = "mark a peer as silent once its health report is this old (default: 15m)")
   private String maxSyncAge;
 
   @Option(
       names = "--peers",
       paramLabel = "NODE",
       arity = "1..*",
-      description = "nodes that you expect; shown as silent until they are reachable")
+      description = "expected nodes; shown as silent until they are reachable")
   private List<String> peers;
 
   @Option(

@@ -17,13 +17,14 @@ public final class ConsentOptions {
       names = "--accept",
       paramLabel = "WHAT",
       description =
-          "what the machine lets operators do: manage, or orders, scripts, nearby, repairs=SERVICE, logs=SERVICE, files=FOLDER, upgrades=KEY")
+          "what operators may do on the machine: manage, or orders, scripts, nearby,"
+              + " repairs=SERVICE, logs=SERVICE, files=FOLDER, upgrades=KEY")
   private List<String> words = new ArrayList<>();
 
   @Option(
       names = "--label",
       paramLabel = "KEY=VALUE",
-      description = "a label of the machine; may be repeated")
+      description = "set a label on the machine; may be repeated")
   private List<String> labels = new ArrayList<>();
 
   public boolean isEmpty() {

@@ -8,7 +8,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Parses durations on the command line by the rules of the configuration file. */
 public final class DurationArgument {
-  private static final String FORMS = "write 500ms, 30s, 5m, 2h or 1d";
+  private static final String FORMS = "use a value like 500ms, 30s, 5m, 2h or 1d";
 
   private DurationArgument() {}
 
@@ -23,7 +23,7 @@ public final class DurationArgument {
                       new TypeConversionException(
                           "\""
                               + text
-                              + "\" is not a time; "
+                              + "\" is not a duration; "
                               + TimeSpan.advice(text).orElse(FORMS))));
     }
   }
@@ -33,7 +33,7 @@ public final class DurationArgument {
     Duration span = new OrZero().convert(text);
     if (span.isZero()) {
       throw new TypeConversionException(
-          "\"" + text + "\" could mean no time or no limit; give more, or omit the option");
+          "\"" + text + "\" is ambiguous; use a duration greater than 0, or omit the option");
     }
     return span;
   }

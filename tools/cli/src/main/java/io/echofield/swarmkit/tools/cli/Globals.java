@@ -33,14 +33,14 @@ public final class Globals implements Runnable {
       names = {"-n", "--node-id"},
       paramLabel = "NODE",
       scope = ScopeType.INHERIT,
-      description = "select an agent of this machine by its node name")
+      description = "select a local agent by its node name")
   private String nodeId;
 
   @Option(
       names = "--data-dir",
       paramLabel = "DIR",
       scope = ScopeType.INHERIT,
-      description = "select an agent of this machine by its data folder")
+      description = "select a local agent by its data folder")
   private String dataDir;
 
   @Option(
@@ -59,20 +59,20 @@ public final class Globals implements Runnable {
   @Option(
       names = {"-v", "--verbose"},
       scope = ScopeType.INHERIT,
-      description = "print more; show errors with their stack trace")
+      description = "print more detail, including stack traces")
   private boolean verbose;
 
   @Option(
       names = "--no-color",
       scope = ScopeType.INHERIT,
-      description = "print no colours (also: NO_COLOR set)")
+      description = "disable colours (or set NO_COLOR)")
   private boolean noColor;
 
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
       scope = ScopeType.INHERIT,
-      description = "longest wait for an answer (default: 10s, longer for some commands)")
+      description = "time to wait for a response (default: 10s, longer for some commands)")
   private Duration timeout;
 
   @Option(
@@ -129,7 +129,7 @@ public final class Globals implements Runnable {
   public void run() {
     terminal.out().print(overview());
     if (nodeId().isPresent() || config().isPresent() || dataDir().isPresent()) {
-      terminal.err().println("To start this node, type echofield agent run OPTIONS");
+      terminal.err().println("To start this node, run: echofield agent run OPTIONS");
     }
   }
 

@@ -18,7 +18,7 @@ public final class MachineOptions {
   @Option(
       names = "--on",
       paramLabel = "NODE",
-      description = "one machine, or several: van-1,van-2 or 'van-*'; to leave one out: '!van-3'")
+      description = "one machine, or several: van-1,van-2 or 'van-*'; to exclude one: '!van-3'")
   private List<String> on = new ArrayList<>();
 
   @Option(
@@ -65,7 +65,7 @@ public final class MachineOptions {
     if (all
         && !on.isEmpty()
         && Stream.of(typed.split(",", -1)).anyMatch(name -> !name.startsWith("!"))) {
-      throw new Failure(Exit.USAGE, "name the machines in one way", "use either --all or --on");
+      throw new Failure(Exit.USAGE, "conflicting options", "use either --all or --on");
     }
     return on.isEmpty() ? "*" : typed;
   }

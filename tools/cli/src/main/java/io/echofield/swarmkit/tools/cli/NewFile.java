@@ -44,8 +44,8 @@ public final class NewFile implements AutoCloseable {
       file.close();
       throw new Failure(
           Exit.CANNOT_CREATE,
-          "there is no room for %s, and nothing was changed".formatted(path),
-          Texts.format("free %d kB, or choose another place", (bytesMax + 999) / 1_000),
+          "not enough space for %s; nothing was changed".formatted(path),
+          Texts.format("free %d kB, or choose another location", (bytesMax + 999) / 1_000),
           e);
     }
   }
@@ -71,7 +71,10 @@ public final class NewFile implements AutoCloseable {
           Exit.CANNOT_CREATE, path + " exists and was not changed", "choose another name", e);
     } catch (NoSuchFileException e) {
       throw new Failure(
-          Exit.CANNOT_CREATE, "there is no folder for " + path, "create it, or choose another", e);
+          Exit.CANNOT_CREATE,
+          "the folder for " + path + " does not exist",
+          "create it, or choose another",
+          e);
     } catch (IOException e) {
       throw failure(path, e);
     }

@@ -51,7 +51,7 @@ public final class OwnerProcess {
     private transient Runnable finish = () -> {};
 
     private Needed(List<String> prefix, boolean ofService) {
-      super("continues as the owner of the data folder", null, false, false);
+      super("the command must run as the owner of the data folder", null, false, false);
       this.prefix = prefix;
       this.ofService = ofService;
     }
@@ -139,9 +139,9 @@ public final class OwnerProcess {
               + dataDir
               + " belongs to "
               + owner.name()
-              + ", who could not read what root writes there",
+              + ", who would be unable to read files written by root",
           succeeds(List.of(SETPRIV, "--version"))
-              ? "run this command as " + owner.name() + ": root may not change its user here"
+              ? "run this command as " + owner.name() + ": root cannot switch users here"
               : "install setpriv (package util-linux), or run this command as " + owner.name());
     }
   }

@@ -21,13 +21,13 @@ public abstract class PagedCommand extends Subcommand {
   @Option(
       names = "--limit",
       paramLabel = "N",
-      description = "at most this many (default: all; on a terminal " + TERMINAL_ROWS + ")")
+      description = "show at most N rows (default: all; on a terminal " + TERMINAL_ROWS + ")")
   private Long limit;
 
   @Option(
       names = "--after",
-      paramLabel = "PLACE",
-      description = "continue after this point of an earlier list")
+      paramLabel = "POSITION",
+      description = "continue an earlier listing after this position")
   private String after;
 
   /** Converts the value of {@code --after} for the agent. */

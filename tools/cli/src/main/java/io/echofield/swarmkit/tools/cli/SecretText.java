@@ -76,10 +76,7 @@ public final class SecretText {
       }
     } catch (NoSuchFileException e) {
       throw new Failure(
-          Exit.USAGE,
-          "there is no file " + name,
-          "check its name, and that the drive is mounted",
-          e);
+          Exit.USAGE, "no such file: " + name, "check its name, and that the drive is mounted", e);
     } catch (IOException | InvalidPathException e) {
       throw new Failure(
           Exit.USAGE,
@@ -98,7 +95,7 @@ public final class SecretText {
   public static Secret code(Globals globals, Optional<String> given, boolean hasConsent) {
     Secret secret;
     if (given.isEmpty() && globals.terminal().inIsTerminal()) {
-      secret = new Secret(Prompt.line(globals, "Paste the code of the invitation: "));
+      secret = new Secret(Prompt.line(globals, "Paste the invitation code: "));
     } else {
       String word = given.orElse(STANDARD_INPUT);
       secret =
@@ -113,15 +110,15 @@ public final class SecretText {
     if (!hasConsent && OPTIONS.matcher(secret.text()).find()) {
       throw new Failure(
           Exit.USAGE,
-          "--accept and --label apply only as options of this command, not beside the code",
-          "type them after echofield join, or give the code alone");
+          "--accept and --label must be command-line options, not part of the code",
+          "add them after echofield join, or give the code alone");
     }
     String code = bare(secret.text());
     if (code.isEmpty()) {
       throw new Failure(
           Exit.USAGE,
           "no code was given",
-          "run echofield swarm invite on a member, and paste its line here");
+          "run echofield swarm invite on a member, and paste its output here");
     }
     return new Secret(code);
   }

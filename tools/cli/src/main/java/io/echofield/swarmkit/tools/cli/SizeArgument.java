@@ -15,7 +15,8 @@ public record SizeArgument(long bytes) {
   public static SizeArgument convert(String text) {
     Matcher size = FORM.matcher(text.toUpperCase(Locale.ROOT));
     if (!size.matches()) {
-      throw new TypeConversionException("\"" + text + "\" is not a size; write 700M or 4G");
+      throw new TypeConversionException(
+          "\"" + text + "\" is not a size; use a value like 700M or 4G");
     }
     int power = size.group(2).isEmpty() ? 0 : UNITS.indexOf(size.group(2)) + 1;
     return new SizeArgument(Long.parseLong(size.group(1)) << (UNIT_BITS * power));

@@ -84,7 +84,7 @@ public final class StoredConsent {
       throw new Failure(
           Exit.DENIED,
           "only root may change the consent and labels of the service",
-          "type the same with sudo in front");
+          "run the command again with sudo");
     }
   }
 
@@ -129,9 +129,7 @@ public final class StoredConsent {
             refusal.text("next"));
       } else if (answer.text("state").equals("waiting")) {
         HintPrinter.print(
-            globals,
-            List.of(
-                "The node applies this when its running action has ended, before the next one."));
+            globals, List.of("The node will apply this as soon as its current action finishes."));
       }
     }
   }

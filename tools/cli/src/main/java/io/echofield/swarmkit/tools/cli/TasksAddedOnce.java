@@ -27,9 +27,9 @@ record TasksAddedOnce(AgentCalls calls, Path dataDir, UnansweredTasks unanswered
   private static final int ID_BYTES = 16;
 
   private static final String ADVICE =
-      "type the same command again within "
+      "repeat the command within "
           + UnansweredTasks.AGE_MAX.toMinutes()
-          + " minutes: an up-to-date agent then adds no second task";
+          + " minutes: an up-to-date agent will not add a duplicate task";
 
   @Override
   public ApiAnswer call(String verb, Map<String, Object> arguments) {

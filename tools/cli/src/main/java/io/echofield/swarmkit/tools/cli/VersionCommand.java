@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 
 @Command(
     customSynopsis = "echofield version [-o json]",
-    description = "Prints the version of this program, and the Java that runs it.",
+    description = "Prints the versions of EchoField and Java.",
     footer = {"  echofield version", "  echofield --version    the same"})
 public final class VersionCommand extends Subcommand {
 

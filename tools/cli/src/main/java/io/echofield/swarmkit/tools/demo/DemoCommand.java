@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
     },
     description = {
       "Runs a swarm on this machine that is partitioned and converges again.",
-      "Each node is a process of its own; the first one has a broker. They share tasks. Then",
+      "Each node is a separate process; the first one has a broker. They share tasks. Then",
       "one node is disconnected, tasks are added on both sides, the connection returns, and the",
       "ledgers converge. Everything is in a temporary folder, which is deleted at the end."
     },
@@ -80,7 +80,7 @@ public final class DemoCommand extends Subcommand {
       paramLabel = "N",
       description =
           "end when converged, or give up after N seconds without progress; a slow machine may take"
-              + " longer in all. Keep --cut shorter than N")
+              + " longer in total. Keep --cut shorter than N")
   private Integer seconds;
 
   @Option(names = "--web", description = "also show the demo in the dashboard, and open it")

@@ -90,7 +90,7 @@ final class DemoNode {
   DemoSnapshot photo() {
     if (process != null && !process.isAlive()) {
       throw new Failure(
-          Exit.FAILED, name + " ended with code " + process.exitValue() + ": " + lastWords(), "");
+          Exit.FAILED, name + " exited with code " + process.exitValue() + ": " + lastWords(), "");
     }
     AnswerFields status = ask("status", Map.of());
     if (status.fields().isEmpty()) {
@@ -232,8 +232,7 @@ final class DemoNode {
     if (home.isEmpty() || !launcher.canExecute()) {
       throw new Failure(
           Exit.FAILED,
-          "the demo starts its nodes by bin/echofield, and there is none: start it by"
-              + " tools/echofield",
+          "cannot find bin/echofield to start the demo's nodes; run the demo with tools/echofield",
           "");
     }
     return List.of(launcher.getPath());

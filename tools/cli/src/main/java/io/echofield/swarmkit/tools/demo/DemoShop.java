@@ -106,7 +106,7 @@ final class DemoShop implements AutoCloseable {
     try {
       return FolderListing.of(orders).size();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot see the orders", e);
+      throw new UncheckedIOException("cannot list the orders", e);
     }
   }
 
@@ -127,7 +127,7 @@ final class DemoShop implements AutoCloseable {
     try {
       kill();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot end the demo's shop", e);
+      throw new UncheckedIOException("cannot stop the demo's shop", e);
     }
   }
 }

@@ -122,7 +122,7 @@ final class DemoStory {
     } catch (IOException e) {
       throw new Failure(Exit.FAILED, "cannot kill the shop: " + e.getMessage(), "", e);
     }
-    say("Killed the small shop that " + keeper + " keeps open. Its orders pile up.");
+    say("Killed the shop service that " + keeper + " monitors. Its orders pile up.");
     // On a slow machine the whole outage may pass between two looks.
     Predicate<List<DemoSnapshot>> critical =
         photos -> photos.get(0).stateOf(keeper).equals("critical");
@@ -130,7 +130,7 @@ final class DemoStory {
     if (critical.test(await("the trouble is seen", critical.or(repaired)))) {
       say(
           Texts.format(
-              "%s sees %s as critical. %d orders wait.",
+              "%s sees %s as critical. %d orders are waiting.",
               witness.name(), keeper, swarm.shop().waiting()));
     }
     List<DemoSnapshot> cured = await("the shop is open again", repaired);
@@ -138,7 +138,7 @@ final class DemoStory {
     report.repairMillis = millis() - killed;
     report.tasks.add(new DemoTask(id, START_SHOP, keeper, keeper, "repair"));
     say(
-        "Open again after %s. What %s reads about it:"
+        "Open again after %s. The task's history on %s:"
             .formatted(TimeText.tenths(report.repairMillis), witness.name()));
     witness.history(id).stream().filter(RepairNote::isAboutReading).forEach(this::sayBelow);
     keep(cured);
@@ -157,7 +157,7 @@ final class DemoStory {
     long endMillis = millis() + options.cutMillis();
     swarm.cut();
     say(
-        "The cable of %s is cut. It heals in %s."
+        "Disconnected %s. It reconnects in %s."
             .formatted(name, TimeText.tenths(options.cutMillis())));
     add(swarm.last(), swarm.last(), "cut-off", "alone, and still at work");
     add(swarm.last(), swarm.first(), "cut-off", "for later, from the far side");
@@ -182,13 +182,14 @@ final class DemoStory {
     swarm.heal();
     report.cutMillis = options.cutMillis();
     long healed = millis();
-    say("Healed the cable.");
+    say("Restored the connection.");
     List<DemoSnapshot> same = await("the ledgers are equal", this::converged);
     report.convergeMillis = millis() - healed;
     report.end(same, true, millis());
     say(
         Texts.format(
-            "Converged %s after the heal: %d nodes with one ledger, %s, and all %d tasks are done.",
+            "Converged %s after reconnecting: %d nodes with one ledger, %s, and all %d tasks"
+                + " are done.",
             TimeText.tenths(report.convergeMillis),
             same.size(),
             brief(same.get(0)),
@@ -308,7 +309,7 @@ final class DemoStory {
     List<String> why = photos.stream().flatMap(photo -> photo.weaknesses().stream()).toList();
     if (!why.isEmpty() && !explained) {
       explained = true;
-      say("Degraded: " + why.get(0) + " on this machine. The demo works all the same.");
+      say("Degraded: " + why.get(0) + " on this machine. The demo still works.");
     }
   }
 

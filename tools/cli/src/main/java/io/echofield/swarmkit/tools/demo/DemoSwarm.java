@@ -82,7 +82,7 @@ final class DemoSwarm implements AutoCloseable {
       // The agents find this file first, so they ignore the links of this machine's own node.
       Files.writeString(folder.resolve("echo_config.yaml"), CONFIGURATION);
     } catch (IOException e) {
-      throw new Failure(Exit.FAILED, "cannot make a temporary folder: " + e.getMessage(), "", e);
+      throw new Failure(Exit.FAILED, "cannot create a temporary folder: " + e.getMessage(), "", e);
     }
     for (int i = 0; i < count; i++) {
       nodes.add(new DemoNode(NAMES + (char) ('a' + i), folder));
@@ -136,7 +136,7 @@ final class DemoSwarm implements AutoCloseable {
         swarm.install(keys(node));
       }
     } catch (KeyException e) {
-      throw new Failure(Exit.FAILED, "cannot make keys: " + e.getMessage(), "", e);
+      throw new Failure(Exit.FAILED, "cannot create keys: " + e.getMessage(), "", e);
     }
   }
 
@@ -150,7 +150,7 @@ final class DemoSwarm implements AutoCloseable {
       cables.add(cable);
       return cable;
     } catch (IOException e) {
-      throw new Failure(Exit.FAILED, "cannot lay a cable: " + e.getMessage(), "", e);
+      throw new Failure(Exit.FAILED, "cannot start a TCP proxy: " + e.getMessage(), "", e);
     }
   }
 
@@ -179,7 +179,7 @@ final class DemoSwarm implements AutoCloseable {
       shop = DemoShop.open(folder);
       keeping = shop.configuration();
     } catch (IOException e) {
-      throw new Failure(Exit.FAILED, "cannot open a shop: " + e.getMessage(), "", e);
+      throw new Failure(Exit.FAILED, "cannot start the shop service: " + e.getMessage(), "", e);
     }
     int cabled = ports.isEmpty() ? layCable(brokerPort).port() : 0;
     for (DemoNode node : nodes.subList(1, nodes.size())) {
@@ -207,7 +207,7 @@ final class DemoSwarm implements AutoCloseable {
         cable.heal();
       }
     } catch (IOException e) {
-      throw new Failure(Exit.FAILED, "cannot heal the cable: " + e.getMessage(), "", e);
+      throw new Failure(Exit.FAILED, "cannot restore the connection: " + e.getMessage(), "", e);
     }
   }
 

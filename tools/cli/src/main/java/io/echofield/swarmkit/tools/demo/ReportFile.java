@@ -18,7 +18,7 @@ public record ReportFile(Path file) {
   public void check() {
     if (file.toString().toLowerCase(Locale.ROOT).endsWith(".svg")) {
       throw new Failure(
-          Exit.USAGE, "a report is an HTML page, not " + file, "name it like day.html");
+          Exit.USAGE, "a report is an HTML page, not " + file, "use a name like day.html");
     } else if (Files.isDirectory(file)) {
       throw failure("is a directory", null);
     }
@@ -54,7 +54,7 @@ public record ReportFile(Path file) {
     return new Failure(
         Exit.CANNOT_CREATE,
         "cannot write " + file + ": " + why,
-        "name a file in a folder that has space and can be written to",
+        "choose a writable folder with free space",
         cause);
   }
 }

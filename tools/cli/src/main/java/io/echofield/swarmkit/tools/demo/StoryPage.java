@@ -62,12 +62,12 @@ record StoryPage(Map<String, String> links, boolean live) {
     page.append("<header><p><b>demo</b> <small id=\"live\">");
     page.append(live ? "as it happens" : "as it was");
     page.append("</small></p></header>\n<main><section><div><h1>").append(text(headline));
-    page.append("</h1>\n<p>Real nodes on this machine, each a process of its own.</p></div>\n");
+    page.append("</h1>\n<p>Real nodes on this machine, each a separate process.</p></div>\n");
     page.append("<div><ul class=\"swarm\">\n");
     List<TaskRow> tasks = DemoSnapshot.tasksOf(photos);
     photos.forEach(photo -> node(page, photo, photos, tasks));
     page.append("</ul>\n<p class=\"small\">A box is a task. Filled: all nodes have it. ");
-    page.append("Open: only some have it yet.</p></div>\n<div><h2>What happened</h2>\n");
+    page.append("Outlined: only some have it so far.</p></div>\n<div><h2>What happened</h2>\n");
     page.append("<ol class=\"story\">\n");
     report.story.forEach(sentence -> sentence(page, sentence));
     page.append("</ol></div></section></main>\n");
@@ -79,7 +79,7 @@ record StoryPage(Map<String, String> links, boolean live) {
     if (report.converged() && report.convergeMillis > 0) {
       return Texts.format("All %d nodes have the same tasks again.", photos.size());
     } else if (photos.isEmpty() || report.startMillis == 0) {
-      return "The nodes start.";
+      return "The nodes are starting.";
     } else if (photos.stream().anyMatch(photo -> photo.node().equals(cutNode) && !photo.linkUp())) {
       return "%s is disconnected; the others continue.".formatted(cutNode);
     }

@@ -75,8 +75,8 @@ public final class AgentDiagnoses {
       return Diagnosis.ok(BROKER, state);
     }
     // A missing package is the only failure that status may leave out of its problems.
-    String install = "install the package echofield-broker, restart the agent, and look again";
-    String otherwise = phase == BrokerPhase.FAILED ? install : "if it stays so, see why";
+    String install = "install the package echofield-broker, restart the agent, and check again";
+    String otherwise = phase == BrokerPhase.FAILED ? install : "if this persists, check the status";
     return problems.stream()
         .filter(problem -> problem.code().startsWith(BROKER + "-"))
         .findFirst()
@@ -100,7 +100,7 @@ public final class AgentDiagnoses {
       return Diagnosis.fix(
           CLOCK,
           "is not set",
-          "set it; until then, orders wait for the time",
+          "set it; until then, orders are held",
           "sudo timedatectl set-ntp true");
     }
     return readings.stream()
@@ -109,7 +109,7 @@ public final class AgentDiagnoses {
         .map(
             off ->
                 off.isOk()
-                    ? Diagnosis.ok(CLOCK, "agrees with those of the peers")
+                    ? Diagnosis.ok(CLOCK, "agrees with the peers")
                     : Diagnosis.fix(
                         CLOCK,
                         "is "
@@ -129,7 +129,7 @@ public final class AgentDiagnoses {
           link.activity()
               .roundTrip()
               .filter(RoundTrip::slow)
-              .map(trip -> " on a slow line (round trip " + trip.text() + ")")
+              .map(trip -> " on a slow link (round trip " + trip.text() + ")")
               .orElse("");
       if (state.equals("up") && link.reason().isEmpty()) {
         exams.add(
@@ -198,7 +198,7 @@ public final class AgentDiagnoses {
         new Diagnosis(
             ADDRESS,
             all ? Diagnosis.Verdict.FIX : Diagnosis.Verdict.NOTE,
-            found + "; " + MessageCatalog.names(uninformed) + " may still dial the old one",
+            found + "; " + MessageCatalog.names(uninformed) + " may still use the old one",
             "a member without the new address needs a new invitation",
             "echofield swarm invite " + uninformed.get(0)));
   }

@@ -31,7 +31,7 @@ public record AlertRange(
     Matcher form = FORM.matcher(text);
     if (!form.matches() || text.replace("@", "").isEmpty()) {
       throw new IllegalArgumentException(
-          "\"" + text + "\" is not a range; write it like 10, 10:, ~:10, 10:20 or @10:20");
+          "\"" + text + "\" is not a range; use a value like 10, 10:, ~:10, 10:20 or @10:20");
     }
     String first = form.group(2) == null ? "0" : form.group(2);
     Optional<BigDecimal> start =

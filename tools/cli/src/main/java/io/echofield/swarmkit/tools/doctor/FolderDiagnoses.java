@@ -63,17 +63,20 @@ public final class FolderDiagnoses {
       Path above = FileErrors.nearestFolder(folder);
       return List.of(
           Files.isWritable(above)
-              ? Diagnosis.ok(FOLDER, folder + " is created by the first start")
+              ? Diagnosis.ok(FOLDER, folder + " will be created at the first start")
               : Diagnosis.fix(
                   FOLDER,
                   folder + " cannot be created: " + above + " is not writable",
-                  "name another folder, or become its owner",
+                  "choose another folder, or become its owner",
                   "echofield agent run --data-dir DIR"));
     }
     if (!Files.isReadable(folder)) {
       return List.of(
           Diagnosis.note(
-              FOLDER, folder + " is another user's", "root sees more", "sudo echofield doctor"));
+              FOLDER,
+              folder + " belongs to another user",
+              "run as root for more checks",
+              "sudo echofield doctor"));
     }
     List<Diagnosis> exams = new ArrayList<>();
     exams.add(folder(folder));
@@ -91,7 +94,7 @@ public final class FolderDiagnoses {
         return Diagnosis.fix(
             FOLDER,
             folder + " is on a disk that is mounted read-only",
-            "look at the disk (dmesg), then mount it for writing",
+            "check the disk (dmesg), then mount it for writing",
             "sudo mount -o remount,rw " + ShellWord.of(mount(folder).toString()));
       } else if (!Files.isWritable(folder)) {
         return Diagnosis.fix(
@@ -105,17 +108,17 @@ public final class FolderDiagnoses {
       } else if (permissions(folder).stream().anyMatch(OF_OTHERS::contains)) {
         return Diagnosis.fix(
             FOLDER,
-            "other users may look into " + folder,
+            "other users can access " + folder,
             "restrict it",
             ThisUser.chmod("700", folder));
       }
       // Like df: space reserved for root counts as neither used nor free.
       long used = store.getTotalSpace() - store.getUnallocatedSpace();
       long percent = free * 100 / Math.max(1, used + free);
-      return Diagnosis.ok(FOLDER, Texts.format("%s, %d %% of its disk are free", folder, percent));
+      return Diagnosis.ok(FOLDER, Texts.format("%s, %d %% of its disk is free", folder, percent));
     } catch (IOException e) {
       return Diagnosis.fix(
-          FOLDER, "cannot look at " + folder + ": " + e.getMessage(), "check its disk", "dmesg");
+          FOLDER, "cannot inspect " + folder + ": " + e.getMessage(), "check its disk", "dmesg");
     }
   }
 
@@ -167,7 +170,7 @@ public final class FolderDiagnoses {
         : Diagnosis.note(
             DISK,
             "a write takes up to " + millis + " ms to reach the disk",
-            "tasks will be slow; the card may be worn, or the disk busy",
+            "tasks will be slow; the SD card may be worn, or the disk busy",
             "");
   }
 
@@ -178,7 +181,7 @@ public final class FolderDiagnoses {
       return Diagnosis.fix(KEYS, e.getMessage(), e.next(), "");
     }
     if (Files.notExists(folders.keys())) {
-      return Diagnosis.ok(KEYS, "are created by the first start");
+      return Diagnosis.ok(KEYS, "will be created at the first start");
     }
     try {
       List<Path> files = FolderListing.of(folders.keys());
@@ -187,7 +190,7 @@ public final class FolderDiagnoses {
           return Diagnosis.fix(
               KEYS,
               file + " may be read by others",
-              "close it; whoever has read it can write as this node",
+              "restrict it; anyone who has read it can write as this node",
               ThisUser.chmod("600", file));
         } else if (!Files.isReadable(file)) {
           return Diagnosis.fix(
@@ -197,7 +200,7 @@ public final class FolderDiagnoses {
               "ls -l " + ShellWord.of(file.toString()));
         }
       }
-      return Diagnosis.ok(KEYS, Plural.of(files.size(), "file") + " that only the owner reads");
+      return Diagnosis.ok(KEYS, Plural.of(files.size(), "file") + " that only the owner can read");
     } catch (IOException e) {
       return Diagnosis.fix(KEYS, "cannot be read: " + e.getMessage(), "check the disk", "dmesg");
     }

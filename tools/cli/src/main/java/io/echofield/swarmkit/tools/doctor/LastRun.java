@@ -183,7 +183,7 @@ public final class LastRun implements AutoCloseable {
             MEMORY,
             verdict,
             found,
-            "add RAM, raise its memory limit, or stop what uses the RAM up",
+            "add RAM, raise its memory limit, or stop other programs that use RAM",
             "sudo dmesg | grep -i 'killed process'")
         : new Diagnosis(
             MEMORY,

@@ -42,7 +42,7 @@ final class NearbyDiagnoses {
     if (!nearby.fault().isEmpty()) {
       return Diagnosis.fix(NEARBY, nearby.fault(), "neighbours cannot sync with it", "");
     } else if (networks.isEmpty()) {
-      return Diagnosis.note(NEARBY, "this machine is on no local network", "", "");
+      return Diagnosis.note(NEARBY, "this machine is not on a local network", "", "");
     }
     return nearby.cutOff() && !met && nearby.unreachable().isEmpty()
         ? Diagnosis.note(
@@ -56,7 +56,7 @@ final class NearbyDiagnoses {
   private static Diagnosis unreachable(NearbyFields.Unreachable neighbour) {
     return Diagnosis.note(
         "neighbour",
-        neighbour.node() + " is heard, but cannot be called",
+        neighbour.node() + " was discovered, but cannot be reached",
         Texts.format(
             "open TCP port %d in the firewall of %s (%s)",
             neighbour.port(), neighbour.node(), neighbour.host()),
@@ -81,7 +81,7 @@ final class NearbyDiagnoses {
           Diagnosis.note(
               DISCOVERY,
               found,
-              "no node of this swarm was heard there without a login" + add,
+              "no node of this swarm was found there without a login" + add,
               line);
       case DiscoveryFields.NO_ANSWER ->
           Diagnosis.note(

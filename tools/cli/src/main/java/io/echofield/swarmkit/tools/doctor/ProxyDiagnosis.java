@@ -43,7 +43,7 @@ public final class ProxyDiagnosis {
                 Diagnosis.note(
                     "proxy",
                     "this shell uses " + proxy + ", and the agent uses none",
-                    "if a link needs it, write into the agent's configuration: proxy: " + proxy,
+                    "if a link needs it, add to the agent's configuration: proxy: " + proxy,
                     ""));
   }
 }

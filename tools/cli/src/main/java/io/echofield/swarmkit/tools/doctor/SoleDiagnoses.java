@@ -19,7 +19,7 @@ public final class SoleDiagnoses {
           "alerts",
           Diagnosis.note(
               "alerts",
-              "only this machine sends them, so none reports its loss",
+              "only this machine sends them, so no alert is sent if it fails",
               "set notices.alive here, or notices.to on a second machine",
               "echofield help notices.alive"),
           "meeting",

@@ -24,7 +24,7 @@ final class BashCompletion {
         for ((i = 1; i < COMP_CWORD; i++)); do
           word=${COMP_WORDS[i]}
           if [[ -n $option ]]; then
-            # Bash takes --output=json for three words.
+            # Bash splits --output=json into three words.
             [[ $word == '=' ]] || option=''
           elif [[ $word == -* ]]; then
             if _echofield_value "$verb $word"; then option=$word; fi

@@ -21,7 +21,7 @@ public final class AccountFormatter {
         new Lines()
             .add("user      " + name, "password  " + answer.text("password"))
             .add("reads     " + filters(read), "writes    " + filters(answer.texts("write")))
-            .add("", "The password is shown only now.");
+            .add("", "The password will not be shown again.");
     if (broker.texts("addresses").isEmpty() || broker.number("port") == 0) {
       return lines.list();
     }

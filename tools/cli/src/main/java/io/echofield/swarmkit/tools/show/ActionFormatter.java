@@ -9,7 +9,7 @@ public final class ActionFormatter {
 
   /** Returns a paragraph for each action, with a command to copy. */
   public static List<String> lines(ActionList answer, Colours colours) {
-    String title = answer.node() + " can do this" + mode(answer) + ":";
+    String title = answer.node() + " can run these actions" + mode(answer) + ":";
     Lines lines = new Lines().all(new Lines().add(title).fit(colours));
     for (ActionList.ActionRow action : answer.actions()) {
       String help = action.help();
@@ -23,7 +23,7 @@ public final class ActionFormatter {
       // The example is never wrapped, because users copy it.
       lines.section(about.fit(colours)).add("  " + action.example());
     }
-    String more = "There are more: type echofield task actions on " + answer.node() + ".";
+    String more = "For the full list, run echofield task actions on " + answer.node() + ".";
     return lines.addIf(!answer.complete(), "", more).list();
   }
 
@@ -42,7 +42,7 @@ public final class ActionFormatter {
   private static String parameter(ActionList.ParameterRow parameter) {
     String usual =
         parameter.needed()
-            ? ", needed"
+            ? ", required"
             : parameter
                 .default_()
                 .filter(text -> !text.isEmpty())

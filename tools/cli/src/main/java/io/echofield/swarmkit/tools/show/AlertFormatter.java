@@ -23,7 +23,7 @@ public final class AlertFormatter {
     if (rows.isEmpty()) {
       return new Lines().all(nobody(answer)).all(alive(answer)).fit(colours);
     }
-    Table table = new Table(colours, "NOTICES GO TO", ">WAITING", "STATE");
+    Table table = new Table(colours, "ALERTS GO TO", ">WAITING", "STATE");
     for (AnswerFields row : rows) {
       table.row(row.text("to"), row.number("waiting"), state(row, answer));
     }
@@ -31,7 +31,7 @@ public final class AlertFormatter {
     rows.forEach(
         row -> lines.addIf(row.has("fault"), "", row.text("fault"), row.fill("  next: {next}")));
     lines.all(alive(answer));
-    String stopped = "{node} does not run, so nothing is sent; start it: {command}";
+    String stopped = "{node} is not running, so nothing is sent; start it: {command}";
     return lines.addIf(!answer.flag("running"), "", answer.fill(stopped)).fit(colours);
   }
 
@@ -58,7 +58,7 @@ public final class AlertFormatter {
     if (!row.has("fault")) {
       return "ok";
     }
-    return row.flag("refuses") ? "refused" : "tries again";
+    return row.flag("refuses") ? "refused" : "retrying";
   }
 
   private static List<String> nobody(AnswerFields answer) {
@@ -70,8 +70,8 @@ public final class AlertFormatter {
     } else {
       who =
           Table.printable(String.join(" and ", speakers))
-              + (speakers.size() == 1 ? " tells" : " tell")
-              + " people when a machine falls silent"
+              + (speakers.size() == 1 ? " sends" : " send")
+              + " alerts when a machine falls silent"
               + (senders.speakers().isEmpty() ? ", but cannot be reached from here now" : "")
               + ". To let this one do it too,";
     }
@@ -113,8 +113,8 @@ public final class AlertFormatter {
     String silence = answer.has("nodes") ? "silence" : "its silence";
     String back =
         answer.has("nodes")
-            ? "when one is back earlier: echofield node back NODE"
-            : "when it is back earlier: echofield node back " + ShellWord.of(answer.text("node"));
+            ? "if one is back earlier: echofield node back NODE"
+            : "if it is back earlier: echofield node back " + ShellWord.of(answer.text("node"));
     String away =
         are(answer) + " away until " + time + "; until then " + silence + " raises no alert";
     return Paragraph.fit(List.of(away, back), colours);
@@ -133,14 +133,14 @@ public final class AlertFormatter {
     String title =
         until
             .map(end -> "Known until " + end + ", or until it gets worse:")
-            .orElse("Needs a person again:");
+            .orElse("No longer acknowledged:");
     Lines lines = new Lines().add(title);
     answer
         .docs("problems")
         .forEach(problem -> lines.add("  " + problem.joined(" ", "what", "why")));
     return lines
         .labelled("This leaves out: ", String.join(", ", answer.texts("left_out")))
-        .addIf(until.isPresent(), answer.fill("To take it back: {undo}"))
+        .addIf(until.isPresent(), answer.fill("To undo this: {undo}"))
         .fit(colours);
   }
 
@@ -148,12 +148,12 @@ public final class AlertFormatter {
   public static List<String> back(AnswerFields answer) {
     if (answer.has("nodes")) {
       return List.of(
-          answer.flag("changed") ? are(answer) + " not away any more" : "none of them was away");
+          answer.flag("changed") ? are(answer) + " no longer away" : "none of them was away");
     }
     String node = Table.printable(answer.text("node"));
     return List.of(
         answer.flag("changed")
-            ? node + " is not away any more; its silence raises an alert again"
+            ? node + " is no longer away; its silence raises an alert again"
             : node + " was not away");
   }
 

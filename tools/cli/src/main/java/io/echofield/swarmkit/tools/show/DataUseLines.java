@@ -16,7 +16,7 @@ final class DataUseLines {
     String pace =
         use.monthAtThisPace()
             .map(bytes -> "at this pace " + amount(bytes) + " a month")
-            .orElse("the pace is known after some hours");
+            .orElse("a monthly estimate needs a few hours of data");
     String moved = amount(use.today()) + " today, " + amount(use.month());
     String budget = orDash(use.budget()) + " a month, " + orDash(use.left()) + " left";
     return new Lines()

@@ -17,7 +17,7 @@ public final class DoctorFormatter {
     Lines lines = new Lines().all(table.lines().subList(1, table.lines().size()));
     for (AnswerFields exam : exams) {
       if (!exam.joined("", "next", "command").isEmpty()) {
-        String advice = exam.fill("{what}: ") + exam.shown("next", "see more");
+        String advice = exam.fill("{what}: ") + exam.shown("next", "see details");
         lines.section(Paragraph.fit(List.of(advice), colours)).labelled("  ", exam.text("command"));
       }
     }
@@ -25,7 +25,7 @@ public final class DoctorFormatter {
     boolean notes = exams.stream().anyMatch(exam -> exam.text("verdict").equals("note"));
     String calm =
         notes ? "No errors, but see the notes." : colours.green("Nothing needs to be done.");
-    String end = fixes == 0 ? calm : colours.red(Plural.of(fixes, "thing") + " must be done.");
+    String end = fixes == 0 ? calm : colours.red(Plural.of(fixes, "problem") + " must be fixed.");
     return lines.section(List.of(end)).list();
   }
 }

@@ -63,7 +63,7 @@ public final class HistoryFormatter {
               ? HealthFormatter.value(period.text("reading"), new BigDecimal(period.text("value")))
               : "";
       String why = period.text("why").isEmpty() ? value : period.text("why");
-      String problem = why + (period.flag("lasting") ? ", still" : "");
+      String problem = why + (period.flag("lasting") ? ", ongoing" : "");
       String absence = period.has("state") ? "the node was not running" : "no contact with it";
       table.row(
           time(period, "from"),

@@ -25,7 +25,7 @@ public final class LedgerFormatter {
             compared && answer.number("missing") > 0,
             answer.number("missing")
                 + " entries are known to be missing: peers send those they have, or"
-                + " echofield ledger repair --snapshot FILE brings them.")
+                + " echofield ledger repair --snapshot FILE restores them.")
         .painted(
             answer.flag("good")
                 ? colours.green("The ledger is intact.")

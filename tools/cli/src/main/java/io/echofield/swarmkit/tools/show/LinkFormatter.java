@@ -28,7 +28,7 @@ public final class LinkFormatter {
     LinkDetails details = answer.as(LinkDetails.class);
     LinkRow link = details.link();
     LinkRow.Activity activity = link.activity();
-    String carries = "up to " + Lists.bytes(details.frameBytesMax()) + " at once";
+    String carries = "up to " + Lists.bytes(details.frameBytesMax()) + " per frame";
     String retains = details.retained() ? ", and stores retained messages" : "";
     String unknown = "not known yet: it has not been up since the node started";
     Optional<Long> silentSeconds = answer.as(AlertFields.class).silentAfterS();
@@ -48,7 +48,7 @@ public final class LinkFormatter {
         .add("  received  " + traffic(activity.receivedBytes(), activity.receivedFrames()))
         .all(link.traffic().map(DataUseLines::of).orElse(List.of()))
         .labelled("  airtime   ", details.airtime().map(LinkFormatter::airtime).orElse(""))
-        .labelled("  silence   a machine is missed after ", silent)
+        .labelled("  silence   a machine counts as silent after ", silent)
         .addIf(refused > 0, "  refused   " + Plural.of(refused, "frame"))
         .add("  peers     " + (peers.isEmpty() ? "none reachable" : peers))
         .add("  pending   " + Plural.of(link.owed(), "entry") + outbox)

@@ -106,7 +106,7 @@ public final class Lists {
   static List<String> links(List<LinkRow> links, Colours colours, Instant now) {
     if (links.isEmpty()) {
       return List.of(
-          "no links: name them in the configuration, or start with --sync-path DIR or --link URI");
+          "no links: add them to the configuration, or start with --sync-path DIR or --link URI");
     }
     Table table =
         new Table(

@@ -14,7 +14,7 @@ final class NeighbourLines {
         .map(
             one ->
                 Texts.format(
-                    "%s is heard at %s, but cannot be called: open TCP port %d there",
+                    "%s was discovered at %s, but cannot be reached: open TCP port %d there",
                     one.node(), one.host(), one.port()))
         .toList();
   }

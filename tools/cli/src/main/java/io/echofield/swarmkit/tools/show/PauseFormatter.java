@@ -19,7 +19,7 @@ public final class PauseFormatter {
       String words =
           switch (machine.text("state")) {
             case "applied" -> applied;
-            case "away" -> "away; this follows on return";
+            case "away" -> "away; applies when it returns";
             case "sent" -> "no answer yet, and older versions ignore this; see: echofield status";
             default -> "refused: " + machine.text("detail");
           };

@@ -65,7 +65,7 @@ public final class ScheduleFormatter {
       return row.flag("at_boot") ? "" : "its clock is not set";
     } else if (reported != null && next.isBefore(now)) {
       return next.isBefore(reported)
-          ? "overdue: it waits"
+          ? "overdue, still waiting"
           : "as of " + TimeText.near(row.text("reported"), now);
     }
     return "";

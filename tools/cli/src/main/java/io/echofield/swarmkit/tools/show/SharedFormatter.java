@@ -123,7 +123,8 @@ public final class SharedFormatter {
       String why =
           ignored.text("why").equals("no-operator")
               ? ignored.text("by") + " is not an operator."
-              : "another operator has shared others meanwhile. Share them again if they should count.";
+              : "another operator has shared others meanwhile. Share them again if they"
+                  + " should apply.";
       lines.add("").paragraph("Ignored: " + title(ignored, now) + ": " + why);
     }
     return lines.list();
@@ -135,7 +136,7 @@ public final class SharedFormatter {
     return words.isEmpty()
         ? List.of()
         : new Lines()
-            .paragraph("Shared settings need more consent. To give it, type on " + machines + ":")
+            .paragraph("Shared settings need more consent. To give it, run on " + machines + ":")
             .add(Paragraph.INDENT + "sudo echofield config accept " + typed)
             .list();
   }
@@ -185,7 +186,7 @@ public final class SharedFormatter {
           "Rules repair nothing on "
               + MessageCatalog.names(passive)
               + " until remediation.mode in the machine's own file is auto or approve."
-              + " To allow only restarts, type there: sudo echofield config accept repairs=SERVICE");
+              + " To allow only restarts, run there: sudo echofield config accept repairs=SERVICE");
     }
     return lines.fit(colours);
   }
@@ -207,7 +208,7 @@ public final class SharedFormatter {
       case "applied" -> detail.isEmpty() ? "applied" : "applied; " + detail;
       case "refused" -> "refused, the earlier settings stay; " + detail;
       case "waiting" -> "not yet; " + detail;
-      case "away" -> "away; this follows on return";
+      case "away" -> "away; applies when it returns";
       case "old-version" ->
           "received, but no answer; update echofield there, it is probably too old";
       default -> "no answer yet";

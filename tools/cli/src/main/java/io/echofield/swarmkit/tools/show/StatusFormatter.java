@@ -153,7 +153,7 @@ public final class StatusFormatter {
     for (ProblemRow.WithCommand row : problems) {
       String since = TimeText.since(row.problem().since().orElse(""), now);
       String what = FleetLines.text(row.problem());
-      lines.add("  - " + what + (since.isEmpty() ? "" : " It has been so " + since + "."));
+      lines.add("  - " + what + (since.isEmpty() ? "" : " This has lasted " + since + "."));
       lines.labelled("    next: ", row.next());
     }
     return problems.isEmpty() ? List.of() : lines.list();

@@ -89,7 +89,7 @@ public final class SwarmFormatter {
     answer.brokerStart().broker().flatMap(SwarmFormatter::endpoint).ifPresent(lines::add);
     lines.addIf(
         answer.brokerStart().brokerProblem().isPresent(),
-        "Other machines do not reach its broker:",
+        "Other machines cannot reach its broker:",
         "  " + answer.brokerStart().brokerProblem().orElse(""));
     List<String> next = new ArrayList<>();
     start.ifPresent(command -> next.add(command + "#start this node"));
@@ -122,7 +122,7 @@ public final class SwarmFormatter {
   /** Like {@link #invited}, for a code in a file. */
   public static List<String> invitedByFile(Invited answer, Path file, Instant now) {
     String take = "The code is in " + file + ". Take it to " + answer.node().orElse(NEW);
-    return invitation(answer, now, take + " and type there:", "  " + answer.command());
+    return invitation(answer, now, take + " and run:", "  " + answer.command());
   }
 
   private static List<String> invitation(Invited answer, Instant now, String... howToUse) {
@@ -144,7 +144,7 @@ public final class SwarmFormatter {
             "For another machine in its place: echofield swarm replace " + node + " " + node)
         .addIf(
             answer.command().startsWith("sudo "),
-            "Leave out sudo if the node there is not the installed service.")
+            "Omit sudo if the node there is not the installed service.")
         .add("It is valid " + valid + ". Keep it secret until then.")
         .all(reach(answer))
         .list();
@@ -162,7 +162,7 @@ public final class SwarmFormatter {
             "If it is lost: echofield swarm remove " + answer.node())
         .addIf(
             answer.encrypted(),
-            "The swarm encrypts, so earlier versions of EchoField refuse the file.")
+            "The swarm is encrypted, so earlier versions of EchoField refuse the file.")
         .all(missingRoster(answer.node(), roster))
         .list();
   }
@@ -195,11 +195,11 @@ public final class SwarmFormatter {
       return new Lines()
           .add("The line contains no link to this machine:")
           .below(answer.brokerProblem().orElse(""))
-          .add("Invite again when that is mended, or append --sync-path DIR or --link URI.")
+          .add("Invite again when that is fixed, or append --sync-path DIR or --link URI.")
           .list();
     }
     return List.of(
-        "This node has no broker for other machines. Name a link that both can use:", append);
+        "This node has no broker for other machines. Add a link that both can use:", append);
   }
 
   private static String until(String expires, Instant now) {
@@ -248,7 +248,7 @@ public final class SwarmFormatter {
               + ", the original is locked out now: invite it again, and join there with --leave.");
     } else if (renamed) {
       lines.add(
-          "It was called " + before + " before. If the line was meant for another machine, type on",
+          "It was called " + before + " before. If the line was meant for another machine, run on",
           answer.invitedBy()
               + ": echofield swarm invite "
               + before
@@ -362,7 +362,7 @@ public final class SwarmFormatter {
         .add("The other members apply this as soon as a link reaches them.")
         .addIf(
             answer.authority() && !answer.stolen(),
-            "What it shared and ordered stays valid, also what has not arrived here yet.")
+            "What it shared and ordered stays valid, even if it has not arrived here yet.")
         .addIf(
             answer.authority(),
             "It has the authority key, which cannot be revoked. If it was stolen, only a new",
@@ -370,7 +370,7 @@ public final class SwarmFormatter {
         .all(failingOrders(answer))
         .all(ended(answer.withdrawn()))
         .add(
-            "To bring it back, type this and paste the line on that machine:",
+            "To bring it back, run this and paste the line on that machine:",
             "  echofield swarm invite " + answer.node())
         .list();
   }
@@ -379,7 +379,9 @@ public final class SwarmFormatter {
     List<PendingOrder> failing = answer.orders().stream().filter(order -> !order.runs()).toList();
     Lines lines =
         new Lines()
-            .addIf(!failing.isEmpty(), "These tasks of it will not run; add them again if needed:");
+            .addIf(
+                !failing.isEmpty(),
+                "These tasks that it added will not run; add them again if needed:");
     for (PendingOrder order : failing) {
       String id = order.id().substring(0, 8);
       String node = order.node().isEmpty() ? "any machine" : order.node();
@@ -399,7 +401,7 @@ public final class SwarmFormatter {
       } else {
         lines.add(
             "This withdrew the invitation " + one.id() + ", which that machine had used.",
-            others + " could still have joined with it. For a new one, type:",
+            others + " could still have joined with it. For a new one, run:",
             "  echofield swarm invite" + (left > 1 ? " --uses " + left : ""));
       }
     }
@@ -425,7 +427,7 @@ public final class SwarmFormatter {
     String title = quoted(plan.left().title());
     String what =
         plan.left().dissolved()
-            ? " is the last member of " + title + ", which ends with this."
+            ? " is the last member of " + title + ", which will be dissolved."
             : " would leave " + title + ". To return, it needs a new invitation.";
     return List.of(Table.printable(plan.node()) + what);
   }
@@ -441,8 +443,8 @@ public final class SwarmFormatter {
   /** Says what the members of the swarm that the node left have to do. */
   private static List<String> farewell(FormerSwarm left) {
     String at =
-        left.at().filter(names -> !names.isEmpty()).orElse("the machine that decides there");
-    String type = "If " + quoted(left.title()) + " still lists it as a member, type on " + at + ":";
+        left.at().filter(names -> !names.isEmpty()).orElse("the machine that manages its members");
+    String type = "If " + quoted(left.title()) + " still lists it as a member, run on " + at + ":";
     return left.command()
         .map(command -> new Lines().add(type, "  " + command).list())
         .orElse(List.of());
@@ -452,11 +454,11 @@ public final class SwarmFormatter {
   public static List<String> encryption(EncryptionState answer, Colours colours) {
     if (answer.encrypted()) {
       return List.of(
-          "The swarm encrypts. Each member replaces what it left readable on its links.",
+          "The swarm is encrypted. Members replace the plaintext left on their links.",
           "Health stays readable for other tools; see: echofield link show NAME");
     }
     return new Lines()
-        .add("The swarm does not encrypt yet. These members have not answered:")
+        .add("The swarm is not encrypted yet. These members have not answered:")
         .all(awaited(answer.waitingFor()))
         .add("Upgrade or remove them if necessary, then repeat the command.")
         .fit(colours);
@@ -512,7 +514,7 @@ public final class SwarmFormatter {
         .add(
             "The recovery file of \"" + answer.title() + "\" is " + file + ".",
             "Keep it on another machine: whoever has it decides who is a member.",
-            "When this machine is lost, type on a member or a new machine:",
+            "If this machine is lost, run on a member or a new machine:",
             "  echofield swarm recover FILE")
         .list();
   }
@@ -535,7 +537,7 @@ public final class SwarmFormatter {
     Optional<String> brokerProblem = answer.brokerStart().brokerProblem();
     if (addresses.isPresent() && brokerProblem.isEmpty()) {
       lines.add(
-          "Its broker has the key of the lost machine's. Members reconnect automatically",
+          "Its broker has the lost broker's key. Members reconnect automatically",
           "once their DNS name for that machine, or its address, leads here:");
       addresses.get().forEach(address -> lines.add("  " + address));
     }
@@ -543,7 +545,7 @@ public final class SwarmFormatter {
         .addIf(
             reconnection.flatMap(Reconnection::keepsOwnKey).orElse(false),
             "Members that know this machine's own key can still connect too. For a recovery",
-            "file with both keys, type: echofield swarm backup FILE")
+            "file with both keys, run: echofield swarm backup FILE")
         .all(
             reconnection
                 .flatMap(Reconnection::lockedOut)
@@ -559,13 +561,13 @@ public final class SwarmFormatter {
             "what a new machine needs. Write a complete one: echofield swarm backup FILE")
         .addIf(
             brokerProblem.isPresent(),
-            "Its broker does not run. Correct that before you remove the lost machine:",
+            "Its broker is not running. Correct that before you remove the lost machine:",
             "  " + brokerProblem.orElse(""));
     List<String> next = new ArrayList<>();
     start.ifPresent(command -> next.add(command + "#start this node"));
     next.add("echofield node list#see which members are back");
     next.add("echofield swarm invite --uses 20#a line for those that have no link here");
-    next.add("echofield swarm remove NODE#the machine that is lost");
+    next.add("echofield swarm remove NODE#remove the lost machine");
     answer.moved().map(SwarmFormatter::past).ifPresent(lines::all);
     return lines.section(next(next)).list();
   }
@@ -576,7 +578,7 @@ public final class SwarmFormatter {
     String cause =
         switch (out.cause()) {
           case PORT ->
-              "they dial port "
+              "they use port "
                   + out.port().orElse(0)
                   + ", but this broker listens on "
                   + listener
@@ -584,7 +586,7 @@ public final class SwarmFormatter {
           case BIND ->
               "this broker listens only on "
                   + listener
-                  + ". Lead the old address there, or set broker.bind to 0.0.0.0.";
+                  + ". Forward the old address to it, or set broker.bind to 0.0.0.0.";
           case KEY ->
               "the file lacks its key. Repeat this command with a newer file, if you have one.";
           case UNKNOWN -> "";
@@ -595,11 +597,11 @@ public final class SwarmFormatter {
     Lines lines =
         new Lines()
             .paragraph(
-                "Members that know only the lost machine's broker stay out: "
+                "Members that know only the lost machine's broker cannot connect: "
                     + cause
                     + " Otherwise, paste an invitation on each of them.");
     if (!out.nodes().isEmpty()) {
-      lines.paragraph("Not in contact now: " + String.join(", ", out.nodes()) + ".");
+      lines.paragraph("Not reachable now: " + String.join(", ", out.nodes()) + ".");
     }
     return lines.list();
   }

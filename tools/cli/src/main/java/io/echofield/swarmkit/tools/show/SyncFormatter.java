@@ -68,7 +68,7 @@ public final class SyncFormatter {
     String fault = file.text("fault");
     String next = file.text("next").isEmpty() ? "" : "; " + file.text("next");
     String word = file.has("missing") ? "missing" : "damaged";
-    return (file.flag("refused") ? colours.yellow("left out") : colours.red(word))
+    return (file.flag("refused") ? colours.yellow("skipped") : colours.red(word))
         + "  "
         + Table.printable((fault.contains(name) ? fault : name + ": " + fault) + next);
   }
@@ -92,7 +92,7 @@ public final class SyncFormatter {
         .paragraph(answer.fill("USB drives that are mounted at {folder} ") + used)
         .add(
             start
-                .map("Start this node for it: "::concat)
+                .map("Start this node: "::concat)
                 .orElse("To see when you can unplug one: echofield sync inbox"))
         .list();
   }
@@ -103,7 +103,7 @@ public final class SyncFormatter {
     if (inboxes.isEmpty()) {
       return List.of("no folder for USB drives; add one: echofield sync inbox DIR");
     }
-    Table table = new Table(colours, "LINK", "STATE", ">SINCE", ">PENDING", "PLACE");
+    Table table = new Table(colours, "LINK", "STATE", ">SINCE", ">PENDING", "PATH");
     Lines below = new Lines();
     for (AnswerFields inbox : inboxes) {
       String state = inbox.text("state");

@@ -57,13 +57,13 @@ public final class TaskFormatter {
       return List.of();
     } else if (task.addedBefore().isEmpty()) {
       return List.of(
-          "The agent is older than this command, so the task may be there twice.",
-          "Look: echofield task list");
+          "The agent is older than this command, so the task may exist twice.",
+          "Check: echofield task list");
     }
     return task.addedBefore().get()
         ? List.of(
             "The command that got no answer at " + TimeText.clock(unansweredAt, now) + " added it.",
-            "To add another one, type the command once more.")
+            "To add another one, run the command again.")
         : List.of();
   }
 
@@ -367,7 +367,7 @@ public final class TaskFormatter {
   /** Reports a page of the archive without a task; older pages may follow. */
   public static List<String> noneArchived(TaskList list) {
     String where = list.next().isPresent() ? "this part of the archive" : "the archive";
-    return Stream.concat(Stream.of("no such tasks in " + where), more(list.next()).stream())
+    return Stream.concat(Stream.of("no matching tasks in " + where), more(list.next()).stream())
         .toList();
   }
 }

@@ -141,7 +141,7 @@ public record WatchFrames(Colours colours) {
       lines.add("+ " + (shown.size() - whole) + " more");
     }
     if (counted) {
-      lines.add(Columns.cutAtEnd("> " + heal + " need nobody.", columns));
+      lines.add(Columns.cutAtEnd("> " + heal + " need no action.", columns));
     }
     return lines;
   }

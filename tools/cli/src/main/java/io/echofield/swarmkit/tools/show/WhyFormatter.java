@@ -71,7 +71,7 @@ public final class WhyFormatter {
               + (since.isEmpty() ? "" : " " + since)
               + (reason.isEmpty() ? "." : ": " + Table.printable(reason) + "."));
       if (reason.isEmpty() && problems.isEmpty()) {
-        lines.add("The reason is not known. Ask there: echofield why health");
+        lines.add("The reason is not known. On that machine, run: echofield why health");
       }
     }
     String presence = AlertFormatter.presence(answer.as(Presence.Absence.class), now);

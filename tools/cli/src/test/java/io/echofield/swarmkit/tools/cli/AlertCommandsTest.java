@@ -36,7 +36,7 @@ class AlertCommandsTest {
     assertThat(agent.run(words.split(" "))).isZero();
     assertThat(agent.out().lines())
         .containsExactly(
-            "NOTICES GO TO          WAITING  STATE",
+            "ALERTS GO TO           WAITING  STATE",
             "ntfy at n.example.org        0  ok",
             "mail at m.example.org        2  refused",
             "",
@@ -49,8 +49,8 @@ class AlertCommandsTest {
   @ParameterizedTest
   @CsvSource({
     "'', No alert is sent when a machine falls silent.",
-    "'\"mast-1\"', mast-1 tells people when a machine falls silent.",
-    "'\"mast-1\",\"ship\"', mast-1 and ship tell people when a machine falls silent."
+    "'\"mast-1\"', mast-1 sends alerts when a machine falls silent.",
+    "'\"mast-1\",\"ship\"', mast-1 and ship send alerts when a machine falls silent."
   })
   void saysHowToAddADestination(String speakers, String told) throws IOException {
     agent.answers("notices.list", LIST.formatted(speakers, ""));
@@ -70,7 +70,7 @@ class AlertCommandsTest {
          "speakers":[],"speakers_unreachable":["base"]}
         """);
     assertThat(agent.run("notices")).isZero();
-    assertThat(agent.out()).startsWith("base tells people").doesNotContain("Nobody");
+    assertThat(agent.out()).startsWith("base sends alerts").doesNotContain("Nobody");
   }
 
   @ParameterizedTest
@@ -89,7 +89,7 @@ class AlertCommandsTest {
         .contains("sent    ntfy at n.example.org answered 200\n")
         .contains((accepted ? "sent    mail at m.example.org " : "failed  ") + "mail at");
     assertThat(agent.run("notices", "test", "--dry-run")).isZero();
-    assertThat(agent.out()).contains("would send a message to each destination");
+    assertThat(agent.out()).contains("would send a test alert to each destination");
     assertThat(agent.asked).hasSize(1);
   }
 
@@ -141,7 +141,8 @@ class AlertCommandsTest {
       delimiter = '|',
       value = {
         "soon | \"soon\" is not a time; write monday, 18:00,",
-        "2020-01-01 | Wed 1 Jan 2020, 23:59 has passed; give a later time; if van-2 is back: echo",
+        "2020-01-01 | Wed 1 Jan 2020, 23:59 is in the past; give a later time; if van-2 is"
+            + " back: echo",
         "9999-01-01 | is more than 10 years away; if van-2 is gone for good: echofield node forget"
       })
   void refusesATimeWithTheNextStep(String until, String why) {
@@ -152,7 +153,7 @@ class AlertCommandsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "true, van-2 is not away any more; its silence raises an alert again",
+    "true, van-2 is no longer away; its silence raises an alert again",
     "false, van-2 was not away"
   })
   void theBackCommandEndsAnAbsence(boolean changed, String told) throws IOException {

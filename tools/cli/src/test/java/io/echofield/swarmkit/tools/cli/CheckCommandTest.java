@@ -54,8 +54,8 @@ class CheckCommandTest {
     "health -c70:, 2, HEALTH CRITICAL",
     "swarm, 2, SWARM CRITICAL: 1 thing needs you; 2 of 3 machines are well. | needs=1;;;0 ok=2",
     "swarm -w 0 -c 3, 1, SWARM WARNING",
-    "ledger, 1, LEDGER WARNING: other tasks on c | differing=1;;;0",
-    "outbox, 0, OUTBOX OK: 214 entries wait for other nodes | owed=214;;;0 oldest=90s;;;0",
+    "ledger, 1, LEDGER WARNING: the ledger differs on c | differing=1;;;0",
+    "outbox, 0, OUTBOX OK: 214 entries are pending | owed=214;;;0 oldest=90s;;;0",
     "outbox -t 5 --warning 100 --critical 1000, 1, owed=214;100;1000;0",
     "tasks, 1, 'TASKS WARNING: 2 failed, 5 under way | failed=2;;;0 open=4;;;0'"
   })

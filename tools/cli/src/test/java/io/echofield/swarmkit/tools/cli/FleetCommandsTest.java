@@ -60,7 +60,7 @@ class FleetCommandsTest {
         .contains("This disconnects a node of the open swarm", "van-2  echofield join CODE");
     assertThat(agent.asked).hasSize(done ? 2 : 1);
     if (!terminal) {
-      assertThat(agent.err()).contains("type: echofield swarm create 'North Sea' --yes");
+      assertThat(agent.err()).contains("run: echofield swarm create 'North Sea' --yes");
     }
   }
 
@@ -110,7 +110,7 @@ class FleetCommandsTest {
 
     assertThat(agent.run("join", "-")).isEqualTo(64);
 
-    assertThat(agent.err()).contains("only as options of this command");
+    assertThat(agent.err()).contains("must be command-line options");
     assertThat(agent.asked).isEmpty();
   }
 
@@ -167,7 +167,7 @@ class FleetCommandsTest {
     assertThat(agent.err()).isEmpty();
     agent.atTerminal = true;
     assertThat(agent.run("join")).isZero();
-    assertThat(agent.err()).contains("Paste the code");
+    assertThat(agent.err()).contains("Paste the invitation code");
     assertThat(agent.asked).hasSize(5).containsOnly("join {code=" + CODE + "}");
     agent.typed = "";
     assertThat(agent.run("join")).isEqualTo(Exit.USAGE);
@@ -178,7 +178,7 @@ class FleetCommandsTest {
   void aMissingFileIsNotTakenForACode() throws IOException {
     agent.answers("join", JOINED);
     assertThat(agent.run("join", "/media/stick/van-2.code")).isEqualTo(Exit.USAGE);
-    assertThat(agent.err()).contains("there is no file /media/stick/van-2.code");
+    assertThat(agent.err()).contains("no such file: /media/stick/van-2.code");
     assertThat(agent.asked).isEmpty();
   }
 

@@ -90,7 +90,7 @@ class TasksAddedOnceTest {
     ApiAnswer unanswered = addToFrozenAgent("pump");
     assertThat(unanswered.exit()).isEqualTo(Exit.UNAVAILABLE);
     assertThat(unanswered.text("error")).endsWith("the task may have been added");
-    assertThat(unanswered.text("next")).contains("type the same command again");
+    assertThat(unanswered.text("next")).contains("repeat the command within");
     thaw.countDown();
     ApiAnswer again = add("pump");
     assertThat(tasks()).containsExactly(again.text("id"));

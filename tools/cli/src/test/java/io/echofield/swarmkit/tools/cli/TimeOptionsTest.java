@@ -69,7 +69,7 @@ class TimeOptionsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"agent, van starts no more actions", "swarm, the swarm is paused"})
+  @CsvSource({"agent, van will not start new actions", "swarm, the swarm is paused"})
   void aPauseSaysHowLongItLasts(String what, String said) throws IOException {
     agent.answers(what + ".pause", "{\"node\":\"van\",\"until\":\"%s\"}".formatted(Instant.now()));
     assertThat(run(what + " pause --for 24.12")).isZero();

@@ -187,7 +187,7 @@ class UpgradeCommandTest {
 
     assertThat(agent.run("upgrade", main, broker, "--all", "--no-wait")).isZero();
 
-    assertThat(agent.err()).contains("no broker or HTTP link leads there: van-1");
+    assertThat(agent.err()).contains("no broker or HTTP link: van-1");
     assertThat(agent.out()).isEqualTo("added " + ID + "\n");
     assertThat(added).allMatch(task -> task.get("on").equals("*,!van-1,!van-3"));
   }
@@ -200,12 +200,12 @@ class UpgradeCommandTest {
     refuses("cannot read", folder.resolve("missing").toString());
     refuses("cannot read", folder.toString());
     refuses("is not a signed package", Files.writeString(folder.resolve("empty"), "").toString());
-    refuses("is not named like a package of EchoField", signed("nginx", "1"));
+    refuses("is not named like an EchoField package", signed("nginx", "1"));
     refuses("different versions", main, signed("echofield-broker", "0.2.0"));
-    refuses("also name echofield_" + VERSION + "_all.deb.signed", broker);
+    refuses("also specify echofield_" + VERSION + "_all.deb.signed", broker);
     refuses("base has the add-on echofield-broker", main);
     refuses("van-1 runs " + OLD + ", which is newer", signed("echofield", "0.1.10+2027"));
-    refuses("--batch needs", main, "--batch=0");
+    refuses("--batch must be at least 1", main, "--batch=0");
     helps.put("van-1", "runs a script");
     refuses("van-1 has a script of its own", main, broker);
   }

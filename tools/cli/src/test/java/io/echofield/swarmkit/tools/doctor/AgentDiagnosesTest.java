@@ -56,7 +56,7 @@ class AgentDiagnosesTest {
     AnswerFields links = new AnswerFields(Map.of("links", List.of(link)));
     assertThat(AgentDiagnoses.of(Map.of("link.list", links), 0))
         .extracting(Diagnosis::found)
-        .anyMatch(found -> found.startsWith(state + " on a slow line (round trip 5.2 s)"));
+        .anyMatch(found -> found.startsWith(state + " on a slow link (round trip 5.2 s)"));
   }
 
   @ParameterizedTest

@@ -30,7 +30,7 @@ class ProxyDiagnosisTest {
         .isEqualTo(
             named
                 ? Optional.of(
-                    "if a link needs it, write into the agent's configuration: proxy:"
+                    "if a link needs it, add to the agent's configuration: proxy:"
                         + " http://me@web:3128")
                 : Optional.empty());
   }

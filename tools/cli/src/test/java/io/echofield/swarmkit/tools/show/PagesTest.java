@@ -46,7 +46,7 @@ class PagesTest {
             "mast is down: connection refused; is the broker up?",
             "",
             "Problems",
-            "  - a is busy. It has been so for 10 min (since 2026-11-23 07:50:00Z).",
+            "  - a is busy. This has lasted for 10 min (since 2026-11-23 07:50:00Z).",
             "    next: echofield health show");
   }
 
@@ -186,7 +186,8 @@ class PagesTest {
                 + " between reports; tasks go out as always");
     assertThat(LinkFormatter.link(doc(shown.formatted(json(links.get(1)))), PLAIN, NOW))
         .contains(
-            "  on wire   about 9000 B today, 9000 B this month; the pace is known after some hours")
+            "  on wire   about 9000 B today, 9000 B this month; a monthly estimate needs a"
+                + " few hours of data")
         .noneMatch(line -> line.contains("budget"));
   }
 
@@ -359,7 +360,7 @@ class PagesTest {
     assertThat(HistoryFormatter.lines(periods, PLAIN))
         .containsExactly(
             "SINCE                    FOR  READING  STATE     WHY",
-            "2026-11-23 08:00:05Z   7 min  web_up   critical  no process, still",
+            "2026-11-23 08:00:05Z   7 min  web_up   critical  no process, ongoing",
             "2026-11-23 07:00:05Z  60 min  -        absent    the node was not running",
             "and 3 earlier; choose a shorter period with --since");
     AnswerFields points =
@@ -427,7 +428,7 @@ class PagesTest {
     assertThat(SyncFormatter.inbox(kept, Optional.of("echofield agent run -n base")))
         .containsExactly(
             "USB drives that are mounted at /media/usb are used while this node runs.",
-            "Start this node for it: echofield agent run -n base");
+            "Start this node: echofield agent run -n base");
     assertThat(SyncFormatter.inbox(kept, Optional.empty()))
         .last()
         .isEqualTo("To see when you can unplug one: echofield sync inbox");

@@ -200,15 +200,16 @@ class TaskFormatterTest {
             """);
     assertThat(ActionFormatter.lines(actions.as(ActionList.class), PLAIN))
         .containsExactly(
-            "van-2 can do this; its remediation.mode is dry-run, so repairs only report what they"
+            "van-2 can run these actions; its remediation.mode is dry-run, so repairs only"
+                + " report what they"
                 + " would do, but orders and repairs with consent run:",
             "",
             "reset: runs reset?[2J; for operators only",
             "  port  a or b, default a",
-            "  text  text, needed: what to say",
+            "  text  text, required: what to say",
             "  echofield task add reset --on van-2 --param port=a --param text=hello",
             "",
-            "There are more: type echofield task actions on van-2.");
+            "For the full list, run echofield task actions on van-2.");
   }
 
   private static AnswerFields doc(String json) throws IOException {

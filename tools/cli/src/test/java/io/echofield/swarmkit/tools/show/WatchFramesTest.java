@@ -48,7 +48,7 @@ class WatchFramesTest {
             "X barn-3 has 2 % of its disk left.",
             "? ws-07 and ws-08 are cut off.",
             "! van-2 has 18 % battery left and is n~",
-            "> 2 need nobody.",
+            "> 2 need no action.",
             "h t l q         5 under way 214 pending");
   }
 

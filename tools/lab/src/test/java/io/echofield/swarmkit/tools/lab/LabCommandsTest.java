@@ -96,7 +96,7 @@ class LabCommandsTest {
   @ValueSource(strings = {"/proc/none/x.html", "/proc/x.html", "/proc"})
   void anUnwritableReportIsRefusedBeforeTheRun(String file) {
     assertThat(run("sim", "run", "partition", "--report", file)).isEqualTo(Exit.CANNOT_CREATE);
-    assertThat(err()).containsOnlyOnce(file).contains("name a file in a folder that");
+    assertThat(err()).containsOnlyOnce(file).contains("choose a writable folder");
     assertThat(err().strip().lines()).hasSize(1);
     assertThat(out()).isEmpty();
   }

@@ -30,7 +30,7 @@ public final class AgentCommands {
       customSynopsis = "echofield agent run [-n NODE] [--sync-path DIR] [--link URI] [--broker]",
       description = {
         "Runs a node until SIGTERM, Ctrl-C or \"echofield agent stop\".",
-        "It starts without any link: tasks are stored on disk and reach other nodes when a link",
+        "No link is required: tasks are stored on disk and reach other nodes when a link",
         "comes up."
       },
       footer = {
@@ -110,7 +110,7 @@ public final class AgentCommands {
           .orElseGet(
               () ->
                   AgentChoice.notFound(
-                      "no such agent is running", "find it with ps -C java, or name it with -n"));
+                      "no such agent is running", "find it with ps -C java, or select it with -n"));
     }
 
     private static boolean hasEnded(RunningAgent agent, long endNanos) throws InterruptedException {

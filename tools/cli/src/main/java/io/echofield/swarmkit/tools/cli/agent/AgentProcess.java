@@ -106,7 +106,7 @@ final class AgentProcess {
       if (!running.awaitRound(ROUND_MAX.toMillis())) {
         throw new Failure(
             Exit.UNAVAILABLE,
-            "the cycle did not end within " + ROUND_MAX.toSeconds() + " s",
+            "the cycle did not finish within " + ROUND_MAX.toSeconds() + " s",
             "run it again, or check the links: echofield link list");
       }
       Map<String, Object> all = Map.of("removed_links", true);

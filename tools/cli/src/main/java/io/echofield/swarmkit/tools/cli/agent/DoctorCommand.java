@@ -47,15 +47,15 @@ import picocli.CommandLine.Option;
 @Command(
     customSynopsis = "echofield doctor [--archive FILE | --on NODE] [-o json]",
     description = {
-      "Finds out what keeps a node from working, and says what to type.",
+      "Diagnoses problems with a node and suggests how to fix them.",
       "It checks Java, configuration, data folder, disk, keys, ports, clock, links, broker and",
       "peers, also for a node that is stopped or has never run. It changes nothing."
     },
-    footerHeading = "%nExit code 1 when something must be done.%n%nExamples%n",
+    footerHeading = "%nExit code 1 if a problem needs fixing.%n%nExamples%n",
     footer = {
       "  echofield doctor",
       "  echofield doctor --on van-2                 another machine, if its agent runs",
-      "  echofield doctor --archive report.tar.gz    also a file to send to somebody"
+      "  echofield doctor --archive report.tar.gz    also write a support bundle"
     })
 public final class DoctorCommand extends Subcommand {
   private static final String LINKS = "link.list";
@@ -73,7 +73,8 @@ public final class DoctorCommand extends Subcommand {
       names = "--archive",
       paramLabel = "FILE",
       description =
-          "write all answers, the settings and the log to a new .tar.gz or .zip, without keys, "
+          "write the diagnostics, the settings and the log to a new .tar.gz or .zip, without"
+              + " keys, "
               + "passwords and codes")
   private Path archive;
 
@@ -86,7 +87,7 @@ public final class DoctorCommand extends Subcommand {
   @Override
   public Integer call() {
     if (remote != null && archive != null) {
-      throw new Failure(Exit.USAGE, "--archive works only for this machine", "leave out --on");
+      throw new Failure(Exit.USAGE, "--archive works only for this machine", "omit --on");
     } else if (remote != null) {
       return RemoteDoctor.run(globals, remote);
     }
@@ -136,8 +137,7 @@ public final class DoctorCommand extends Subcommand {
     }
     int exit = print(answer, "exams", DoctorFormatter::lines);
     if (archive != null) {
-      HintPrinter.print(
-          globals, List.of("Wrote " + archive + ". Look into it before you send it."));
+      HintPrinter.print(globals, List.of("Wrote " + archive + ". Review it before you share it."));
     }
     return exit;
   }
@@ -269,7 +269,7 @@ public final class DoctorCommand extends Subcommand {
       texts.replaceAll((name, text) -> scrubber.clean(text));
       SupportBundle.write(archive, texts, System.currentTimeMillis());
     } catch (IOException e) {
-      throw Failure.cannotWrite(archive, e, "name a new file in a folder of yours");
+      throw Failure.cannotWrite(archive, e, "choose a new file in a writable folder");
     }
   }
 }

@@ -38,13 +38,13 @@ public final class PauseCommands {
     @Option(
         names = "--for",
         paramLabel = "TIME",
-        description = "how long, such as 45m, 2h or 1d; without this, until somebody ends it")
+        description = "duration, such as 45m, 2h or 1d (default: until resumed)")
     private Duration span;
 
     @Option(
         names = "--reason",
         paramLabel = "TEXT",
-        description = "what it is for; all nodes show it")
+        description = "reason for the pause, shown on all nodes")
     private String reason;
 
     AgentRequest addTo(AgentRequest request) {
@@ -82,12 +82,12 @@ public final class PauseCommands {
         "Keeps this node from starting actions, for example during maintenance.",
         "It still checks its health and exchanges tasks with its peers. An action that is running",
         "ends normally. The node stays paused after a restart. With --for, the pause",
-        "ends by itself, and until then no alert says that the node is silent or in trouble.",
+        "ends automatically, and suppresses silence and health alerts for the node until then.",
         "Operators can pause other machines; exit code 2 if some have not answered yet."
       },
       footer = {
         "  echofield agent pause --for 2h --reason \"new pump\"",
-        "  echofield agent pause --for 30m --service web    only what concerns web",
+        "  echofield agent pause --for 30m --service web    only the service web",
         "  echofield agent pause --for 2h --on 'van-*'",
       })
   public static final class OfAgent extends Subcommand {
@@ -124,8 +124,8 @@ public final class PauseCommands {
     private List<String> done(AnswerFields answer) {
       String what =
           answer.has("service")
-              ? answer.text("node") + " starts no repairs of " + answer.text("service")
-              : answer.text("node") + " starts no more actions";
+              ? answer.text("node") + " will not start repairs of " + answer.text("service")
+              : answer.text("node") + " will not start new actions";
       return List.of(
           what + term.until(answer.text("until")),
           "to undo this: echofield agent resume"
@@ -186,9 +186,9 @@ public final class PauseCommands {
       customSynopsis = "echofield swarm pause [--for TIME] [--reason TEXT]",
       description = {
         "Keeps all members from starting actions that change something.",
-        "They still check their health, send notices and exchange tasks. Each member pauses as",
+        "They still check their health, send alerts and exchange tasks. Each member pauses as",
         "soon as the order reaches it over a link. Only the node that manages the members can",
-        "give the order. With --for, that node also ends the pause. If it is away",
+        "give the order. With --for, that node also ends the pause. If it is offline",
         "then, the pause lasts until it is back."
       },
       footer = "  echofield swarm pause --for 2h --reason \"new router\"")

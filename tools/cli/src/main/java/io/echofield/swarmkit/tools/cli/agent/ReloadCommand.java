@@ -13,7 +13,8 @@ import picocli.CommandLine.Command;
     customSynopsis = "echofield agent reload [-n NODE] [-o json]",
     description = {
       "Makes a running node apply its changed configuration file.",
-      "It refuses a file with errors, and keeps running. Scripts run on, a repair is finished first;",
+      "If the file has errors, the node keeps its old settings. Scripts keep running, a"
+          + " repair finishes first, and",
       "links reconnect. For the service, \"systemctl reload echofield\" does the same."
     },
     footerHeading = "%nExit code 78 when the file is refused.%n%nExamples%n",
@@ -34,7 +35,7 @@ public final class ReloadCommand extends Subcommand {
     String state =
         switch (doc.text("state")) {
           case "applied" -> " has reloaded its configuration; ";
-          case "waiting" -> " reloads its configuration when its running action has ended; ";
+          case "waiting" -> " will reload its configuration when its current action finishes; ";
           default -> " would reload its configuration; ";
         };
     List<String> lines = new ArrayList<>();

@@ -45,14 +45,14 @@ import picocli.CommandLine.Parameters;
       "                      files=/srv/echofield",
       "  orders              reboot it, and restart the services that it names",
       "  scripts             share scripts and schedules, which never run as root",
-      "  nearby              sync with members on its network when the base is missing",
+      "  nearby              sync with members on its network when the base is down",
       "  repairs=nginx,gpsd  shared rules restart these, also in dry-run mode",
       "  'repairs=*'         the same for all long-running services of systemd that",
-      "                      root has enabled or started, also later",
+      "                      root has enabled or started, now or later",
       "  logs=nginx,gpsd     fetch the logs of these services, or of a file by its path",
       "  'logs=*'            fetch the journal of any service",
       "  files=/srv/maps     get and put files in these folders",
-      "  upgrades=KEY        install packages of EchoField that this key has signed"
+      "  upgrades=KEY        install EchoField packages signed with this key"
     },
     footer = {
       "  echofield config accept",
@@ -65,10 +65,10 @@ public final class ConfigAcceptCommand extends Subcommand {
       Pattern.compile(
           "accept\\.(orders|scripts|nearby|repairs|logs|files|upgrades)=|labels\\.|keep=|remediation\\.mode=(off|approve)");
 
-  @Parameters(paramLabel = "WHAT", description = "accept this too")
+  @Parameters(paramLabel = "WHAT", description = "permission to grant")
   private List<String> added = new ArrayList<>();
 
-  @Option(names = "--remove", paramLabel = "WHAT", description = "no longer accept this")
+  @Option(names = "--remove", paramLabel = "WHAT", description = "permission to revoke")
   private List<String> removed = new ArrayList<>();
 
   @Option(names = "--label", paramLabel = "KEY=VALUE", description = "set a label")

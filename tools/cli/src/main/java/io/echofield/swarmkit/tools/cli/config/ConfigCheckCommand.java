@@ -63,11 +63,11 @@ import picocli.CommandLine.Parameters;
 @Command(
     customSynopsis = "echofield config check [FILE] [--now|--shared|--would-start] [-o json]",
     description = {
-      "Lists every fault in a configuration file, with line and column.",
+      "Lists every error in a configuration file, with line and column.",
       "For a machine's own file, it also explains what each rule does, whether it is",
       "true now, and which files it would delete. Changes nothing."
     },
-    footerHeading = "%nExit code 78 when something is wrong.%n%nExamples%n",
+    footerHeading = "%nExit code 78 if the file has errors.%n%nExamples%n",
     footer = {
       "  echofield config check /etc/echofield/echo_config.yaml",
       "  echofield config check my_config.yaml --now"
@@ -90,19 +90,19 @@ public final class ConfigCheckCommand extends Subcommand {
 
   @Option(
       names = "--shared",
-      description = "FILE is for \"config share\" (default: if it has scripts)")
+      description = "check FILE for \"config share\" (default: if it has scripts)")
   private boolean shared;
 
   @Option(
       names = "--would-start",
-      description = "only ask whether this version would start with it")
+      description = "only check whether this version would start with it")
   private boolean wouldStart;
 
   @Override
   public Integer call() {
     if (wouldStart && (shared || now)) {
       throw new Failure(
-          Exit.USAGE, "--would-start goes with neither --now nor --shared", "use one of them");
+          Exit.USAGE, "--would-start cannot be used with --now or --shared", "use one of them");
     } else if (shared && file == null) {
       throw new Failure(
           Exit.USAGE,

@@ -62,7 +62,7 @@ public final class ConfigCommands {
       } catch (FileAlreadyExistsException e) {
         throw new Failure(Exit.CANNOT_CREATE, e.getMessage(), "", e);
       } catch (IOException e) {
-        throw Failure.cannotWrite(file, e, "name another file");
+        throw Failure.cannotWrite(file, e, "choose another file");
       }
       Row document = Documents.of("config.init").with("file", file.toString());
       return print(
@@ -119,7 +119,7 @@ public final class ConfigCommands {
             List<String> lines =
                 new ArrayList<>(table.linesOr("no setting differs from the defaults"));
             if (doc.docs("settings").stream().anyMatch(Show::isDryRunMode)) {
-              lines.add("Mode dry-run: rules only say what they would do, but orders run.");
+              lines.add("Mode dry-run: rules only report what they would do, but orders run.");
             }
             return lines;
           });

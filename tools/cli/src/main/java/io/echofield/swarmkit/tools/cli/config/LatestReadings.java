@@ -130,7 +130,8 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
     String node = health.node();
     String age = TimeText.age(health.time().orElse(""), Instant.now());
     // Without a time if the machine's clock was not set.
-    String line = "By the readings of " + node + (age.equals("-") ? "." : ", " + age + " ago.");
+    String line =
+        "Based on the readings of " + node + (age.equals("-") ? "." : ", " + age + " ago.");
     boolean isEdited = !aboutRules(used).equals(aboutRules(given(loaded)));
     return Optional.of(
         new LatestReadings(
@@ -141,7 +142,9 @@ record LatestReadings(Optional<RuleEvaluation> now, Optional<String> from, Strin
                     silent(loaded, used, health))),
             Optional.of(node),
             isEdited
-                ? line + " It still uses the file as it was before; restart it to apply changes."
+                ? line
+                    + " It still uses the previous version of the file; restart it to"
+                    + " apply changes."
                 : line));
   }
 

@@ -41,14 +41,14 @@ public final class ShareCommands {
         "                            [--allow-secrets]"
       },
       description = {
-        "Gives the checks, rules, scripts and schedules of a file to a closed swarm.",
-        "The machines apply them without a restart, those that are away when they return.",
+        "Shares a file's checks, rules, scripts and schedules with a closed swarm.",
+        "Machines apply them without a restart; offline machines do so when they return.",
         "The file replaces what was shared for the same machines. Only for operators.",
-        "\"scripts: [update-maps]\" names files beside it, together up to 60 kB. Scripts and",
+        "\"scripts: [update-maps]\" names files next to it, up to 60 kB in total. Scripts and",
         "schedules apply only on machines that accept them: see \"config accept --help\"."
       },
       footerHeading =
-          "%nExit code 78 if the file has a mistake; nothing is shared then.%n%nExamples%n",
+          "%nExit code 78 if the file has errors; nothing is shared in that case.%n%nExamples%n",
       footer = {
         "  echofield config share checks.yaml",
         "  echofield config share north.yaml --label site=north",
@@ -67,10 +67,12 @@ public final class ShareCommands {
     @Option(names = "--previous", description = "undo the last change for these machines")
     private boolean previous;
 
-    @Option(names = "--stop", description = "take the shared settings back")
+    @Option(names = "--stop", description = "withdraw the shared settings")
     private boolean stop;
 
-    @Option(names = "--allow-secrets", description = "share it even if it seems to have a secret")
+    @Option(
+        names = "--allow-secrets",
+        description = "share it even if it seems to contain a secret")
     private boolean allowSecrets;
 
     @Override
@@ -78,7 +80,7 @@ public final class ShareCommands {
       if (Stream.of(file != null, previous, stop).filter(given -> given).count() != 1) {
         throw new Failure(
             Exit.USAGE,
-            "give one of FILE, --previous and --stop",
+            "specify exactly one of FILE, --previous or --stop",
             "for example: echofield config share checks.yaml");
       }
       AgentRequest request = request("config.share");
@@ -125,17 +127,17 @@ public final class ShareCommands {
         if (!Files.isRegularFile(path)) {
           throw new Failure(
               Exit.CONFIG,
-              script.at().text() + ": there is no file " + path,
-              "paths begin at the folder of "
+              script.at().text() + ": no such file: " + path,
+              "paths are relative to the folder of "
                   + file
-                  + "; if it is shared already, this prints it: echofield config shared --script "
+                  + "; if it is already shared, print it with: echofield config shared --script "
                   + script.name());
         }
         scripts.put(
             script.name().text(), text(path, SharedContent.SCRIPTS_BYTES_MAX, "60 kB", tooLong));
       }
       if (String.join("", scripts.values()).length() > SharedContent.SCRIPTS_BYTES_MAX) {
-        throw new Failure(Exit.CONFIG, "the scripts have more than 60 kB together", tooLong);
+        throw new Failure(Exit.CONFIG, "the scripts exceed 60 kB in total", tooLong);
       }
       return new SharedContent(yaml, scripts);
     }
@@ -144,7 +146,7 @@ public final class ShareCommands {
       try {
         return FileText.read(file, bytesMax);
       } catch (FileText.TooLongException e) {
-        throw new Failure(Exit.CONFIG, file + " has more than " + size, tooLong, e);
+        throw new Failure(Exit.CONFIG, file + " is larger than " + size, tooLong, e);
       } catch (FileText.NoTextException e) {
         String place = Origin.file(file.toString(), e.line(), e.column()).text();
         throw new Failure(Exit.CONFIG, place + ": " + e.getMessage(), "", e);
@@ -164,7 +166,7 @@ public final class ShareCommands {
       customSynopsis = "echofield config shared [--text | --script NAME] [-o json]",
       description = {
         "Shows the shared settings, and which machines have applied them.",
-        "Names the machines that are away, left something out or refused them, and why."
+        "Lists the machines that are offline, skipped some settings or refused them, and why."
       },
       footerHeading = "%nExit code 2 if a machine has refused them.%n%nExamples%n",
       footer = {"  echofield config shared", "  echofield config shared --text"})

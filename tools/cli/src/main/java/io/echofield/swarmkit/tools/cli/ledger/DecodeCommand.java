@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "echofield ledger decode FILE|- [--recovery FILE] [-o json]",
     description = {
       "Prints a captured frame, or the entries of a snapshot or export, as text.",
-      "It decrypts with this member's keys. A frame may also be in hexadecimal digits."
+      "It decrypts with this member's keys. A frame may also be hex-encoded."
     },
     footer = {
       "  mosquitto_sub -t swarm/beacon/van-1 -C 1 -F %%x | echofield ledger decode -",
@@ -36,7 +36,7 @@ public final class DecodeCommand extends Subcommand {
   @Option(
       names = "--recovery",
       paramLabel = "FILE",
-      description = "open a snapshot with the file of swarm backup; needs no node")
+      description = "decrypt a snapshot with a recovery file from swarm backup; needs no node")
   private String recovery;
 
   @Override
@@ -64,7 +64,7 @@ public final class DecodeCommand extends Subcommand {
     try {
       return CaptureDecoder.ofRecovery(SecretText.file(globals, recovery, "recovery file"));
     } catch (KeyException e) {
-      throw new Failure(Exit.USAGE, e.getMessage(), "name a file that swarm backup wrote", e);
+      throw new Failure(Exit.USAGE, e.getMessage(), "use a file written by swarm backup", e);
     }
   }
 

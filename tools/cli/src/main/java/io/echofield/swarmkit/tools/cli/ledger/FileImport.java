@@ -137,7 +137,7 @@ record FileImport(Globals globals, AgentCalls agent, boolean imports, boolean in
     files.removeIf(file -> file.getFileName().toString().startsWith("."));
     if (files.isEmpty()) {
       throw new Failure(
-          Exit.USAGE, "no file of a node is in " + given, "check that the drive is mounted");
+          Exit.USAGE, "no exported files found in " + given, "check that the drive is mounted");
     }
     files.sort(null);
     return files;
@@ -148,7 +148,7 @@ record FileImport(Globals globals, AgentCalls agent, boolean imports, boolean in
     String which =
         one ? "volume " + gap.from() : Texts.format("volumes %d to %d", gap.from(), gap.to());
     String fault =
-        "%s of an export by %s %s not there".formatted(which, gap.maker(), one ? "is" : "are");
+        "%s of an export by %s %s missing".formatted(which, gap.maker(), one ? "is" : "are");
     String next =
         "copy %s there, and %s".formatted(one ? "it" : "them", imports ? "import" : "verify");
     Row row = Row.unusable(gap.file(), Exit.FAILED, fault, next + " again");
@@ -224,7 +224,7 @@ record FileImport(Globals globals, AgentCalls agent, boolean imports, boolean in
             e)
         : new Failure(
             Exit.USAGE,
-            "there is no file " + file,
+            "no such file: " + file,
             "check its name, and that the drive is mounted",
             e);
   }

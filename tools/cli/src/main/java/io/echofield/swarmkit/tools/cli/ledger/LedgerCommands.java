@@ -11,7 +11,7 @@ public final class LedgerCommands {
   @Command(
       customSynopsis = "echofield ledger hash [-o json]",
       description = {
-        "Prints one hash over the states of all tasks.",
+        "Prints a hash of the states of all tasks.",
         "Two nodes with equal hashes show the same tasks. To compare their histories too, use",
         "\"ledger heads\"."
       },
@@ -29,7 +29,7 @@ public final class LedgerCommands {
   @Command(
       customSynopsis = "echofield ledger heads [-o json]",
       description = {
-        "Prints one hash over the complete history.",
+        "Prints a hash of the complete history.",
         "Two nodes with equal hashes have the same entries and head signatures in every log,",
         "including entries that no longer determine any task state."
       },

@@ -37,7 +37,7 @@ public final class LedgerMaintenanceCommands {
         "Checks that everything in the ledger is intact and consistent.",
         "It compares checksums, entries and their IDs, indexes, logs and their chains, and the",
         "lists behind the task states. It changes nothing, may run while the agent runs, and",
-        "reports each fault with its place. On the base it also reads the archive."
+        "reports each error with its location. On the base it also reads the archive."
       },
       footerHeading = "%nExit code 0 if the ledger is intact, 1 if not.%n%nExamples%n",
       footer = "  echofield ledger verify -n node-a")
@@ -64,7 +64,7 @@ public final class LedgerMaintenanceCommands {
       description = {
         "Writes the whole ledger to one file.",
         "The file contains every entry, a checksum and this node's signature. It appears only",
-        "when it is complete. The agent may run meanwhile. The file contains no keys: it can",
+        "when it is complete. The agent may keep running. The file contains no keys: it can",
         "repair a ledger, but not restore a node."
       },
       footer = {
@@ -144,9 +144,9 @@ public final class LedgerMaintenanceCommands {
   @Command(
       customSynopsis = "echofield ledger compact [-o json]",
       description = {
-        "Rewrites the ledger's files as one and frees disk space.",
+        "Merges the ledger's files into one and frees disk space.",
         "It removes values that were overwritten later, but no entry: the history stays complete.",
-        "The agent may run meanwhile. The command needs as much free space as the ledger has."
+        "The agent may keep running. The command needs as much free space as the ledger occupies."
       },
       footer = "  echofield ledger compact -n node-a")
   public static final class Compact extends Subcommand {

@@ -67,7 +67,7 @@ final class LedgerOpener {
       String node = running.get().node().text();
       throw new Failure(
           Exit.CANNOT_CREATE,
-          node + " is running and uses its ledger",
+          node + " is running, so its ledger is in use",
           "stop it first: echofield agent stop -n " + node);
     }
     return AgentChoice.settingsToWrite(globals);

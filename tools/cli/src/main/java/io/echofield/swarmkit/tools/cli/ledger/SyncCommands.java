@@ -34,16 +34,16 @@ public final class SyncCommands {
   @Command(
       customSynopsis = "echofield sync inbox [DIR] [-o json|jsonl]",
       description = {
-        "Names a folder where removable disks are mounted.",
+        "Syncs through removable disks that are mounted at a folder.",
         "While one is mounted, the agent imports what other nodes left there and adds the entries",
-        "that it lacks. An empty new disk is used without further questions. Nothing is written",
+        "that it lacks. An empty new disk is used without confirmation. Nothing is written",
         "while no disk is mounted. Without DIR, the command lists these folders and says when you",
         "can unplug a disk."
       },
       footerHeading =
           "%nThe node keeps using the folder after a restart."
               + "%nThe list exits with 0 if every mounted disk can be unplugged, and with 2 if one"
-              + "%nmust stay or is unusable, or if no agent runs.%n%nExamples%n",
+              + "%nis still needed or unusable, or if no agent runs.%n%nExamples%n",
       footer = {
         "  echofield sync inbox /media/usb",
         "  echofield sync inbox && umount /media/usb",

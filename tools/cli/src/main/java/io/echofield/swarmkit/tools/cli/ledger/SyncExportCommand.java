@@ -51,13 +51,13 @@ public final class SyncExportCommand extends Subcommand {
   @Option(
       names = "--for",
       paramLabel = "NODE",
-      description = "leave out entries that this node has confirmed")
+      description = "omit entries that NODE has confirmed")
   private String peer;
 
   @Option(
       names = "--volume",
       paramLabel = "SIZE",
-      description = "largest size of one file, such as 700M or 4G (default: the limit of FAT)")
+      description = "maximum size of each file, such as 700M or 4G (default: the FAT limit)")
   private SizeArgument volume;
 
   @Override
@@ -76,7 +76,7 @@ public final class SyncExportCommand extends Subcommand {
     }
     long bytesMax = volume == null ? BundleFiles.FAT_BYTES_MAX : volume.bytes();
     if (bytesMax < BundleFiles.VOLUME_BYTES_MIN) {
-      throw new Failure(Exit.USAGE, "a file has at least 1 MB", "--volume 1M");
+      throw new Failure(Exit.USAGE, "--volume must be at least 1 MB", "use --volume 1M or more");
     }
     Optional<SeqRanges> unconfirmed = Optional.ofNullable(peer).map(this::unconfirmedBy);
     BundleFiles.Written written =
@@ -105,7 +105,7 @@ public final class SyncExportCommand extends Subcommand {
       throw new Failure(
           Exit.CANNOT_CREATE,
           "cannot write to " + folder + ": it is mounted read-only",
-          "mount it writable, or choose another place");
+          "mount it writable, or choose another location");
     }
   }
 

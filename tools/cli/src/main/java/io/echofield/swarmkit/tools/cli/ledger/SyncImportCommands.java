@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 /** Commands that read files which other nodes exported. */
 public final class SyncImportCommands {
   private static final String EXIT_CODES =
-      "%nExit code 0 if all files are there and intact, 1 if not, 77 for another swarm's."
+      "%nExit code 0 if all files exist and are intact, 1 if not, 77 for another swarm's."
           + "%nIn a DIR, the command skips such files; 77 means that there are no others.%n";
 
   private SyncImportCommands() {}
@@ -20,7 +20,7 @@ public final class SyncImportCommands {
         "Reads entries from a file that another node of this swarm wrote.",
         "A closed swarm accepts only files that a member signed. If a file is damaged or cut",
         "short, the command imports the intact records of up to 64 KB before the damage; an",
-        "intact copy brings the rest. It also reads the further files of the same export beside",
+        "intact copy supplies the rest. It also reads any other volumes of the export next to",
         "the first."
       },
       footerHeading = EXIT_CODES + "%nExamples%n",

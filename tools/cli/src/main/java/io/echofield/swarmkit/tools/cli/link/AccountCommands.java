@@ -59,13 +59,13 @@ public final class AccountCommands {
       if (name == null) {
         throw new Failure(
             Exit.USAGE,
-            "the account has no name",
+            "missing account name",
             "put it first: echofield broker account add NAME --read FILTER --write FILTER");
       } else if (read.isEmpty() && write.isEmpty()) {
         throw new Failure(
             Exit.USAGE,
-            "the account has no rights",
-            "add some: --read 'swarm/#' or --write 'sensors/temp'");
+            "the account needs at least one permission",
+            "for example: --read 'swarm/#' or --write 'sensors/temp'");
       } else if (globals.isDryRun()) {
         return DryRun.say(globals, "add the account " + name);
       }
@@ -96,7 +96,7 @@ public final class AccountCommands {
       description = "Deletes an account and disconnects the tool that uses it.",
       footer = "  echofield broker account remove home")
   public static final class Remove extends Subcommand {
-    @Parameters(paramLabel = "NAME", description = "as broker account list shows it")
+    @Parameters(paramLabel = "NAME", description = "a name from broker account list")
     private String name;
 
     @Override
@@ -104,7 +104,8 @@ public final class AccountCommands {
       return request("broker.account.remove")
           .with("name", name)
           .intent("remove the account " + name)
-          .print((doc, colours, now) -> List.of("the account " + doc.text("name") + " is removed"));
+          .print(
+              (doc, colours, now) -> List.of("the account " + doc.text("name") + " was removed"));
     }
   }
 }

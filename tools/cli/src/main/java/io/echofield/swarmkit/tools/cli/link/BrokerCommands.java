@@ -51,7 +51,7 @@ public final class BrokerCommands {
       customSynopsis = "echofield broker run [--broker HOST:PORT] [--swarm NAME] [-o json]",
       description = {
         "Runs the MQTT broker without a node, until Ctrl-C.",
-        "Nodes of its swarm can connect. A client without a name can read the health topics and",
+        "Nodes of its swarm can connect. An anonymous client can read the health topics and",
         "nothing else."
       },
       footer = {
@@ -70,7 +70,7 @@ public final class BrokerCommands {
         names = "--insecure",
         description = {
           "accept other machines without TLS:",
-          "everybody on that network can read passwords and messages"
+          "anyone on that network can read passwords and messages"
         })
     private boolean insecure;
 

@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Tests whether nodes can use an MQTT broker, and which features it has.",
       "The running node connects, sends some messages to itself on the swarm's topics and",
-      "leaves nothing behind; without one, this command does it. ADDRESS has the form that",
+      "leaves nothing behind; if no node is running, this command connects itself. ADDRESS"
+          + " has the form that",
       "--link takes; LINK is a link of the configuration. Exit code: 0 if nodes can use the",
       "broker, 1 if not, 69 if it refuses this client."
     },

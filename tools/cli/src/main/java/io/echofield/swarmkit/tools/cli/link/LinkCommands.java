@@ -17,7 +17,8 @@ public final class LinkCommands {
       description = {
         "Lists every link: up or down, since when, and why.",
         "Also shows its traffic and its pending entries. An entry is pending until a peer",
-        "confirms that it has it. Today, this month and what a month costs at this pace count",
+        "confirms that it has it. The figures for today, this month and the monthly estimate"
+            + " include",
         "every byte on the wire."
       },
       footer = "  echofield link list -n node-a")
@@ -66,7 +67,7 @@ public final class LinkCommands {
           .with("name", name)
           .effort(AgentRequirement.RESTART)
           .intent("remove the link " + name)
-          .print((doc, colours, now) -> List.of("the link " + doc.text("name") + " is removed"));
+          .print((doc, colours, now) -> List.of("the link " + doc.text("name") + " was removed"));
     }
   }
 }

@@ -18,8 +18,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     customSynopsis = "echofield link share [URL...] [--replace] [--stop] [-o json]",
     description = {
-      "Gives all members further addresses: of a standby, or of the base after a move.",
-      "A member dials them while its own links lead to no operator. Each command replaces",
+      "Gives all members fallback addresses, for a standby or a relocated base.",
+      "A member tries them when its own links reach no operator. Each command replaces",
       "the whole list, but a member keeps an address that works until a new one does.",
       "Without a URL it shows the list, and who has it. Share before you move the base."
     },
@@ -48,7 +48,7 @@ public final class LinkShareCommand extends Subcommand {
     if (stop ? replace || !urls.isEmpty() : replace && urls.isEmpty()) {
       throw new Failure(
           Exit.USAGE,
-          stop ? "--stop takes no URL and no --replace" : "--replace needs a URL",
+          stop ? "--stop cannot be used with a URL or --replace" : "--replace needs a URL",
           "see echofield link share --help");
     }
     if (urls.isEmpty() && !stop) {
@@ -65,7 +65,7 @@ public final class LinkShareCommand extends Subcommand {
 
   private static List<String> lines(AnswerFields doc) {
     List<String> lines = new ArrayList<>();
-    list(lines, doc, "urls", "Members dial while they are cut off:");
+    list(lines, doc, "urls", "Fallback addresses for disconnected members:");
     if (doc.texts("urls").isEmpty()) {
       lines.add("No address is shared.");
       list(
@@ -81,7 +81,7 @@ public final class LinkShareCommand extends Subcommand {
     if (doc.flag("replace")) {
       lines.add("Once it works, it replaces their link to the base.");
     }
-    list(lines, doc, "of_removed", "Not dialled, because the machine there was removed:");
+    list(lines, doc, "of_removed", "Not used, because the machine there was removed:");
     list(lines, doc, "dropped", "No longer shared:");
     List<String> listed = doc.texts("urls").stream().map(LinkShareCommand::withoutPin).toList();
     doc.texts("dropped").stream()
@@ -103,7 +103,8 @@ public final class LinkShareCommand extends Subcommand {
         lines,
         doc,
         "waiting_for",
-        "No answer yet from %s: away, or of an earlier version. Look again: echofield link share");
+        "No answer yet from %s: offline, or running an older version. Check again: echofield"
+            + " link share");
     return lines;
   }
 

@@ -21,7 +21,7 @@ public final class AlertCommands {
   @Command(
       customSynopsis = "echofield notices list [-o json]",
       description = {
-        "Shows where alerts go, how many wait, and why.",
+        "Shows where alerts go, how many are queued, and why.",
         "\"echofield notices\" does the same."
       },
       footer = "  echofield notices")
@@ -36,8 +36,8 @@ public final class AlertCommands {
   @Command(
       customSynopsis = "echofield notices [list|test]",
       description = {
-        "Shows where alerts go, how many wait, and why.",
-        "People get a message when a machine falls silent, needs help or is back."
+        "Shows where alerts go, how many are queued, and why.",
+        "An alert is sent when a machine goes silent, needs attention or recovers."
       },
       footer = {"  echofield notices", "  echofield notices test"})
   public static final class Notices extends Listing {}
@@ -45,19 +45,18 @@ public final class AlertCommands {
   @Command(
       customSynopsis = "echofield notices test [-o json]",
       description = {
-        "Sends a message to each destination and shows the answers.",
+        "Sends a test alert to each destination and shows the responses.",
         "Also calls notices.alive. Waits up to 2 minutes for a slow destination.",
-        "The running agent sends it, so that its own way to the outside is tested."
+        "The running agent sends it, so the test uses the agent's own network access."
       },
-      footerHeading =
-          "%nExit code 0 if all destinations accepted the message, else 1.%n%nExamples%n",
+      footerHeading = "%nExit code 0 if all destinations accepted the alert, else 1.%n%nExamples%n",
       footer = "  echofield notices test")
   public static final class Test extends Subcommand {
     @Override
     public Integer call() {
       return request("notices.test")
           .effort(TEST)
-          .intent("send a message to each destination")
+          .intent("send a test alert to each destination")
           .doing("sending")
           .judgedBy(Test::judge)
           .print("destinations", (doc, colours, now) -> AlertFormatter.tested(doc, colours));

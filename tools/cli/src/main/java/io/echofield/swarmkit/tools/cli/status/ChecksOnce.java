@@ -38,7 +38,7 @@ public record ChecksOnce(Findings found, SortedMap<String, String> faults) {
       } catch (ExecutionException e) {
         faults.put(look.getKey(), String.valueOf(e.getCause().getMessage()));
       } catch (TimeoutException e) {
-        faults.put(look.getKey(), "did not end in time");
+        faults.put(look.getKey(), "timed out");
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         faults.put(look.getKey(), "was interrupted");

@@ -18,9 +18,9 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "echofield health history [READING] [--on NODE [--fetch]] [--since TIME]",
     description = {
       "Shows what was wrong with a machine and when, or one reading over time.",
-      "The node keeps every health check for about a day, summaries of 10 minutes for two",
+      "The node keeps every health check for about a day, 10-minute summaries for two",
       "weeks, and hourly summaries for a year. Times are UTC. Other machines send their",
-      "summaries of 10 minutes, up to about 37 kB a day; never by radio."
+      "10-minute summaries, up to about 37 kB a day; never by radio."
     },
     footer = {
       "  echofield health history                       what was wrong today",
@@ -43,14 +43,13 @@ public final class HealthHistoryCommand extends Subcommand {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description =
-          "start of the period: so long ago, such as 6h or 7d (default: 1d; with --on 14d)")
+      description = "how far back to go, such as 6h or 7d (default: 1d; with --on 14d)")
   private Duration since;
 
   @Option(
       names = {"--on", "--node"},
       paramLabel = "NODE",
-      description = "the history of this machine (default: this one)")
+      description = "show the history of NODE (default: this machine)")
   private String on;
 
   @Option(names = "--fetch", description = "fetch it even over a metered link")

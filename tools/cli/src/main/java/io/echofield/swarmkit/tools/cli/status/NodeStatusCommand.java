@@ -27,11 +27,12 @@ import picocli.CommandLine.Option;
     description = "Shows a node's health, links, peers and pending entries, and what to do.",
     footerHeading =
         "%nExit code 2 when the node is not ok or ledgers of peers differ. A node without a%n"
-            + "working link continues alone, which is a fault only with --need-link.%n%nExamples%n",
+            + "working link continues alone, which is an error only with"
+            + " --need-link.%n%nExamples%n",
     footer = {
-      "  echofield status                      the one agent that runs on this machine",
+      "  echofield status                      the agent on this machine",
       "  echofield status -n node-a -o json    for programs",
-      "  echofield status --need-link          a node without a link is a fault too"
+      "  echofield status --need-link          also fail if no link is up"
     })
 public final class NodeStatusCommand extends Subcommand {
   @Option(

@@ -29,20 +29,22 @@ import picocli.CommandLine.Option;
       "phones and other machines, set http.page: 0.0.0.0:8443 in the configuration."
     },
     footer = {
-      "  echofield open              opens the page and prints its link",
-      "  echofield open --print      prints the link alone, as over ssh",
-      "  echofield open --operator   a link and QR code for one browser that may act",
-      "  echofield open --logins     who may act, and what they did",
-      "  echofield open --renew      a new link; earlier links and all logins end"
+      "  echofield open              opens the dashboard and prints its link",
+      "  echofield open --print      prints only the link, useful over ssh",
+      "  echofield open --operator   a login link and QR code for one browser",
+      "  echofield open --logins     who is logged in, and what they did",
+      "  echofield open --renew      a new link; revokes old links and all logins"
     })
 public final class OpenCommand extends Subcommand {
-  @Option(names = "--print", description = "print the link only; start no browser")
+  @Option(names = "--print", description = "print the link without opening a browser")
   private boolean print;
 
-  @Option(names = "--renew", description = "create a new link; earlier links and logins end")
+  @Option(names = "--renew", description = "create a new link and revoke earlier links and logins")
   private boolean renew;
 
-  @Option(names = "--operator", description = "print a link that logs one browser in, to act")
+  @Option(
+      names = "--operator",
+      description = "print a link that logs one browser in as an operator")
   private boolean operator;
 
   @Option(names = "--as", paramLabel = "NAME", description = "name of that login (default: yours)")
@@ -58,9 +60,11 @@ public final class OpenCommand extends Subcommand {
   public Integer call() {
     if (Stream.of(renew, operator, logins, logout != null).filter(given -> given).count() > 1) {
       throw new Failure(
-          Exit.USAGE, "--renew, --operator, --logins and --logout exclude each other", "give one");
+          Exit.USAGE,
+          "--renew, --operator, --logins and --logout are mutually exclusive",
+          "use only one");
     } else if (name != null && !operator) {
-      throw new Failure(Exit.USAGE, "--as names a login", "add --operator");
+      throw new Failure(Exit.USAGE, "--as applies only to operator logins", "add --operator");
     } else if (operator) {
       return logIn();
     } else if (logins) {
@@ -89,7 +93,8 @@ public final class OpenCommand extends Subcommand {
 
   private static String explanation(AnswerFields answer) {
     return Texts.format(
-            "This logs one browser in as %s, within %d minutes. It may then approve, restart and"
+            "This link logs one browser in as %s and expires in %d minutes. The browser can"
+                + " then approve, restart and"
                 + " run scripts.",
             answer.text("name"), answer.number("valid_s") / 60)
         + (answer.texts("elsewhere").isEmpty()
@@ -102,7 +107,7 @@ public final class OpenCommand extends Subcommand {
         answer.docs("ended").stream()
             .map(login -> "Ended the login " + login.text("id") + " of " + login.text("name") + ".")
             .toList();
-    return lines.isEmpty() ? List.of("Ended the unused link.") : lines;
+    return lines.isEmpty() ? List.of("Revoked the unused link.") : lines;
   }
 
   private ApiAnswer openInBrowser(ApiAnswer answer) {

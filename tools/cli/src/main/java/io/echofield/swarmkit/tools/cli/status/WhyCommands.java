@@ -16,7 +16,7 @@ public final class WhyCommands {
       description = "Explains the state of a task: reason, since when, and next step.",
       footer = "  echofield why task 3f2a")
   public static final class Task extends Subcommand {
-    @Parameters(paramLabel = "ID", description = "the first digits of its ID, at least 4")
+    @Parameters(paramLabel = "ID", description = "the task ID, or at least its first 4 digits")
     private String id;
 
     @Override
@@ -30,7 +30,7 @@ public final class WhyCommands {
   @Command(
       customSynopsis = "echofield why health [NODE] [-o json]",
       description = {
-        "Explains why a machine is unwell, since when, and what its rules do.",
+        "Explains why a machine is unhealthy, since when, and what its rules do.",
         "Also shows earlier attempts, and what helped other nodes with the same problem. For",
         "another machine it shows what this node knows, as \"why node\" does."
       },

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "echofield why node NODE [-o json]",
     description = {
       "Explains the state of a machine: reason, since when, and next step.",
-      "It shows what this node knows. \"peer\" is another name of the same command."
+      "It shows what this node knows. \"peer\" is an alias of this command."
     },
     footer = "  echofield why node van-2")
 public class WhyNodeCommand extends Subcommand {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "echofield why outbox [LINK] [-o json]",
     description = "Explains why entries are pending, since when, and what to do.",
     footer = {
-      "  echofield why outbox          all links for which something waits",
+      "  echofield why outbox          all links with pending entries",
       "  echofield why outbox ridge    one of them"
     })
 public final class WhyOutboxCommand extends Subcommand {
@@ -37,8 +37,7 @@ public final class WhyOutboxCommand extends Subcommand {
           request("link.list").doing("asking").ask(agent).as(LinkList.class).links();
       OutboxList outboxes = request("outbox.list").doing("asking").ask(agent).as(OutboxList.class);
       if (link != null && find(links, link).isEmpty()) {
-        throw new Failure(
-            Exit.USAGE, "no link is called \"" + link + "\"", "see echofield link list");
+        throw new Failure(Exit.USAGE, "no link named \"" + link + "\"", "see echofield link list");
       }
       List<WhyFormatter.Waiting> rows = new ArrayList<>();
       for (OutboxList.Outbox outbox : outboxes.links()) {

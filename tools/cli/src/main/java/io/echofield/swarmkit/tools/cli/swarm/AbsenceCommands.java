@@ -51,7 +51,7 @@ public final class AbsenceCommands {
       } else if (!machines.isGiven()) {
         throw new Failure(
             Exit.USAGE,
-            "name a machine, or use --all, --on or --label",
+            "specify a machine, or use --all, --on or --label",
             "see their names: echofield node list");
       }
       return machines.isOne() ? machines.names() : "NODE";
@@ -84,7 +84,7 @@ public final class AbsenceCommands {
     String exact = ReturnTimeFormat.exact(found, now.getZone());
     if (!found.isAfter(now.toInstant())) {
       throw new Failure(
-          Exit.USAGE, "--until: " + exact + " has passed", "give a later time; " + ending);
+          Exit.USAGE, "--until: " + exact + " is in the past", "give a later time; " + ending);
     } else if (found.isAfter(now.toInstant().plus(LONGEST))) {
       throw new Failure(
           Exit.USAGE,
@@ -98,9 +98,10 @@ public final class AbsenceCommands {
       customSynopsis = "echofield node away NODE | --all | --label KEY=VALUE [--until TIME]",
       description = {
         "Declares a machine away, so that its silence raises no alert.",
-        "If it is not back at that time, that is an alert. In a closed swarm, only the machine",
+        "An alert is sent if it is not back in time. In a closed swarm, only the machine",
         "itself and operators can declare it away.",
-        "Times are those of this machine. A day without an hour ends at 23:59; \"monday\" is the",
+        "Times are in this machine's time zone. A day without a time means 23:59; \"monday\""
+            + " is the",
         "next Monday."
       },
       footer = {
@@ -132,8 +133,8 @@ public final class AbsenceCommands {
   @Command(
       customSynopsis = "echofield node back NODE | --all | --label KEY=VALUE",
       description = {
-        "Ends the absence of a machine: its silence is an alarm again.",
-        "Type it when a machine is back before the time that was given to \"node away\"."
+        "Ends the absence of a machine, so that its silence raises alerts again.",
+        "Use it when a machine is back before the time that was given to \"node away\"."
       },
       footer = "  echofield node back van-2")
   public static final class Back extends OfNode {
@@ -151,23 +152,25 @@ public final class AbsenceCommands {
   @Command(
       customSynopsis = "echofield ack NODE [PROBLEM] [--until TIME] [--reason TEXT] [--undo]",
       description = {
-        "Says that a problem is known, so that it needs nobody for a while.",
-        "On all machines it leaves the headline and causes no messages, until that time, until it",
-        "gets worse, or until it is over. A problem that several machines share is known for all of them. In a",
-        "closed swarm, only the machine itself and operators can say so."
+        "Acknowledges a problem, which silences it for a while.",
+        "All machines omit it from the headline and send no alerts for it until that time,"
+            + " until it",
+        "gets worse, or until it is resolved. A problem that several machines share is"
+            + " acknowledged for all of them. In a",
+        "closed swarm, only the machine itself and operators can acknowledge it."
       },
       footer = {
-        "  echofield ack van-2 --until friday        all that is wrong with van-2 now",
+        "  echofield ack van-2 --until friday        all current problems of van-2",
         "  echofield ack van-2 battery_pct --reason \"new battery is ordered\"",
-        "  echofield ack --all disk_pct              the same problem of all machines",
-        "  echofield ack van-2 --undo                it needs a person again"
+        "  echofield ack --all disk_pct              one problem on all machines",
+        "  echofield ack van-2 --undo                remove the acknowledgement"
       })
   public static final class Ack extends OfMachines {
     @Parameters(
         index = "0",
         arity = "0..1",
         paramLabel = "NODE",
-        description = "a name from node list; none with --all, --on or --label")
+        description = "a name from node list; omit with --all, --on or --label")
     private String node;
 
     @Parameters(
@@ -183,28 +186,29 @@ public final class AbsenceCommands {
         description = "friday, 18:00, 3d or 2026-12-24 (default: in 7 days)")
     private String until;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "a note for the others")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "a note for other users")
     private String reason;
 
-    @Option(names = "--undo", description = "take it back")
+    @Option(names = "--undo", description = "remove the acknowledgement")
     private boolean undo;
 
     @Override
     public Integer call() {
       if (undo && (until != null || reason != null)) {
-        throw new Failure(Exit.USAGE, "--undo takes no time and no reason", "leave them out");
+        throw new Failure(
+            Exit.USAGE, "--undo cannot be used with --until or --reason", "omit them");
       }
       boolean onlyProblem = machines.isGiven() && about == null;
       String problem = onlyProblem ? node : about;
       String name = named(onlyProblem ? null : node);
-      Instant time = time(until, name, "to take it back: echofield ack " + name + " --undo");
+      Instant time = time(until, name, "to undo it: echofield ack " + name + " --undo");
       String what = (problem == null ? "the problems" : problem) + " of %s";
       String intent =
           undo
-              ? "let " + what + " need a person again"
-              : "declare "
+              ? "remove the acknowledgement of " + what
+              : "acknowledge "
                   + what
-                  + " known until "
+                  + " until "
                   + ReturnTimeFormat.exact(time, ZoneId.systemDefault());
       AgentRequest request =
           begin("ack")

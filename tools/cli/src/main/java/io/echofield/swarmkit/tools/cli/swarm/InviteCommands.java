@@ -50,8 +50,8 @@ public final class InviteCommands {
         "these options to the line: the owner of the machine decides by pasting it."
       },
       footer = {
-        "  echofield swarm invite van-2              for the machine that shall be van-2",
-        "  echofield swarm invite --uses 10          for ten machines and their names",
+        "  echofield swarm invite van-2              the machine joins as van-2",
+        "  echofield swarm invite --uses 10          ten machines with their own names",
         "  echofield swarm invite --accept orders,scripts --accept repairs=nginx,gpsd",
         "  ssh van-2 \"$$(echofield swarm invite van-2)\"",
         "  echofield swarm invite van-2 --file usb/van-2.code",
@@ -62,7 +62,7 @@ public final class InviteCommands {
     @Parameters(
         paramLabel = "NODE",
         arity = "0..1",
-        description = "the machine's new node name (default: the name it has)")
+        description = "the machine's new node name (default: its current name)")
     private String node;
 
     @Option(
@@ -94,7 +94,7 @@ public final class InviteCommands {
         if (node == null || file == null || uses != null) {
           throw new Failure(
               Exit.USAGE,
-              "--offline makes a file for one named machine",
+              "--offline requires NODE and --file, and cannot be used with --uses",
               "echofield swarm invite van-2 --file van-2.key --offline");
         }
         return membership(globals, node, file, consent);
@@ -127,7 +127,7 @@ public final class InviteCommands {
       if ((which == null) != all) {
         throw new Failure(
             Exit.USAGE,
-            "name one invitation, or all of them",
+            "specify either one invitation or --all",
             "echofield swarm members lists them; then echofield swarm withdraw ID, or --all");
       }
       return request("swarm.withdraw")
@@ -146,7 +146,7 @@ public final class InviteCommands {
         "                        [--accept WHAT] [--label KEY=VALUE]"
       },
       description = {
-        "Removes a machine and prints the line with which another one replaces it.",
+        "Removes a machine and prints the join command for its replacement.",
         "Open tasks for the old machine go to the new one. The line is valid once, within 24",
         "hours; keep it secret until then."
       },

@@ -46,10 +46,11 @@ import picocli.CommandLine.Parameters;
       "or reads standard input. Keep the code secret until it is used. The node keeps its open",
       "tasks, and remembers its link to the swarm. If the node is a member already, it only",
       "gets another link. A file from \"swarm invite --offline\" needs no network; if the file",
-      "names another node than this one, add --yes. \"config accept --help\" explains --accept."
+      "is for a different node name, add --yes. \"config accept --help\" explains --accept."
     },
     footerHeading =
-        "%nIt waits up to 30 s for a connection and 90 s for an answer, or 7 minutes in all%non a slow line.%n%nExamples%n",
+        "%nIt waits up to 30 s for a connection and 90 s for an answer, or 7 minutes in"
+            + " all%non a slow link.%n%nExamples%n",
     footer = {
       "  echofield join CODE",
       "  sudo echofield join CODE --accept orders,scripts --label site=north",
@@ -91,7 +92,7 @@ public final class JoinCommand extends Subcommand {
 
   @Option(
       names = "--leave",
-      description = "leave its closed swarm first; a copy of a member gets its own key")
+      description = "leave the current closed swarm first; a cloned member gets a new key")
   private boolean leave;
 
   @Mixin private ConsentOptions consent = new ConsentOptions();
@@ -221,7 +222,7 @@ public final class JoinCommand extends Subcommand {
             case "connecting" -> "trying %s";
             default -> link.slow() ? "trying %s" : "no connection to %s yet";
           };
-      return Table.printable(state.formatted(link.address()) + (link.slow() ? " (slow line)" : ""));
+      return Table.printable(state.formatted(link.address()) + (link.slow() ? " (slow link)" : ""));
     }
   }
 }

@@ -93,7 +93,7 @@ record JoinOptions(Globals globals, Path earlier) {
       }
     }
     if (links.isEmpty() && configured.links().isEmpty() && !stored.links().isEmpty()) {
-      say("The withdrawn links stay, because the node has no other one.");
+      say("The removed links were kept, because the node has no others.");
       return;
     }
     StoredSettings changed = stored.withOnly(links);

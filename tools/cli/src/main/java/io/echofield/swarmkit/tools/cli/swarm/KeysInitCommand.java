@@ -26,7 +26,7 @@ public final class KeysInitCommand extends Subcommand {
 
   @Option(
       names = "--no-authority",
-      description = "delete the authority's key: then nobody can ever join or leave")
+      description = "delete the authority key, so that no machine can ever join or leave")
   private boolean noAuthority;
 
   @Override

@@ -19,8 +19,8 @@ public final class NodeCommands {
   @Command(
       customSynopsis = "echofield node list [--readings] [--sort COLUMN] [-o json|jsonl]",
       description = {
-        "Lists every node that this one knows, with its state and the reason.",
-        "No node is ever forgotten because of time: one that stays away shows as silent or",
+        "Lists every known node, with its state and the reason.",
+        "Nodes never expire: one that stays unreachable shows as silent or",
         "offline."
       },
       footer = {
@@ -37,7 +37,7 @@ public final class NodeCommands {
     @Option(
         names = "--sort",
         paramLabel = "COLUMN",
-        description = "show readings, the worst first: load, cpu, ram, disk, temp, battery or down")
+        description = "sort by a reading, worst first: load, cpu, ram, disk, temp, battery or down")
     private ReadingColumn sort;
 
     @Override
@@ -69,7 +69,7 @@ public final class NodeCommands {
 
     @Override
     public Integer call() {
-      String removed = " is removed from the lists; it returns if it sends messages again";
+      String removed = " was removed from the lists; it reappears if it sends messages again";
       return request("node.forget")
           .with("node", node)
           .intent("forget " + node)

@@ -71,7 +71,7 @@ public final class RecoveryCommands {
       },
       footer = {
         "  echofield swarm recover /media/usb/north-sea.recovery",
-        "  echofield swarm remove base            the machine that is lost"
+        "  echofield swarm remove base            remove the lost machine"
       })
   public static final class Recover extends Subcommand {
 

@@ -61,7 +61,7 @@ final class RosterPages {
         taken = call(agent, "roster.take", Map.of("page", line.substring(MARK.length())));
       }
       return lacksRoster(taken)
-          ? Answers.with(joined, PROBLEM, "the file does not have all of it")
+          ? Answers.with(joined, PROBLEM, "the file is incomplete")
           : Answers.with(joined, COMPLETE, true);
     } catch (IOException e) {
       return Answers.with(joined, PROBLEM, e.getMessage());

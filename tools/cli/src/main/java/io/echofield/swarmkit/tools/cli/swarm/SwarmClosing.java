@@ -110,7 +110,7 @@ record SwarmClosing(Globals globals, AgentCalls agent, String command) {
     throw new Failure(
         Exit.USAGE,
         "this disconnects " + names + " until they join; nothing was changed",
-        "to continue, type: " + again() + " --yes");
+        "to continue, run: " + again() + " --yes");
   }
 
   private String again() {

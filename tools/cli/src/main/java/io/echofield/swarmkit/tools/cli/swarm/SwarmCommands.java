@@ -62,9 +62,10 @@ public final class SwarmCommands {
         "Removes a machine from the swarm.",
         "The swarm gets a new key, the machine's broker account is deleted, and members ignore",
         "what it writes from now on. Each member applies this as soon as it reaches it over a",
-        "link. If the machine has the authority key, all that it shared and ordered stays valid,",
-        "also what has not arrived here yet. Only a join on that machine undoes a removal, so at a",
-        "terminal the command asks first if the machine is in contact."
+        "link. If the machine has the authority key, everything it shared and ordered stays valid,",
+        "including entries that have not arrived here yet. Only a join on that machine"
+            + " undoes a removal, so at a",
+        "terminal the command asks first if the machine is reachable."
       },
       footer = {"  echofield swarm remove van-1", "  echofield swarm remove base --stolen"})
   public static final class Remove extends Subcommand {
@@ -75,7 +76,8 @@ public final class SwarmCommands {
     @Option(
         names = "--stolen",
         description =
-            "also for a machine with the authority key: keep only what has arrived here, and let its waiting orders fail")
+            "keep only its entries that have already arrived here, and fail its waiting"
+                + " orders, even if it has the authority key")
     private boolean stolen;
 
     @Override
@@ -95,7 +97,8 @@ public final class SwarmCommands {
       customSynopsis = "echofield swarm rotate [-o json]",
       description = {
         "Gives the swarm a new key.",
-        "All members receive it automatically, also those that are away now. You need this only",
+        "All members receive it automatically, including those that are offline now. You"
+            + " need this only",
         "if somebody may have read a member's disk: \"swarm remove\" changes the key too."
       },
       footer = "  echofield swarm rotate")

@@ -20,9 +20,9 @@ import picocli.CommandLine.Parameters;
       "                              [--accept WHAT] [--label KEY=VALUE]"
     },
     description = {
-      "Closes the swarm of this machine: from now on only invited machines take part.",
+      "Creates a closed swarm, which only invited machines can join.",
       "This node becomes the first member and keeps its open tasks. Its broker accepts other",
-      "machines, encrypted. Nodes of the present open swarm lose the connection until they",
+      "machines over TLS. Nodes of the current open swarm lose the connection until they",
       "join: the command lists them and asks first. \"config accept --help\" explains --accept."
     },
     footer = {
@@ -31,9 +31,7 @@ import picocli.CommandLine.Parameters;
     })
 public final class SwarmCreateCommand extends Subcommand {
 
-  @Parameters(
-      paramLabel = "TITLE",
-      description = "the swarm's name for people, up to 32 characters")
+  @Parameters(paramLabel = "TITLE", description = "the swarm's display name, up to 32 characters")
   private String title;
 
   @Option(
@@ -44,12 +42,12 @@ public final class SwarmCreateCommand extends Subcommand {
 
   @Option(
       names = "--no-broker",
-      description = "start no embedded broker: machines meet on another broker or a folder")
+      description = "do not start the embedded broker; use another broker or a folder")
   private boolean noBroker;
 
   @Option(
       names = "--no-authority",
-      description = "delete the authority's key: then nobody can ever join or leave")
+      description = "delete the authority key, so that no machine can ever join or leave")
   private boolean noAuthority;
 
   @Option(

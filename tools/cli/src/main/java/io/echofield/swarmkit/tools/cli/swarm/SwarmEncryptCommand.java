@@ -27,14 +27,14 @@ import picocli.CommandLine.Command;
       "upgraded. Encryption cannot be undone, and earlier versions can no longer take part."
     },
     footerHeading =
-        "%nExit code 0 if the swarm encrypts, 1 while members have not answered.%n%nExamples%n",
+        "%nExit code 0 if the swarm is encrypted, 1 while members have not answered.%n%nExamples%n",
     footer = "  echofield swarm encrypt")
 public final class SwarmEncryptCommand extends Subcommand {
   private static final String CALL = "swarm.encrypt";
   private static final long WAIT_SECONDS = 30;
   private static final long LOOK_MILLIS = 500;
   private static final String WARNING =
-      "Afterwards no machine of an earlier version can join, and no member can go back";
+      "Afterwards, machines with an earlier version cannot join, and members cannot";
 
   @Override
   public Integer call() throws InterruptedException {
@@ -46,7 +46,7 @@ public final class SwarmEncryptCommand extends Subcommand {
         }
         Prompt.confirm(
             globals,
-            List.of(WARNING, "to one. Encryption cannot be switched off."),
+            List.of(WARNING, "downgrade. Encryption cannot be switched off."),
             "Encrypt the swarm?");
         answer = poll(agent);
       }

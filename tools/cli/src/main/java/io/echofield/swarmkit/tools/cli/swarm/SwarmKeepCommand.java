@@ -23,14 +23,15 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "echofield swarm keep [N|all] [--yes] [-o json]",
     description = {
       "Lets the swarm forget all but its newest N finished tasks.",
-      "That bounds disk, heap and the time to join. The base archives what goes. Unfinished",
-      "tasks and shared settings stay. Nothing is forgotten until all members have answered",
-      "that they can; after that, earlier versions can no longer take part.",
+      "This limits disk use, heap use and the time to join. The base archives the older"
+          + " tasks. Unfinished",
+      "tasks and shared settings stay. Nothing is forgotten until all members have confirmed",
+      "that they support it; after that, earlier versions can no longer take part.",
       "Without N it shows what the swarm keeps."
     },
     footer = {
       "  echofield swarm keep 100000       about 100 MB on each machine",
-      "  echofield swarm keep all          forget no more",
+      "  echofield swarm keep all          stop forgetting tasks",
       "  echofield task list --archived    on the base"
     })
 public final class SwarmKeepCommand extends Subcommand {
@@ -81,7 +82,7 @@ public final class SwarmKeepCommand extends Subcommand {
     } else if (number < KeepPoll.TASKS_MIN || number > KeepPoll.TASKS_MAX) {
       throw new Failure(
           Exit.USAGE,
-          "a swarm keeps 100 to 100,000,000 tasks, or all, but this is \"" + typed + "\"",
+          "the number of tasks must be 100 to 100,000,000 or all, not \"" + typed + "\"",
           "echofield swarm keep 100000");
     }
     return number;
@@ -96,7 +97,7 @@ public final class SwarmKeepCommand extends Subcommand {
         globals,
         List.of(
             "Older tasks will only be in the archive on this machine. Once the first are",
-            "forgotten, no machine of an earlier version can join, and no member can go back."),
+            "forgotten, earlier versions cannot join, and members cannot downgrade."),
         Texts.format("Keep only the newest %,d finished tasks?", number));
   }
 

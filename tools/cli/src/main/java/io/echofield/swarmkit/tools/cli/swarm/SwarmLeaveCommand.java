@@ -18,9 +18,9 @@ import picocli.CommandLine.Command;
 @Command(
     customSynopsis = "echofield swarm leave [--yes] [-o json]",
     description = {
-      "Lets this machine leave its closed swarm.",
+      "Removes this machine from its closed swarm.",
       "It then belongs to no closed swarm, keeps its open tasks, and forgets its links to the",
-      "swarm. The last machine dissolves the swarm. To leave for another swarm, type \"join",
+      "swarm. The last machine dissolves the swarm. To leave for another swarm, run \"join",
       "--leave CODE\"."
     },
     footer = "  echofield swarm leave")
@@ -48,7 +48,7 @@ public final class SwarmLeaveCommand extends Subcommand {
       throw new Failure(
           Exit.USAGE,
           String.join(" ", lines) + " Nothing was changed",
-          "to continue, type: echofield swarm leave --yes");
+          "to continue, run: echofield swarm leave --yes");
     }
     HintPrinter.print(globals, lines);
     Prompt.require(globals, "Leave the swarm?");

@@ -28,8 +28,7 @@ abstract class AddingCommand extends Subcommand {
   @Option(
       names = "--batch",
       paramLabel = "N",
-      description =
-          "of several machines, N at a time; a failure or a machine that falls silent stops the rest")
+      description = "run on N machines at a time; stop if one fails or goes silent")
   private Integer batch;
 
   @Option(
@@ -41,7 +40,7 @@ abstract class AddingCommand extends Subcommand {
   @Option(
       names = "--expires",
       paramLabel = "TIME",
-      description = "do not start it later than this from now: 30s, 5m, 2h, 1d")
+      description = "expire unless started within this time: 30s, 5m, 2h, 1d")
   Duration expires;
 
   @Option(
@@ -61,16 +60,15 @@ abstract class AddingCommand extends Subcommand {
     if (batch != null && (!machines.isSeveral() || batch < 1)) {
       throw new Failure(
           Exit.USAGE,
-          "--batch needs several machines and a number from 1 on",
+          "--batch needs several machines and must be at least 1",
           "for example: echofield " + example);
     } else if (any && machines.isSeveral()) {
-      throw new Failure(
-          Exit.USAGE, "a task is for several machines or for any one, not both", "leave out --any");
+      throw new Failure(Exit.USAGE, "--any cannot be used with several machines", "omit --any");
     } else if (machines.hasNames()
         && (any || (!machines.isSeveral() && !machines.labels().isEmpty()))) {
       throw new Failure(
           Exit.USAGE,
-          "a task is for one node or for any, not both",
+          "--on NODE cannot be used with --any or --label",
           "use either --on or --any and --label");
     }
   }

@@ -85,6 +85,6 @@ public final class MachineOutput {
             result.status(),
             result.exitCode(),
             new CommandOutput(all.out(), all.errors(), false),
-            Optional.of("the output above begins with that of another attempt"));
+            Optional.of("the first part of the output above is from another attempt"));
   }
 }

@@ -40,15 +40,16 @@ import picocli.CommandLine.Spec;
     },
     description = {
       "Runs a command on other machines, and prints its output as it appears.",
-      "The machines must accept \"scripts\". The command runs once, beside other jobs, never as",
-      "root. It gets input only with --stdin. No shell reads it: for a pipe, write sh -c 'a | b'. It expires",
+      "The machines must accept \"scripts\". The command runs once, alongside other jobs, never as",
+      "root. It gets input only with --stdin. It does not run in a shell: for a pipe, use sh"
+          + " -c 'a | b'. It expires",
       "unless it starts within an hour. Ctrl-C ends only the wait.",
       "",
-      "All members of the swarm can read the command and its output, so type no secrets."
+      "All members of the swarm can read the command and its output, so do not include secrets."
     },
     footerHeading =
         "%nFor one machine, output and exit code are the command's. For several, exit code%n"
-            + "1 if any failed, 2 if only absent ones are left. Incomplete output is a failure.%n"
+            + "1 if any failed, 2 if only offline ones remain. Incomplete output is a failure.%n"
             + "%nExamples%n",
     footer = {
       "  echofield run --on 'van-*' -- df -h /data",
@@ -69,7 +70,7 @@ public final class RunCommand extends AddingCommand {
   @Option(
       names = "--max-time",
       paramLabel = "TIME",
-      description = "end the command after this time, at most 12h (default: 10m)")
+      description = "stop the command after this time, at most 12h (default: 10m)")
   private Duration maxTime;
 
   @Option(names = "--stdin", description = "pass on standard input, at most 1 MB")
@@ -88,7 +89,9 @@ public final class RunCommand extends AddingCommand {
   public Integer call() {
     if (!machines.isGiven() && !any) {
       throw new Failure(
-          Exit.USAGE, "name the machines before the command", "for example: echofield " + EXAMPLE);
+          Exit.USAGE,
+          "specify the machines before the command",
+          "for example: echofield " + EXAMPLE);
     }
     checkMachines(EXAMPLE);
     if (expires == null && WallTime.isPossible(System.currentTimeMillis())) {
@@ -144,15 +147,15 @@ public final class RunCommand extends AddingCommand {
     if (words.get(0).matches("(?s)[^/].*\\s.*")) {
       throw new Failure(
           Exit.USAGE,
-          "no shell splits the command into words",
-          "leave out the quotes, or write: -- sh -c " + ShellWord.of(words.get(0)));
+          "the command is not run by a shell",
+          "remove the quotes, or use: -- sh -c " + ShellWord.of(words.get(0)));
     }
     String line = words.stream().map(ShellWord::of).collect(Collectors.joining(" "));
     if (line.getBytes(StandardCharsets.UTF_8).length > Body.TEXT_BYTES_MAX
         || line.indexOf(UNDECODED) >= 0) {
       throw new Failure(
           Exit.USAGE,
-          "a command is text of at most " + Body.TEXT_BYTES_MAX + " bytes in UTF-8",
+          "the command must be valid UTF-8 of at most " + Body.TEXT_BYTES_MAX + " bytes",
           "share it as a script: echofield help config share");
     }
     return line;

@@ -158,14 +158,16 @@ final class RunOutput {
 
   private String whyNoExitCode() {
     return FailureText.read(task.reason()).is(FailureText.Kind.UNSUPPORTED)
-        ? "it does not accept commands, or has an earlier release; type there: sudo echofield config accept scripts"
+        ? "it does not accept commands, or has an earlier release; on that machine, run:"
+            + " sudo echofield config accept scripts"
         : task.why();
   }
 
   private String whyIncomplete() {
     String fetch = "echofield task output " + Lists.shortId(task.id());
     return known.stored()
-        ? "beyond 1 MB the middle is left out; write it to a file, and use echofield file get"
+        ? "it exceeds 1 MB, so the middle was omitted; write it to a file, and use echofield"
+            + " file get"
         : switch (obstacle) {
           case NARROW ->
               "a radio, folder or USB drive carries only its end; over a broker or HTTP link: "

@@ -33,12 +33,13 @@ import picocli.CommandLine.Parameters;
     description = {
       "Adds a task. When the command returns, the task is stored on this node's disk.",
       "Other nodes receive it when a link allows. \"echofield task actions\" lists the possible",
-      "actions. If no answer comes in time, type the same command again: it adds nothing twice.",
+      "actions. If the command times out, repeat it: it will not add a duplicate.",
       "Without --on, --all, --any or --label this node runs it. With --label alone, one machine",
-      "that has the label does. For several machines, one ID names their tasks together."
+      "that has the label does. For several machines, one group ID covers all their tasks."
     },
     footerHeading =
-        "%nWith --wait, exit code 1 unless it is done; 2 if only absent machines are left.%n%nExamples%n",
+        "%nWith --wait, exit code 1 unless it is done; 2 if only offline machines"
+            + " remain.%n%nExamples%n",
     footer = {
       "  echofield task add notify --param text=\"check the pump\"",
       "  echofield task add notify --on node-b --param text=hello --expires 2h",
@@ -60,8 +61,7 @@ public final class TaskAddCommand extends AddingCommand {
 
   @Option(
       names = "--idempotent",
-      description =
-          "a second run does no harm, so another node may take over if one disappears (default)")
+      description = "safe to run twice, so another node may take over if one disappears (default)")
   private boolean idempotent;
 
   @Option(
@@ -74,7 +74,8 @@ public final class TaskAddCommand extends AddingCommand {
   @Option(
       names = "--wait",
       description =
-          "wait for its end and print its result; of several machines, not for absent ones")
+          "wait for the task and print its result; with several machines, do not wait for"
+              + " offline ones")
   private boolean waits;
 
   @Override
@@ -82,7 +83,7 @@ public final class TaskAddCommand extends AddingCommand {
     checkMachines("task add " + action + " --all --batch 10");
     if (idempotent && exclusive) {
       throw new Failure(
-          Exit.USAGE, "--idempotent and --exclusive contradict each other", "use one of them");
+          Exit.USAGE, "--idempotent and --exclusive are mutually exclusive", "use one of them");
     }
     if (globals.isDryRun()) {
       return check(task("task.check"), "add a task \"" + action + "\" for");

@@ -79,12 +79,10 @@ public final class TaskCommands {
 
     @Option(
         names = "--all",
-        description = "also internal tasks, such as alerts, and each task of a group")
+        description = "include internal tasks, such as alerts, and each task of a group")
     private boolean all;
 
-    @Option(
-        names = "--archived",
-        description = "the tasks that the swarm has forgotten; on the base")
+    @Option(names = "--archived", description = "list archived tasks instead (only on the base)")
     private boolean archived;
 
     /**
@@ -130,7 +128,7 @@ public final class TaskCommands {
               && AnswerFields.of(answer).as(TaskList.class).counts().isEmpty()
           ? ApiAnswer.error(
               Exit.USAGE,
-              "this agent does not know --on, --action and --search",
+              "this agent does not support --on, --action and --search",
               "update the agent")
           : answer;
     }
@@ -166,7 +164,7 @@ public final class TaskCommands {
         return TaskFormatter.noneArchived(list);
       }
       return list.tasks().isEmpty() && filtered
-          ? List.of("no such tasks; all: echofield task list --all")
+          ? List.of("no matching tasks; to see all: echofield task list --all")
           : TaskFormatter.list(list, colours, now);
     }
   }
@@ -175,7 +173,7 @@ public final class TaskCommands {
       customSynopsis = "echofield task actions [NODE] [-o json]",
       description = {
         "Lists the actions that a node can run, each with an example to copy.",
-        "Without NODE: this node's. Other nodes report theirs in a closed swarm."
+        "The default is this node. Other nodes report theirs in a closed swarm."
       },
       footer = {"  echofield task actions", "  echofield task actions van-2"})
   public static final class Actions extends Subcommand {
@@ -194,7 +192,7 @@ public final class TaskCommands {
 
   /** A command about one task. */
   private abstract static class OneTask extends Subcommand {
-    @Parameters(paramLabel = "ID", description = "the first digits of its ID, at least 4")
+    @Parameters(paramLabel = "ID", description = "the task ID, or at least its first 4 digits")
     private String id;
 
     /** Waits for the end of the task or group, and returns the exit code. */
@@ -227,7 +225,7 @@ public final class TaskCommands {
       description = "Shows everything about one task, or each machine of a group.",
       footer = "  echofield task show 3f2a")
   public static final class Show extends OneTask {
-    @Option(names = "--wait", description = "wait for its end, as task add --wait does")
+    @Option(names = "--wait", description = "wait until it finishes, as task add --wait does")
     private boolean waits;
 
     @Override
@@ -246,7 +244,7 @@ public final class TaskCommands {
       description = "Lists every entry of one task: author, time and change.",
       footer = "  echofield task history 3f2a")
   public static final class History extends PagedCommand {
-    @Parameters(paramLabel = "ID", description = "the first digits of its ID, at least 4")
+    @Parameters(paramLabel = "ID", description = "the task ID, or at least its first 4 digits")
     private String id;
 
     @Override
@@ -263,7 +261,7 @@ public final class TaskCommands {
         return Long.valueOf(typed);
       } catch (NumberFormatException e) {
         throw new Failure(
-            Exit.USAGE, "--after is the number that an earlier list ended with", "", e);
+            Exit.USAGE, "--after must be the number that an earlier list ended with", "", e);
       }
     }
   }
@@ -271,8 +269,8 @@ public final class TaskCommands {
   @Command(
       customSynopsis = "echofield task cancel ID [--reason TEXT] [--wait]",
       description = {
-        "Cancels a task, or all of a group. What has been done stays done.",
-        "A script that runs gets TERM, and KILL after 5 s; a package installation is finished",
+        "Cancels a task, or all tasks of a group. Completed work is not undone.",
+        "A running script gets TERM, and KILL after 5 s; a package installation is finished",
         "first. The task shows as \"cancelling\" until its machine confirms the end."
       },
       footer = "  echofield task cancel 3f2a --reason \"typed twice\"")
@@ -309,12 +307,14 @@ public final class TaskCommands {
       if (runs) {
         lines.addAll(Paragraph.lines(answer.why().orElse("")));
         lines.add(
-            "Wait for its end: echofield task show " + answer.id().substring(0, 8) + " --wait");
+            "To wait until it stops: echofield task show "
+                + answer.id().substring(0, 8)
+                + " --wait");
       } else if (unaware.isPresent()) {
         HintPrinter.print(
             globals,
             Paragraph.lines(
-                unaware.get() + " has reported no start, and has yet to learn of this."));
+                unaware.get() + " has not reported a start or received the cancellation yet."));
       }
       return lines;
     }
@@ -323,7 +323,7 @@ public final class TaskCommands {
   @Command(
       customSynopsis = "echofield task approve ID",
       description = {
-        "Lets a task run on a node that asks first.",
+        "Approves a task for a node that requires approval.",
         "Such a node has \"remediation: {mode: approve}\" in its configuration. The task's creator and",
         "every operator may approve. \"task list --status open\" lists tasks that wait for approval. A",
         "reopened task needs approval again. For a group, this also approves its later batches."
@@ -340,11 +340,12 @@ public final class TaskCommands {
       customSynopsis = "echofield task retry ID [--wait]",
       description = {
         "Gives a failed task, or the failed tasks of a group, one more attempt.",
-        "A stopped roll then continues, past machines that are silent or whose task was cancelled."
+        "A stopped roll then continues, skipping machines that are silent or whose task was"
+            + " cancelled."
       },
       footer = "  echofield task retry 3f2a")
   public static final class Retry extends OneTask {
-    @Option(names = "--wait", description = "wait for its end, as task add --wait does")
+    @Option(names = "--wait", description = "wait until it finishes, as task add --wait does")
     private boolean waits;
 
     @Override
@@ -360,7 +361,7 @@ public final class TaskCommands {
   @Command(
       customSynopsis = "echofield task reopen ID",
       description = {
-        "Reopens a task that is done, cancelled or finally failed.",
+        "Reopens a task that is done, cancelled or permanently failed.",
         "Its history stays."
       },
       footer = "  echofield task reopen 3f2a")

@@ -123,7 +123,7 @@ public final class TaskWait {
         || task.allMachines().stream().anyMatch(one -> one.code().equals(runsOn))) {
       throw new Failure(
           Exit.FAILED,
-          "it is cancelled, but runs on: a machine's release cannot stop a script",
+          "the task is cancelled but still running: a machine's version cannot stop scripts",
           "see where: echofield task show " + id);
     }
     return false;
@@ -267,7 +267,7 @@ public final class TaskWait {
   }
 
   private Failure stopped(int exit, String why) {
-    return new Failure(exit, why, "the task stays: echofield task show " + id);
+    return new Failure(exit, why, "the task still exists: echofield task show " + id);
   }
 
   private int print(ApiAnswer answer) {
@@ -277,7 +277,8 @@ public final class TaskWait {
     ApiAnswer shown = new ApiAnswer(done ? Exit.OK : Exit.FAILED, answer.document());
     int exit = AnswerPrinter.print(globals, shown, "", (doc, colours, now) -> result);
     if (result.stream().limit(1).anyMatch(line -> line.startsWith(OneLine.CUT))) {
-      HintPrinter.print(globals, List.of("All of it: echofield task output " + id.substring(0, 8)));
+      HintPrinter.print(
+          globals, List.of("Full output: echofield task output " + id.substring(0, 8)));
     }
     if (!done) {
       globals.terminal().err().println("echofield: " + Table.printable(task.why()));

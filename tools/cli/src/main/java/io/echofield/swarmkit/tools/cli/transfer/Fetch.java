@@ -89,7 +89,8 @@ final class Fetch implements AutoCloseable {
   /** Adds the task, or continues with an equal one that is open, and waits for it. */
   int run(TransferKind kind, String node, Map<String, String> given, Arrival arrival) {
     if (MachineChoice.isSeveral(node)) {
-      throw new Failure(Exit.USAGE, "this fetches from one machine at a time", "name one");
+      throw new Failure(
+          Exit.USAGE, "this command works on one machine at a time", "specify a single name");
     }
     FileCheck checked = check(kind, node, given);
     FileCheck.Machine machine = checked.machines().get(0);
@@ -235,7 +236,7 @@ final class Fetch implements AutoCloseable {
   private void explain(TaskWait task, TransferRow transfer, ProgressLine line) {
     line.close();
     hint(task.show().row().why());
-    hint("The task stays if you press Ctrl-C. Later: " + later(transfer));
+    hint("The task continues if you press Ctrl-C. Later: " + later(transfer));
   }
 
   /** A line that breaks while the bytes flow is usually back soon, so the command stays. */
@@ -266,11 +267,11 @@ final class Fetch implements AutoCloseable {
     }
     hint(
         switch (transfer.waits().orElse(Obstacle.UNKNOWN)) {
-          case AWAY -> node + " is away; it sends this when it returns.";
+          case AWAY -> node + " is away; it will send this when it returns.";
           case NARROW ->
-              "Only a radio, folder or USB drive leads to "
-                  + node
-                  + ", and these carry no logs or files. The task waits for a broker or HTTP link.";
+              node
+                  + " is reachable only by radio, folder or USB drive, which carry no logs"
+                  + " or files. The task waits for a broker or HTTP link.";
           default -> "The transfer " + transfer.text() + ".";
         });
     hint("Later: " + later(transfer));
@@ -306,13 +307,13 @@ final class Fetch implements AutoCloseable {
               + ShellWord.of(transfer.subject() + "/"));
     }
     return cause == Cause.UNSUPPORTED
-        ? new Failure(Exit.FAILED, node + " has a version without transfers", "upgrade it first")
+        ? new Failure(Exit.FAILED, node + " runs a version without transfers", "upgrade it first")
         : new Failure(Exit.FAILED, node + ": " + reason, "");
   }
 
   private static Failure cannotList(String node) {
     return new Failure(
-        Exit.FAILED, node + " has a version that lists no folders", "upgrade it first");
+        Exit.FAILED, node + " runs a version that cannot list folders", "upgrade it first");
   }
 
   private void hint(String text) {
@@ -326,7 +327,7 @@ final class Fetch implements AutoCloseable {
     if (output.transfer().isPresent() && !output.stored()) {
       throw new Failure(
           Exit.FAILED,
-          "this node does not have that text; it went to "
+          "this node does not have that output; it was sent to "
               + output.transfer().get().creator()
               + ", or was deleted since",
           "fetch it again");

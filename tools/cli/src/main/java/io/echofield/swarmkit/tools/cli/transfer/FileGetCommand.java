@@ -21,11 +21,12 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "echofield file get NODE PATH [--to FILE] [--wait]",
     description = {
       "Fetches files of up to 4 GiB, or folders, from other machines.",
-      "With several machines, each gets a folder of its name. Files keep their modification time.",
-      "The transfer continues after a cut or a restart, and a machine that is away sends",
+      "With several machines, each gets a folder named after it. Files keep their"
+          + " modification time.",
+      "The transfer resumes after a lost connection or a restart, and a machine that is away sends",
       "the file when it returns. Its owner must accept the folder:",
       "  sudo echofield config accept files=/data",
-      "More than 100 kB on a metered link need --yes, and so does replacing a file.",
+      "More than 100 kB on a metered link requires --yes, and so does replacing a file.",
       "A new file is no more readable than its source; a replaced one keeps its mode."
     },
     footerHeading = "%nExit code 2 if the machine is away.%n%nExamples%n",
@@ -45,7 +46,7 @@ public final class FileGetCommand extends Subcommand {
   @Parameters(
       index = "1",
       paramLabel = "PATH",
-      description = "the whole path of a file or folder there, or a pattern in quotes")
+      description = "the absolute path of a remote file or folder, or a pattern in quotes")
   private String path;
 
   @Option(
@@ -63,8 +64,8 @@ public final class FileGetCommand extends Subcommand {
     if (!AcceptedFolders.isPlain(plain)) {
       throw new Failure(
           Exit.USAGE,
-          "that is no whole path of a file, without . and ..",
-          "write one like /data/rover.csv");
+          "PATH must be an absolute path without . or ..",
+          "for example: /data/rover.csv");
     }
     try (Fetch fetch = new Fetch(globals, options)) {
       TreeFetch tree = new TreeFetch(globals, fetch, to);

@@ -46,10 +46,12 @@ import picocli.CommandLine.Parameters;
     customSynopsis = "echofield file list [NODE [PATH]] [-o json|jsonl]",
     description = {
       "Lists transfers, or the files in a folder of another machine.",
-      "Alone, it shows the files that are put and fetched, and logs that are still awaited.",
+      "Without arguments, it shows sent and fetched files, and pending log requests.",
       "For each source of collect, it shows what waits, why, and the last arrival.",
-      "The two ends of a transfer show its progress. JSON has every transfer.",
-      "With NODE, it shows the folders that its owner accepts; with PATH, what is in one."
+      "The sender and the receiver show a transfer's progress. JSON output includes every"
+          + " transfer.",
+      "With NODE, it shows the folders that its owner accepts; with PATH, the contents of"
+          + " that folder."
     },
     footer = {"  echofield file list", "  echofield file list van-2 /data/camera"})
 public final class FileListCommand extends Subcommand {
@@ -68,7 +70,7 @@ public final class FileListCommand extends Subcommand {
       index = "1",
       arity = "0..1",
       paramLabel = "PATH",
-      description = "the folder's whole path there")
+      description = "the absolute path of a remote folder")
   private String path = "/";
 
   @Mixin private TransferOptions options;
@@ -84,7 +86,7 @@ public final class FileListCommand extends Subcommand {
     String folder = Fetch.plainPath(path);
     if (!folder.equals("/") && !AcceptedFolders.isPlain(folder + "/-")) {
       throw new Failure(
-          Exit.USAGE, "that is no whole path of a folder, without ..", "write one like /data");
+          Exit.USAGE, "PATH must be an absolute path without ..", "for example: /data");
     }
     try (Fetch fetch = new Fetch(globals, options)) {
       return fetch.run(
@@ -108,7 +110,7 @@ public final class FileListCommand extends Subcommand {
     try {
       return JsonRecords.read(FolderContents.class, JSON.std.mapFrom(output.text()));
     } catch (IOException e) {
-      throw new Failure(Exit.FAILED, "the listing is damaged", "ask again", e);
+      throw new Failure(Exit.FAILED, "the listing is damaged", "try again", e);
     }
   }
 
@@ -124,10 +126,10 @@ public final class FileListCommand extends Subcommand {
     }
     List<String> lines = new ArrayList<>(table.linesOr("no files"));
     if (listing.leftOut().orElse(0L) > 0) {
-      lines.add("Older entries left out: " + listing.leftOut().orElse(0L));
+      lines.add("Older entries omitted: " + listing.leftOut().orElse(0L));
     }
     if (listing.oddNames().orElse(0L) > 0) {
-      lines.add("Left out, because a transfer cannot name them: " + listing.oddNames().orElse(0L));
+      lines.add("Entries omitted because of unsupported names: " + listing.oddNames().orElse(0L));
     }
     return lines;
   }

@@ -64,16 +64,17 @@ import picocli.CommandLine.Parameters;
       "                        [--label KEY=VALUE]... [--as NAME] [--wait]"
     },
     description = {
-      "Sends files of up to 4 GiB into a folder of other machines.",
+      "Sends files of up to 4 GiB to a folder on other machines.",
       "This node keeps a copy, so a machine that is away gets it when it returns. A file",
-      "appears whole or not at all, and is never executable. The owner must accept the folder:",
+      "is written atomically, and is never executable. The owner must accept the folder:",
       "  sudo echofield config accept files=/srv/maps",
       "Missing folders below it are created. A replaced file keeps its mode, and a new one",
       "is no more readable than its source.",
-      "More than 100 kB on a metered link need --yes."
+      "More than 100 kB on a metered link requires --yes."
     },
     footerHeading =
-        "%nWith --wait, exit code 1 unless it is done; 2 if only absent machines are left.%n%nExamples%n",
+        "%nWith --wait, exit code 1 unless it is done; 2 if only offline machines"
+            + " remain.%n%nExamples%n",
     footer = {
       "  echofield file put maps.tar --all --to /srv/maps",
       "  echofield file put maps.tar --on 'van-*' --to /srv/maps --wait",
@@ -96,10 +97,11 @@ public final class FilePutCommand extends Subcommand {
       paramLabel = "FOLDER",
       required = true,
       description =
-          "the folder's whole path on those machines; or a file's, if it exists or has the name or suffix of FILE")
+          "absolute path of the remote folder; treated as a file if that file exists or has"
+              + " the name or suffix of FILE")
   private String folder;
 
-  @Option(names = "--as", paramLabel = "NAME", description = "the name of the one file there")
+  @Option(names = "--as", paramLabel = "NAME", description = "store a single file under this name")
   private String name;
 
   @Mixin private MachineOptions machines;
@@ -110,7 +112,7 @@ public final class FilePutCommand extends Subcommand {
   @Override
   public Integer call() {
     if (!machines.hasNames()) {
-      throw new Failure(Exit.USAGE, "name the machines", "add --all, or --on NODE");
+      throw new Failure(Exit.USAGE, "no machines specified", "add --all, or --on NODE");
     }
     Optional<String> invisible =
         PastedText.invisibleInPath(name == null ? folder : folder + "/" + name);
@@ -118,7 +120,7 @@ public final class FilePutCommand extends Subcommand {
       throw new Failure(
           Exit.USAGE,
           "the destination contains " + invisible.get(),
-          "type it again, or add --yes if that is meant");
+          "type it again, or add --yes if this is intended");
     }
     files = typedFiles.stream().map(LocalFile::path).distinct().toList();
     long bytes = files.stream().mapToLong(this::checkedSize).sum();
@@ -140,7 +142,8 @@ public final class FilePutCommand extends Subcommand {
       List<String> narrow = checked.names(TransferRoute.NARROW);
       if (!narrow.isEmpty()) {
         hint(
-            "Only a radio, folder or USB drive leads to %s, and these carry no files. The file waits for a broker or HTTP link."
+            ("%s can be reached only by radio, folder or USB drive, which carry no files. The"
+                    + " file waits for a broker or HTTP link.")
                 .formatted(MessageCatalog.names(narrow)));
       }
       List<Put> added = files.stream().map(file -> add(agent, checked, file, paid)).toList();
@@ -159,29 +162,28 @@ public final class FilePutCommand extends Subcommand {
   private long checkedSize(Path file) {
     if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
       String next =
-          Files.isDirectory(file) ? "pack it with tar first" : "check its name and rights";
-      throw new Failure(Exit.USAGE, file + " is no file that you can read", next);
+          Files.isDirectory(file) ? "pack it with tar first" : "check its name and permissions";
+      throw new Failure(Exit.USAGE, file + " is not a readable file", next);
     } else if (!AcceptedFolders.isPlain(pathOf(file))) {
       throw new Failure(
           Exit.USAGE,
-          "--to and the file's name must make a path of at most %s bytes, without . and .."
+          ("--to and the file's name must form an absolute path of at most %s bytes, without"
+                  + " . or ..")
               .formatted(AcceptedFolders.PATH_BYTES_MAX),
-          "write one like /srv/maps");
+          "for example: /srv/maps");
     } else if (name == null && !file.equals(file.resolveSibling(file.getFileName().toString()))) {
       throw new Failure(
           Exit.USAGE,
           "the name of " + file + " is not UTF-8",
-          "give it another name there with --as NAME");
+          "choose another name with --as NAME");
     } else if (AcceptedFolders.nameOf(pathOf(file)).startsWith(".")) {
       throw new Failure(
-          Exit.USAGE,
-          "hidden files are not transferred",
-          "give it another name there with --as NAME");
+          Exit.USAGE, "hidden files are not transferred", "choose another name with --as NAME");
     }
     try {
       long size = Files.size(file);
       if (size > TransferMessage.FILE_BYTES_MAX) {
-        throw new Failure(Exit.USAGE, file + " has more than 4 GiB", "split it");
+        throw new Failure(Exit.USAGE, file + " is larger than 4 GiB", "split it");
       }
       return size;
     } catch (IOException e) {

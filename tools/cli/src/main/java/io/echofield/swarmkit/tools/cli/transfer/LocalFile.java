@@ -66,8 +66,8 @@ public record LocalFile(Globals globals, Path file) {
       if (globals.format() != Format.TABLE) {
         throw new Failure(
             Exit.USAGE,
-            "standard output cannot have both the file and JSON",
-            "name a file with --to");
+            "cannot write both the file and JSON to standard output",
+            "choose a file with --to");
       }
       return new LocalFile(globals, OUTPUT);
     }
@@ -81,15 +81,18 @@ public record LocalFile(Globals globals, Path file) {
     Path folder = file.toAbsolutePath().getParent();
     if (!Files.isDirectory(folder)) {
       throw new Failure(
-          Exit.CANNOT_CREATE, "there is no folder " + file.getParent(), "create it first");
+          Exit.CANNOT_CREATE, "no such folder: " + file.getParent(), "create it first");
     } else if (isDevice(file)) {
       return new LocalFile(globals, file);
     } else if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
         && !(globals.isYes() && Files.isRegularFile(file))) {
       throw new Failure(
-          Exit.CANNOT_CREATE, file + " exists", "name another with --to, or replace it with --yes");
+          Exit.CANNOT_CREATE,
+          file + " exists",
+          "choose another name with --to, or replace it with --yes");
     } else if (!Files.isWritable(folder)) {
-      throw new Failure(Exit.CANNOT_CREATE, "cannot write " + file, "name another with --to");
+      throw new Failure(
+          Exit.CANNOT_CREATE, "cannot write " + file, "choose another name with --to");
     }
     return new LocalFile(globals, file);
   }
@@ -175,7 +178,7 @@ public record LocalFile(Globals globals, Path file) {
     giveToSudoUser(file);
     return output.mode().isPresent()
         ? remark
-        : "; it is private, because its mode there is unknown";
+        : "; it is private, because its original mode is unknown";
   }
 
   /** Creates a folder and those above it. */
@@ -185,7 +188,7 @@ public record LocalFile(Globals globals, Path file) {
       try {
         giveToSudoUser(Files.createDirectory(folder));
       } catch (IOException e) {
-        throw Failure.cannotWrite(folder, e, "name another folder with --to");
+        throw Failure.cannotWrite(folder, e, "choose another folder with --to");
       }
     }
   }

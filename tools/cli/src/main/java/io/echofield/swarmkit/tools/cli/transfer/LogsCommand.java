@@ -43,7 +43,7 @@ public final class LogsCommand extends Subcommand {
   @Option(
       names = "--since",
       paramLabel = "TIME",
-      description = "all lines from this long ago on: 30m, 1h, 2d; not for a file")
+      description = "only lines newer than this: 30m, 1h, 2d; not for a file")
   private Duration since;
 
   @Option(
@@ -58,11 +58,12 @@ public final class LogsCommand extends Subcommand {
   public Integer call() {
     log = Fetch.plainPath(log);
     if (!Services.isLegalName(log) && !AcceptedFolders.isPlain(log)) {
-      throw new Failure(Exit.USAGE, "that is no service and no whole path", "write one like nginx");
+      throw new Failure(
+          Exit.USAGE, "expected a service name or an absolute path", "for example: nginx");
     } else if (lines != null && (lines < 1 || lines > ServiceLog.LINES_MAX)) {
       throw new Failure(Exit.USAGE, "--lines must be 1 to " + ServiceLog.LINES_MAX, "");
     } else if (since != null && log.startsWith("/")) {
-      throw new Failure(Exit.USAGE, "the lines of a file have no known time", "use --lines");
+      throw new Failure(Exit.USAGE, "--since cannot be used with a log file", "use --lines");
     }
     Map<String, String> parameters = new TreeMap<>(Map.of(Transfer.LOG, log));
     if (since != null) {

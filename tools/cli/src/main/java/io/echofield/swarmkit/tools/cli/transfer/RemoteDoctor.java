@@ -76,7 +76,7 @@ public final class RemoteDoctor {
         ? Diagnosis.fix(
             exam.what(),
             "is " + ReadingText.clockOffset(aheadMillis) + ", compared with this machine",
-            "set the wrong one",
+            "correct whichever clock is wrong",
             "sudo timedatectl set-ntp true")
         : exam;
   }

@@ -23,16 +23,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     customSynopsis = "echofield task output ID [--to FILE] [--wait] [-o json]",
     description = {
-      "Prints all that a script printed, up to 1 MB, or the report before a repair.",
+      "Prints a script's full output, up to 1 MB, or the report before a repair.",
       "The ledger has only the last 512 bytes, so the rest is fetched from its machine.",
-      "With the ID of a transfer, it prints what that has fetched. For a command of",
-      "\"echofield run\" it waits, prints and exits as that does. Of a running script it",
+      "With the ID of a transfer, it prints what was fetched. For a command of",
+      "\"echofield run\" it waits, prints and exits like that command. For a running script it",
       "prints the output so far, with exit code 1."
     },
     footerHeading = "%nExit code 2 if the machine is away.%n%nExamples%n",
     footer = {"  echofield task output 3f2a", "  echofield task output 7c1e --to rover.csv"})
 public final class TaskOutputCommand extends Subcommand {
-  @Parameters(paramLabel = "ID", description = "the first digits of the task's ID, at least 4")
+  @Parameters(paramLabel = "ID", description = "the task ID, or at least its first 4 digits")
   private String id;
 
   @Option(
@@ -59,7 +59,7 @@ public final class TaskOutputCommand extends Subcommand {
         Fetch.Arrival save = done -> place(done).save(fetch, done);
         return isForgottenFile ? save.take(output) : fetch.await(output.id(), false, save);
       } else if (to != null) {
-        throw new Failure(Exit.USAGE, "this task has fetched no file", "leave out --to");
+        throw new Failure(Exit.USAGE, "this task did not fetch a file", "omit --to");
       } else if (output.transfer().isPresent() && !output.transfer().get().is(TransferKind.PUT)) {
         return fetch.await(
             output.id(), false, done -> collect(fetch, output.transfer().get(), done));

@@ -17,7 +17,7 @@ public final class TransferOptions {
   @Option(
       names = "--expires",
       paramLabel = "TIME",
-      description = "give up this long from now: 2h, 1d (default: 30d for files)")
+      description = "give up after this time: 2h, 1d (default: 30d for files)")
   private Duration expires;
 
   @Option(
@@ -29,7 +29,7 @@ public final class TransferOptions {
 
   @Option(
       names = "--wait",
-      description = "wait for its end; a single transfer also for an absent machine")
+      description = "wait until it finishes; a single transfer also waits for an offline machine")
   private boolean waits;
 
   boolean waits() {

@@ -109,7 +109,9 @@ final class TreeFetch {
   int run(String nodes, String path, boolean isFolder) {
     if (LocalFile.isOutput(to)) {
       throw new Failure(
-          Exit.USAGE, "standard output takes only one file", "name a folder with --to");
+          Exit.USAGE,
+          "only one file can be written to standard output",
+          "choose a folder with --to");
     }
     fetch.listsForFiles = true;
     // This machine is left out unless it accepts the path, which may be an accepted folder itself.
@@ -151,7 +153,7 @@ final class TreeFetch {
       int slash = path.split("[*?]", 2)[0].lastIndexOf('/');
       if (slash == 0) {
         throw new Failure(
-            Exit.USAGE, "a pattern must begin with a folder", "write one like '/data/*.csv'");
+            Exit.USAGE, "a pattern must begin with a folder", "for example: '/data/*.csv'");
       }
       return Item.folder(
           node, path.substring(0, slash), base, List.of(path.substring(slash + 1).split("/", -1)));
@@ -218,7 +220,7 @@ final class TreeFetch {
       String name = entry.name();
       // The other machine must not choose where this one writes.
       if (name.contains("/") || name.startsWith(".") || !AcceptedFolders.isPlain("/" + name)) {
-        throw new Failure(Exit.FAILED, folder.node() + ": the listing is damaged", "ask again");
+        throw new Failure(Exit.FAILED, folder.node() + ": the listing is damaged", "try again");
       } else if (!patterns.isEmpty() && !matches(patterns.get(0), name)) {
         continue;
       }

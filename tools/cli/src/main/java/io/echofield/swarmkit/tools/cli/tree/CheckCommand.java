@@ -37,18 +37,18 @@ import picocli.CommandLine.Parameters;
     description = {
       "A plugin for Nagios, Icinga and others: one line, and an exit code.",
       "  health   the score of this node, 0 to 100",
-      "  swarm    problems that need a person; with -v a line for each",
-      "  ledger   reachable nodes with other tasks",
+      "  swarm    problems that need attention; -v lists them",
+      "  ledger   reachable nodes whose ledger differs",
       "  outbox   pending entries",
-      "  tasks    those that failed",
-      "  RANGE    where the value is good: 10, 10:, ~:10 or 10:20; @ means the opposite"
+      "  tasks    failed tasks",
+      "  RANGE    acceptable values: 10, 10:, ~:10 or 10:20; @ inverts the range"
     },
     footerHeading =
         "%nExit code 0 OK, 1 WARNING, 2 CRITICAL, 3 UNKNOWN. Here -c means --critical, and%n"
-            + "-t the seconds of --timeout; the configuration file is --config.%n%nExamples%n",
+            + "-t means --timeout in seconds; the configuration file is --config.%n%nExamples%n",
     footer = {
       "  echofield check health",
-      "  echofield check health -w 80: -c 50:      alert if the score is below",
+      "  echofield check health -w 80: -c 50:      alert if the score is lower",
       "  echofield check outbox -w 100 -c 1000     alert if more are pending"
     })
 final class CheckCommand extends Subcommand {
@@ -210,7 +210,7 @@ final class CheckCommand extends Subcommand {
         result.judge("differing", others.size(), "", others.isEmpty() ? State.OK : State.WARNING),
         others.isEmpty()
             ? "all reachable nodes have the ledger " + own
-            : "other tasks on " + String.join(", ", others));
+            : "the ledger differs on " + String.join(", ", others));
   }
 
   private int outbox(Overview overview, AgentCalls agent) {
@@ -222,7 +222,7 @@ final class CheckCommand extends Subcommand {
             .orElse(0);
     State judged = result.judge("owed", owed, "", State.OK);
     result.data("oldest", oldest + "s;;;0");
-    return say(judged, owed == 1 ? "1 entry waits" : owed + " entries wait for other nodes");
+    return say(judged, owed == 1 ? "1 entry is pending" : owed + " entries are pending");
   }
 
   private int tasks(Overview overview, AgentCalls agent) {

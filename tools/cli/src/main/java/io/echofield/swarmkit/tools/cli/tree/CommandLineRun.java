@@ -211,7 +211,7 @@ public final class CommandLineRun {
           new Failure(
               Exit.USAGE,
               "no command",
-              "to start a node, type echofield agent run OPTIONS",
+              "to start a node, run: echofield agent run OPTIONS",
               thrown));
     }
     String line;
@@ -250,7 +250,7 @@ public final class CommandLineRun {
       return "unknown option \"" + flag + "\"" + suggestion(flag, spec.optionsMap().keySet());
     }
     if (spec.subcommands().isEmpty()) {
-      return "unexpected word \"" + typed + "\"";
+      return "unexpected argument \"" + typed + "\"";
     }
     return "unknown command \"" + typed + "\"" + suggestion(typed, spec.subcommands().keySet());
   }

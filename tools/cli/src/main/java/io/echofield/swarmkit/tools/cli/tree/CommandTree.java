@@ -126,7 +126,7 @@ final class CommandTree {
           CommandEntry.group(
               "node",
               "node list|away|back|forget",
-              "Lists the nodes that this one knows, and says which are away.",
+              "Lists known nodes and manages planned absences.",
               CommandEntry.of("list", NodeCommands.Listing::new),
               CommandEntry.of("away", AbsenceCommands.Away::new),
               CommandEntry.of("back", AbsenceCommands.Back::new),
@@ -207,7 +207,7 @@ final class CommandTree {
               CommandEntry.group(
                   "account",
                   "broker account add|list|remove",
-                  "Accounts of other tools, such as Home Assistant, on this node's broker.",
+                  "Manages broker accounts for other tools, such as Home Assistant.",
                   CommandEntry.of("add", AccountCommands.Add::new),
                   CommandEntry.of("list", AccountCommands.Listing::new),
                   CommandEntry.of("remove", AccountCommands.Remove::new))),

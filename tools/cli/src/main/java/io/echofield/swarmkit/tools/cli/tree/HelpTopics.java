@@ -37,6 +37,6 @@ final class HelpTopics {
     return "Keys of the configuration file:\n\n"
         + String.join("\n", Paragraph.below(keys))
         + "\n\nWhat a key means:  echofield help KEY\n"
-        + "Its value here:    echofield config show --effective\n";
+        + "Its current value:    echofield config show --effective\n";
   }
 }

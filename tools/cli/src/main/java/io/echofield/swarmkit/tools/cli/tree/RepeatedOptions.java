@@ -34,6 +34,6 @@ final class RepeatedOptions {
 
   /** Leaves out the values, which may be secret. */
   static String refusal(String name) {
-    return name + " is given twice; give it only once";
+    return name + " is given twice; specify it only once";
   }
 }

@@ -33,7 +33,7 @@ record SignedPackage(Path file, long bytes, String name, String version) {
     List<String> versions = all.stream().map(SignedPackage::version).distinct().toList();
     if (versions.size() > 1) {
       String fault = "these files have different versions: " + MessageCatalog.names(versions);
-      throw new Failure(Exit.USAGE, fault, "name the files of one build");
+      throw new Failure(Exit.USAGE, fault, "use the files of one build");
     } else if (!all.get(0).name().equals(UpgradeOrder.PACKAGE)) {
       throw all.get(0).lacks(UpgradeOrder.PACKAGE, "an add-on needs its main package");
     }
@@ -48,7 +48,7 @@ record SignedPackage(Path file, long bytes, String name, String version) {
         throw new Failure(Exit.USAGE, file + " is not a signed package", next);
       } else if (!name.matches()) {
         String next = "keep its name, such as echofield_VERSION_all.deb.signed";
-        throw new Failure(Exit.USAGE, file + " is not named like a package of EchoField", next);
+        throw new Failure(Exit.USAGE, file + " is not named like an EchoField package", next);
       }
       return new SignedPackage(file, Files.size(file), name.group(1), name.group(2));
     } catch (IOException e) {
@@ -58,7 +58,8 @@ record SignedPackage(Path file, long bytes, String name, String version) {
 
   /** Returns the error that another package of this build was not named. */
   Failure lacks(String other, String why) {
-    return new Failure(Exit.USAGE, why, "also name " + other + "_" + version + "_all.deb.signed");
+    return new Failure(
+        Exit.USAGE, why, "also specify " + other + "_" + version + "_all.deb.signed");
   }
 
   /** Returns its place on the machines. It has no version, so a later put replaces an earlier. */

@@ -62,7 +62,7 @@ import picocli.CommandLine.Parameters;
       "  sudo echofield config accept upgrades=KEY",
       "A metered link needs --yes."
     },
-    footerHeading = "%nExit code 1 if one fails; 2 if only absent machines are left.%n%nExamples%n",
+    footerHeading = "%nExit code 1 if one fails; 2 if only offline machines remain.%n%nExamples%n",
     footer = {
       "  echofield upgrade *.signed --all",
       "  echofield upgrade *.signed --all --dry-run",
@@ -101,9 +101,9 @@ public final class UpgradeCommand extends Subcommand {
   @Override
   public Integer call() {
     if (!machines.hasNames()) {
-      throw new Failure(Exit.USAGE, "name the machines", "add --all, or --on NODE");
+      throw new Failure(Exit.USAGE, "no machines specified", "add --all, or --on NODE");
     } else if (batch < 1) {
-      throw new Failure(Exit.USAGE, "--batch needs a number from 1 on", "for example: --batch 10");
+      throw new Failure(Exit.USAGE, "--batch must be at least 1", "for example: --batch 10");
     }
     packages = SignedPackage.readAll(files);
     try (AgentCalls agent = globals.agent(FilePutCommand.EFFORT)) {
@@ -155,7 +155,7 @@ public final class UpgradeCommand extends Subcommand {
           AnswerPrinter.check(agent.call("task.check", order(current).with("unchecked", true)));
     }
     note("Up to date: %s.", current);
-    note("Left out, because no broker or HTTP link leads there: %s.", narrow);
+    note("Skipped, because there is no broker or HTTP link: %s.", narrow);
     List<String> left = named(name -> !current.contains(name) && !narrow.contains(name));
     if (left.isEmpty()) {
       return left;
@@ -174,7 +174,7 @@ public final class UpgradeCommand extends Subcommand {
     for (String name : names) {
       if (!unchecked && PackageVersions.isOlder(packages.get(0).version(), before.get(name))) {
         String fault = name + " runs " + before.get(name) + ", which is newer than these files";
-        throw new Failure(Exit.USAGE, fault, "name newer ones, or add --on '!" + name + "'");
+        throw new Failure(Exit.USAGE, fault, "use newer files, or add --on '!" + name + "'");
       }
       List<String> has =
           unchecked
@@ -196,7 +196,7 @@ public final class UpgradeCommand extends Subcommand {
         "Add-ons unknown: %s. Such a machine gets all files, and installs those that it has.",
         unknown);
     note(
-        "No rollback: %s. Version 0.1.0 cannot go back by itself if the new one fails.",
+        "No rollback: %s. Version 0.1.0 cannot roll back automatically if the new one fails.",
         names.stream().filter(name -> before.get(name).startsWith("0.1.")).toList());
     note(
         "Away: %s. Such a machine is upgraded when it returns.",
@@ -217,7 +217,7 @@ public final class UpgradeCommand extends Subcommand {
     for (ActionList.ActionRow action : AnswerFields.of(answer).as(ActionList.class).actions()) {
       String help = action.action().equals(UpgradeConsent.ACTION.text()) ? action.help() : "";
       if (UpgradeTexts.isOwnersScript(help)) {
-        String next = "to leave it out, add --on '!" + name + "'";
+        String next = "to skip it, add --on '!" + name + "'";
         throw new Failure(Exit.USAGE, name + " has a script of its own named upgrade", next);
       } else if (!UpgradeTexts.packages(help).isEmpty()) {
         return UpgradeTexts.packages(help);
@@ -289,7 +289,9 @@ public final class UpgradeCommand extends Subcommand {
     for (NodeRow node : AnswerFields.of(agent, "node.list").as(NodeList.class).nodes()) {
       builds.put(node.node(), node.version().orElse("unknown"));
       if (before == null && node.self() && node.version().orElse("").startsWith("0.1.")) {
-        note("Upgrade %s first: a leader of 0.1.0 checks no builds.", List.of(node.node()));
+        note(
+            "Upgrade %s first: version 0.1.0 does not verify the builds that it rolls out.",
+            List.of(node.node()));
       }
     }
     return builds;

@@ -103,9 +103,9 @@ class CarryCommandsTest {
   @ParameterizedTest
   @CsvSource({
     "1 2 3 4, ",
-    "1 3 4,   van-1.bundle.2: volume 2 of an export by van-1 is not there",
-    "4,       van-1.bundle: volumes 1 to 3 of an export by van-1 are not there",
-    "1 2 3,   van-1.bundle.4: volume 4 of an export by van-1 is not there"
+    "1 3 4,   van-1.bundle.2: volume 2 of an export by van-1 is missing",
+    "4,       van-1.bundle: volumes 1 to 3 of an export by van-1 are missing",
+    "1 2 3,   van-1.bundle.4: volume 4 of an export by van-1 is missing"
   })
   void reportsMissingVolumesInAFolder(String volumes, String missing) throws IOException {
     for (String volume : volumes.split(" ")) {

@@ -182,17 +182,17 @@ class CommandParsingTest {
     "task lst, did you mean \"list\"?",
     "task add x --prio 3, did you mean \"--priority\"?",
     "status --node-di x, did you mean \"--node-id\"?",
-    "task add x --any --on node-b, for one node or for any",
-    "task add x --idempotent --exclusive, contradict each other",
+    "task add x --any --on node-b, cannot be used with --any or --label",
+    "task add x --idempotent --exclusive, are mutually exclusive",
     "--node-id a --sync-path /srv/sync, echofield agent run",
     "--link=mqtt://192.0.2.7, echofield agent run",
     "agent -n a --broker, echofield agent run",
     "status --sync-path /srv/sync, unknown option",
     "--insecure status, unknown option",
     "task retry, task retry needs ID",
-    "status extra, unexpected word \"extra\"",
+    "status extra, unexpected argument \"extra\"",
     "task add, task add needs ACTION",
-    "task add x --expires soon, is not a time; write 500ms",
+    "task add x --expires soon, is not a duration; use a value like 500ms",
     "status -o xml, xml",
     "demo --nodes 1, nodes must be 2 to 9"
   })
@@ -334,7 +334,8 @@ class CommandParsingTest {
     assertThat(out()).isEmpty();
     assertThat(err())
         .isEqualTo(
-            "echofield: this agent does not know --on, --action and --search; update the agent\n");
+            "echofield: this agent does not support --on, --action and --search; update the"
+                + " agent\n");
     assertThat(run("task", "list", "--status", "open")).isZero();
   }
 

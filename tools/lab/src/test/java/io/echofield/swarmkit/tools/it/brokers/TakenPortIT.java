@@ -36,7 +36,9 @@ class TakenPortIT extends InLab {
 
     Lab.Result doctor = lab.run("doctor", "-n", "base");
     assertThat(doctor.exit()).isEqualTo(1);
-    assertThat(doctor.out()).contains(first.text("what")).containsPattern("1 thing must be done");
+    assertThat(doctor.out())
+        .contains(first.text("what"))
+        .containsPattern("1 problem must be fixed");
     base.stop();
   }
 }

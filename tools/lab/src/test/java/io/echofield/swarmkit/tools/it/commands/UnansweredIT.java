@@ -24,7 +24,7 @@ class UnansweredIT extends InLab {
     signal(node, "CONT");
     assertThat(unanswered.exit()).isEqualTo(69);
     assertThat(unanswered.err())
-        .contains("the task may have been added; type the same command again");
+        .contains("the task may have been added; repeat the command within");
 
     Lab.Result again = lab.run(ADD);
     assertThat(again.exit()).as(again.err()).isZero();

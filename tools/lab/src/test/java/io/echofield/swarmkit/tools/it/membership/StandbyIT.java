@@ -137,7 +137,7 @@ class StandbyIT {
     assertThat(
             String.join(
                 " ", SwarmFormatter.recovered(answer.as(SwarmRecovered.class), Optional.empty())))
-        .contains("they dial port 1,", "away")
+        .contains("they use port 1,", "away")
         .doesNotContain("reconnect automatically");
   }
 

@@ -69,6 +69,6 @@ class Release3775deddIT extends WithEarlierRelease {
                     .equals("running"));
     Lab.Result cancelled = lab.runProgram(command(now, "task cancel " + id + " --wait -n base"));
     assertThat(cancelled.exit()).isOne();
-    assertThat(cancelled.err()).contains("runs on");
+    assertThat(cancelled.err()).contains("cancelled but still running");
   }
 }

@@ -161,7 +161,7 @@ class EncryptionIT extends InLab {
     Lab.Node upgraded = start("old", "");
     await("old is back", Lab.START_MAX)
         .until(() -> base.sees("old").matches("ok|degraded|critical"));
-    assertThat(run("swarm encrypt --yes -n base").out()).contains("The swarm encrypts");
+    assertThat(run("swarm encrypt --yes -n base").out()).contains("The swarm is encrypted");
     Lab.Node back = start("van", "");
     String task = base.addNotify(TEXT);
     await("all have the task", Lab.START_MAX)

@@ -147,8 +147,8 @@ class ConfigCheckIT extends InLab {
         .contains("When mem_pct has been above 1 for 3 checks (3 s)", "True now: mem_pct is ")
         .contains("Not true now: disk_free_pct is ", " above the limit.")
         .contains("Not known now: the check ghost failed: cannot look: no service ghost here")
-        .containsPattern("By the readings of van, \\d+ s ago\\.")
-        .doesNotContain("before");
+        .containsPattern("Based on the readings of van, \\d+ s ago\\.")
+        .doesNotContain("previous version");
     AnswerFields json = lab.run("config", "check", file.toString(), "-o", "json").json();
     assertThat(json.text("readings_of")).isEqualTo("van");
     assertThat(json.docs("rules"))
@@ -165,7 +165,7 @@ class ConfigCheckIT extends InLab {
     awaitHealth(lab.agent("a"));
     String data = lab.data("a").toString();
     assertThat(said(lab.run("config", "check", "--data-dir", data)))
-        .contains("When disk_free_pct has been below 10", "By the readings of a, ")
+        .contains("When disk_free_pct has been below 10", "Based on the readings of a, ")
         .doesNotContain("restart it");
     assertThat(said(lab.run("config", "check", "-n", "b"))).contains("add --now");
   }
@@ -182,7 +182,7 @@ class ConfigCheckIT extends InLab {
         .contains("Not known now: the check rain is new or changed; --now runs it.")
         .contains("restart it to apply changes");
     String now = said(lab.run("config", "check", file.toString(), "--now"));
-    assertThat(now).contains("Not true now: rain is up.").doesNotContain("By the readings");
+    assertThat(now).contains("Not true now: rain is up.").doesNotContain("Based on the readings");
     assertThat(said(lab.run("config", "check", write(rule, old).toString())))
         .contains("Not true now: rain is up.")
         .doesNotContain("restart it");
@@ -230,7 +230,7 @@ class ConfigCheckIT extends InLab {
     Lab.Node van = lab.answering("van", data, lab.start(command, log, log), log);
     awaitHealth(van);
     assertThat(said(lab.run("config", "check", file.toString())))
-        .contains("True now: mem_pct is ", "By the readings of van");
+        .contains("True now: mem_pct is ", "Based on the readings of van");
   }
 
   @Test

@@ -64,7 +64,7 @@ class RetentionIT extends InLab {
     String cancelled = add(base, Map.of("on", "away"));
     base.ask("task.cancel", Map.of("id", cancelled));
     String blocked = add(base, Map.of("after", cancelled));
-    assertThat(type("agent pause --on away -n base").out()).contains("follows on return");
+    assertThat(type("agent pause --on away -n base").out()).contains("applies when it returns");
     fill(base, 200);
     await("old has all tasks", Lab.START_MAX).until(() -> old.ledger().equals(base.ledger()));
     assertThat(type("status -n base").out()).contains("old tasks are kept because of old");

@@ -284,7 +284,7 @@ class RunCommandIT {
   void outputBeyondOneMegabyteIsAFailureThatSaysSo() {
     Lab.Result cut = run("--on van-1 --", "head", "-c1000001", "/dev/zero");
     assertThat(cut.exit()).isEqualTo(Exit.FAILED);
-    assertThat(cut.err()).contains("the output is incomplete: beyond 1 MB");
+    assertThat(cut.err()).contains("the output is incomplete: it exceeds 1 MB");
   }
 
   @Test
@@ -317,7 +317,7 @@ class RunCommandIT {
   @Test
   void mistakesAreRefusedBeforeATaskIsAdded() {
     int before = count("run-command");
-    assertThat(run("uptime --on van-1").err()).contains("name the machines before the command");
+    assertThat(run("uptime --on van-1").err()).contains("specify the machines before the command");
     assertThat(run("--on van-1 --", "echo", "x".repeat(508)).err()).contains("at most 512 bytes");
     assertThat(run("--on van-1 --", "df | tail").err()).contains("sh -c 'df | tail'");
     assertThat(run("--on van-1 --max-time 13h -- true").exit()).isEqualTo(Exit.USAGE);

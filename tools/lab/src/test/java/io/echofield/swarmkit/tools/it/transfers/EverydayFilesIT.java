@@ -225,7 +225,7 @@ class EverydayFilesIT {
     assertThat(fleet.type(put + " --as .env").err()).contains("hidden files are not transferred");
     ok(put + " --as kaese --wait");
     assertThat(there.resolve("kaese")).hasContent("cheese");
-    assertThat(ok("file list van " + there).out()).contains("kaese", "cannot name them: 1");
+    assertThat(ok("file list van " + there).out()).contains("kaese", "unsupported names: 1");
 
     fleet.stop("van");
     fleet.awaitReachable("van", false);

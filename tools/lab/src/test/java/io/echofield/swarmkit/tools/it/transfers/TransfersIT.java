@@ -280,6 +280,6 @@ class TransfersIT {
     assertThat(folder.resolve("back")).hasSameBinaryContentAs(file);
     Lab.Result narrow = fleet.type("doctor --on van-3");
     assertThat(narrow.exit()).isEqualTo(Exit.DEGRADED);
-    assertThat(narrow.err()).contains("Only a radio, folder or USB drive leads to van-3");
+    assertThat(narrow.err()).contains("van-3 is reachable only by radio, folder or USB drive");
   }
 }
