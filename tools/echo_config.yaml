@@ -1,8 +1,8 @@
-# Configuration of an EchoField agent. Options win over this file, and this file over the defaults.
+# Configuration of an EchoField agent. Options override this file, which overrides the defaults.
 # Read from --config FILE, else $ECHOFIELD_CONFIG, ./echo_config.yaml, /etc/echofield/echo_config.yaml.
-# "echofield config check" lists all mistakes; "echofield config show --effective" shows each value and its source.
+# "echofield config check" lists all errors; "echofield config show --effective" shows each value and its source.
 # Lines like "#key: value" are examples: remove the # to use them. Other lines show the defaults.
-# Durations: 500ms, 30s, 5m, 2h, 7d; without a unit: seconds. Relative paths begin at this file's folder.
+# Durations: 500ms, 30s, 5m, 2h, 7d; without a unit: seconds. Paths are relative to this file's folder.
 
 # This node's name: a-z, 0-9 and -, at most 32 characters. Default: the host's name.
 #node_id: rover-07
@@ -10,7 +10,7 @@
 # The folder of this node's keys and ledger. Default: $ECHOFIELD_DATA, else ~/.local/share/echofield/NODE_ID.
 #data_dir: /var/lib/echofield
 
-# Allows a data folder on a disk without Unix rights, such as FAT or NTFS: every user can read the keys there.
+# Allows a data folder on a disk without Unix permissions, such as FAT or NTFS. Every user can then read the keys.
 unprotected_data: false
 
 # Labels of this node. Tasks can be given to "any node with site=north".
@@ -22,7 +22,7 @@ topic_root: swarm
 # The cell: the nodes of a large swarm that share one sync topic.
 cell: all
 
-# A broker inside this node. "bind: 0.0.0.0" opens it to the members of a closed swarm, over TLS on port 8883.
+# The embedded MQTT broker. "bind: 0.0.0.0" opens it to the members of a closed swarm, over TLS on port 8883.
 # On loopback, port 0 is any free port. Clients without a user name may read the health topics (anonymous: health)
 # or nothing (none). "insecure: true" allows any address without TLS: others can read passwords there.
 broker:
@@ -35,7 +35,7 @@ broker:
 # Links to other nodes, at most 16. "files" names a folder on a shared disk or a USB drive.
 # mqtts:// is encrypted (port 8883) and checks the broker's certificate and host name. If this machine does not know the
 # certificate's authority, add ca_file: FILE (PEM). For a broker of your own swarm give its key as pin; the node logs in
-# with its own key. If you pay by the megabyte, add metered: true, or the budget of a month.
+# with its own key. If you pay by the megabyte, add metered: true, or a monthly budget.
 #links:
 #  - {name: mast, mqtt: "mqtt://192.0.2.7:1883", username: rover-07, password_file: /etc/echofield/mast.password}
 #  - {name: hq, mqtt: "mqtts://broker.example.org", username: rover-07, password_file: /etc/echofield/hq.password}
@@ -47,8 +47,8 @@ broker:
 #  - {name: van, http: "https://192.0.2.9:8480", pin: aFxJ1kWvJw0cWm3kTq0pZt7oG5uYb2nS9dRlH4eXyQA}
 #  - {name: drop, files: /srv/swarm_sync}
 
-# The proxy through which this node reaches others: links, and alerts except mails. "none" for no proxy. By
-# default the variables https_proxy, http_proxy, all_proxy and no_proxy decide, which a service mostly does not have.
+# The outgoing proxy for links and for alerts other than mail, or "none" for no proxy. By
+# default the variables https_proxy, http_proxy, all_proxy and no_proxy apply; a service usually has none of them.
 #proxy: http://rover-07@proxy.example.org:3128
 #proxy_password_file: /etc/echofield/proxy.password
 #no_proxy: [10.0.0.0/8, .local, hub.example.org]
@@ -57,14 +57,14 @@ broker:
 discovery:
   mdns: false
 
-# Nodes that are listed as silent until their first message. Nodes that are not listed can take part too.
+# Expected nodes, which are shown as silent until their first message. Unlisted nodes can take part too.
 #peers: [rover-08, base-1]
 
 # interval: time between beacons on every link. max_age: the age at which a peer's last health report counts as silent.
 sync:
   interval: 10s
   max_age: 15m
-  # How long a claim on an any-node task holds without a renewal: four intervals or more, and equal on all nodes.
+  # How long a claim on an any-node task lasts without a renewal: four intervals or more, and equal on all nodes.
   #lease: 1m
 
 # How often this machine is checked, and the limits at which its health is degraded or critical.
@@ -74,12 +74,12 @@ health:
   checks:
     disk: {degraded: 10, critical: 3}           # per cent free
     memory: {degraded: 90, critical: 97}        # per cent in use
-    load: {degraded: 2, critical: 6}            # load of one minute, per core
+    load: {degraded: 2, critical: 6}            # 1-minute load average, per core
     temperature: {degraded: 80, critical: 95, ignore: []}  # degrees Celsius; ignore: [SENSOR...]
     battery: {degraded: 25, critical: 10}       # per cent, while not charging
-#    cpu: {degraded: 90, critical: 99}           # per cent of all CPUs; not judged without this line
-#    swap: {degraded: 50, critical: 90}          # per cent in use; not judged without this line
-    # Checks of your own: NAME gives the reading NAME_up, 1 or 0. Add further disks above: disk: {video: /srv/video}
+#    cpu: {degraded: 90, critical: 99}           # per cent of all CPUs; no limits without this line
+#    swap: {degraded: 50, critical: 90}          # per cent in use; no limits without this line
+    # Custom checks: NAME gives the reading NAME_up, 1 or 0. Add further disks above: disk: {video: /srv/video}
 #    service: {web: "http://127.0.0.1:8080/health", rtl433: /data/rtl433.log within 10m, gpsd: running}
 #    reach: {wan: [1.1.1.1, 8.8.8.8], lte: 1.1.1.1 via wwan0, cam: "tcp://192.0.2.4:554", dns: name example.org}
 #    plugin: {clock: /usr/lib/nagios/plugins/check_ntp_time -H 192.0.2.1}
@@ -87,15 +87,15 @@ health:
 # Which actions this node accepts from members that are not operators: none; harmless (observe or report only); repairs.
 accept:
   from_members: harmless
-  # true: operators may order a reboot, and a restart of the services that this file names, also in dry-run mode.
+  # true: operators may order a reboot, and a restart of the services that this file names, even in dry-run mode.
   orders: false
   # Whether checks and rules that operators share ("echofield config share") may run programs and delete files here.
   shared_programs: false
   # true: operators may share scripts and schedules, which never run as root.
   scripts: false
-  # true: while no operator is in reach, sync with the members on this machine's network. It uses UDP and TCP port 8480.
+  # true: while no operator is reachable, sync with the members on this machine's network. It uses UDP and TCP port 8480.
   nearby: false
-  # Services that shared rules restart also in dry-run mode, like [nginx, gpsd].
+  # Services that shared rules restart even in dry-run mode, like [nginx, gpsd].
   repairs: []
   # Services and log files whose last lines operators may fetch, like [nginx, /var/log/app.log].
   logs: []
@@ -105,7 +105,7 @@ accept:
   upgrades: []
   # "echofield config accept" shows what "echofield join --accept" has added to these.
 
-# Scripts and actions that run at set times, also without a link. See them with: echofield schedule list
+# Scripts and actions that run at set times, even without a link. See them with: echofield schedule list
 #schedules: [{do: collect-diagnostics, at: "03:00", weekdays: mon-fri}, {do: notify, params: {text: alive}, every: 12h}]
 
 # Folders whose files this machine sends to the base. See: echofield help collect
@@ -116,10 +116,10 @@ collected:
   folder: /srv/echofield/collected
   quota: half
 
-# Settings of this file that shared ones do not change.
+# Settings of this file that shared settings do not override.
 #keep: [health.checks.memory, remediation.limits]
 
-# What a node does about its health. Mode: off; dry-run (only reports what it would do, but orders run); approve
+# Self-healing: how the node repairs problems. Mode: off; dry-run (only reports what it would do, but orders run); approve
 # (each action waits for `echofield task approve`); auto.
 # Tasks and rules may name these actions, and the built-in ones: notify, collect-diagnostics, clean-own-temp.
 # A task may set a parameter that has min, max or default, within that range; all others are fixed.
@@ -136,7 +136,7 @@ remediation:
 #    - {when: "temp_c >= 85 for 5 cycles", do: tell-hot}
 #    - {when: web down for 3 cycles, do: {restart: web}}
 #    - {when: wan down for 1h, do: [{restart: wwan0}, reboot]}
-  # Time that an action has to help before the rule takes the next one.
+  # How long a rule waits for an action to take effect before it tries the next one.
   verify: 2m
   # How often rules may run an action. Default: 3 in 10m, 5 per hour, 10 per day; a reboot once in 6h.
 #  limits: {reboot: 1 per day, restart: 3 per hour}
@@ -145,9 +145,9 @@ remediation:
 
 # Where alerts go when a machine falls silent, needs help or is back: one address or a list. Everybody on this
 # machine can read this file, so write secret addresses into another one and give file:/PATH. silent_after: how long a
-# machine is silent before that is a message. alive: a URL that this node calls while all is well.
-# shutdowns: whether a machine that shuts down and stays away is an alert; agent stop never is.
-# rules: whether the text of a rule's notify is an alert. repairs: whether a repair that helped is one.
+# machine is silent before an alert is sent. alive: a heartbeat URL that this node calls while it works.
+# shutdowns: whether a machine that shuts down and stays offline raises an alert; "agent stop" never does.
+# rules: whether a rule's notify action sends an alert. repairs: whether a successful repair sends one.
 #notices:
 #  to: "ntfy://ntfy.example.org/north-sea"
 #  silent_after: 10m
@@ -156,7 +156,7 @@ remediation:
 #  repairs: false
 #  alive: "https://uptime.example.org/api/push/KEY"
 
-# Whether this machine is always there. If it comes and goes, like a van, write sometimes: its absence is no alert then.
+# Whether this machine is always online. Use "sometimes" for a mobile machine: its absence then raises no alert.
 #presence: always
 
 # The local interface that the echofield command uses; loopback only. Port 0: any free port, which the command finds.
@@ -169,9 +169,9 @@ http:
   insecure: false
   # Where browsers on other machines reach this node's dashboard, encrypted. "echofield open" shows its address and key.
 #  page: 0.0.0.0:8443
-  # The address that people open; alerts link to it.
+  # The dashboard's public URL; alerts link to it.
 #  url: https://base.example:8443
-  # Whether GET /metrics answers Prometheus.
+  # Whether GET /metrics serves Prometheus metrics.
   metrics: true
 
 # Whether Home Assistant shows the swarm's nodes as devices, over MQTT; and its discovery prefix.

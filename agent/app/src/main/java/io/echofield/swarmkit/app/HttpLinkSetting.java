@@ -47,10 +47,10 @@ public record HttpLinkSetting(
 
   public HttpLinkSetting {
     if (host.isBlank() || port < 1 || port > HostPort.PORT_MAX) {
-      throw new IllegalArgumentException("not a node's address: \"" + host + "\":" + port);
+      throw new IllegalArgumentException("invalid node address: \"" + host + "\":" + port);
     }
     if (!path.isEmpty() && (!path.startsWith("/") || path.endsWith("/"))) {
-      throw new IllegalArgumentException("not a path to a node: \"" + path + "\"");
+      throw new IllegalArgumentException("invalid URL path: \"" + path + "\"");
     }
   }
 

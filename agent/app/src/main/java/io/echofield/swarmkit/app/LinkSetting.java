@@ -42,7 +42,7 @@ public sealed interface LinkSetting
         drop,
         http -> {
           throw new IllegalStateException(
-              "this program cannot read the link " + name() + ": it is over HTTP");
+              "this program cannot read the link " + name() + ": HTTP links are not supported");
         });
   }
 }

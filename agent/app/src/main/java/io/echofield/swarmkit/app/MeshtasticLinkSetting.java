@@ -31,6 +31,6 @@ public record MeshtasticLinkSetting(
       Function<DropLinkSetting, R> drop,
       Function<HttpLinkSetting, R> http) {
     throw new IllegalStateException(
-        "this program cannot read the link " + name + ": it is over a Meshtastic radio");
+        "this program cannot read the link " + name + ": Meshtastic links are not supported");
   }
 }

@@ -61,7 +61,7 @@ public record MqttLinkSetting(
     public Login {
       if (((userName.isPresent() || clientId.isPresent()) && swarm)
           || (passwordFile.isPresent() && userName.isEmpty())) {
-        throw new IllegalArgumentException("user name, password file and swarm contradict");
+        throw new IllegalArgumentException("conflicting user name, password file and swarm login");
       }
     }
   }
@@ -109,7 +109,7 @@ public record MqttLinkSetting(
 
       public Client {
         if (key.isPresent() && certificate.isEmpty()) {
-          throw new IllegalArgumentException("a key without its certificate");
+          throw new IllegalArgumentException("a client key requires a certificate");
         }
       }
     }
@@ -147,7 +147,7 @@ public record MqttLinkSetting(
 
       public Pinned {
         if (pin.size() < PIN_BYTES_MIN || pin.size() > PIN_BYTES) {
-          throw new IllegalArgumentException("a pin has 8 to 32 bytes, not " + pin.size());
+          throw new IllegalArgumentException("a pin must have 8 to 32 bytes, not " + pin.size());
         }
       }
     }
@@ -220,10 +220,10 @@ public record MqttLinkSetting(
     brokers = List.copyOf(brokers);
     if (brokers.isEmpty()
         || brokers.stream().anyMatch(one -> one.host().isBlank() || one.port() < 1)) {
-      throw new IllegalArgumentException("not a broker's address: " + brokers);
+      throw new IllegalArgumentException("invalid broker address: " + brokers);
     }
     if (radio.isPresent() && tariff.isPresent()) {
-      throw new IllegalArgumentException("a radio has no tariff");
+      throw new IllegalArgumentException("a radio link cannot have a tariff");
     }
   }
 

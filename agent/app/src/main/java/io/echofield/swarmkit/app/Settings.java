@@ -362,7 +362,13 @@ public record Settings(
   private static void requireRange(String what, long millis, long min) {
     if (millis < min || millis > Bounds.MAX_AGE_MILLIS_MAX) {
       throw new IllegalArgumentException(
-          what + " must be from " + Spans.exact(min) + " but was " + Spans.exact(millis));
+          what
+              + " must be between "
+              + Spans.exact(min)
+              + " and "
+              + Spans.exact(Bounds.MAX_AGE_MILLIS_MAX)
+              + " but was "
+              + Spans.exact(millis));
     }
   }
 }

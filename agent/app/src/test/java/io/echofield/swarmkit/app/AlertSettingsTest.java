@@ -159,7 +159,7 @@ class AlertSettingsTest {
         "to: 'ntfy+http://h/hidden' |",
         "to: 'smtp://a@b.c:hidden@h/?to=a@b.c' |",
         "to: 'https://ntfy.sh/hidden' | ntfy shows the JSON of a webhook as it is",
-        "to: 'https://discord.com/api/webhooks/1/hidden' | expects JSON of its own",
+        "to: 'https://discord.com/api/webhooks/1/hidden' | expects its own JSON format",
         "to: 'https://discord.com/api/webhooks/1/hidden/slack' |"
       })
   void aDoubtfulAddressGetsTheSameWarningInTheConfigurationAndInAFile(String key, String warning)
@@ -229,11 +229,13 @@ class AlertSettingsTest {
         "to: {topic: a/#} | notices.to: the topic must be an MQTT topic like alarms/pump",
         "to: {program: sms} | notices.to.program: must begin with the absolute path of a program",
         "to: {webhook: ntfy://h/hidden} | notices.to.webhook: must begin with https://, http:// or",
-        "to: {method: PUT} | notices.to: nowhere to go; give one of webhook, topic, program, mail",
-        "to: {topic: a, mail: /b} | notices.to: a destination is one place; give one of webhook",
-        "to: {topic: a, method: PUT} | notices.to.method: only a webhook has one; remove it",
+        "to: {method: PUT} | notices.to: missing destination; give one of webhook, topic,"
+            + " program, mail",
+        "to: {topic: a, mail: /b} | notices.to: more than one destination; give one of webhook",
+        "to: {topic: a, method: PUT} | notices.to.method: only valid for a webhook; remove it",
         "to: {webhook: http://h, method: DELETE} | notices.to.method: must be one of GET, POST",
-        "to: {webhook: http://h, headers: {Host: x}} | notices.to.headers: `Host` is no header to",
+        "to: {webhook: http://h, headers: {Host: x}} | notices.to.headers: `Host` is not an"
+            + " allowed header",
         "to: {webhook: http://h, template: '{\"a\": {text}}'} | notices.to.template: is no valid JSON",
         "to: {webhook: http://h, template: '{tetx}'} | notices.to.template: has an unknown place",
         "to: 'http://h/{place}' | notices.to: has an unknown place",

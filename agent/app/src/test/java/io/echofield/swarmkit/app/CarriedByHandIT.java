@@ -47,7 +47,7 @@ class CarriedByHandIT {
       ok(van, "join", Map.of("membership", membership, "rename", true));
       assertThat(van.name().text()).isEqualTo("van-2");
       assertThat(van.api().call("join", Map.of("membership", membership)).text("error"))
-          .contains("already is van-2");
+          .contains("is already van-2");
       ok(
           base,
           "task.add",

@@ -47,11 +47,11 @@ class EarlierFilesTest {
           task_store_path: $HOME/tasks       | without variables    | data_dir     | /$HOME
           state_store_path: $HOME/state      | without variables    | data_dir     | /$HOME
           sync_path: ~bob/swarm              | without ~NAME        | links.drop   | /~bob/swarm
-          sync_path: '/media/usb '           | without blanks       | links.drop   | /media/usb
+          sync_path: '/media/usb '           | without surrounding spaces       | links.drop   | /media/usb
           sync_path: '"/srv/swarm"'          | without quotes       | links.drop   | /srv/swarm"
           sync_path: smb://nas/swarm         | not an address       | links.drop   | /nas/swarm
           sync_path: //nas/swarm             | of this machine      | links.drop   | /nas/swarm
-          sync_path: C:\\swarm               | of this system       | links.drop   | C:\\swarm
+          sync_path: C:\\swarm               | a Unix path       | links.drop   | C:\\swarm
           links: [{files: '/srv/{site}'}]    | without placeholders | links.drop   | /srv/{site}
           links: [{files: /media/*}]         | not a pattern        | links.drop   | /media/*
           links: [{mqtt: 'mqtt://u@h', password_file: /$PW}] | without variables | links.h | /$PW

@@ -113,7 +113,7 @@ class ProxySettingsTest {
             line ->
                 assertThat(line)
                     .contains("there is no password file ")
-                    .endsWith("; nothing goes through the proxy without that"));
+                    .endsWith("; the proxy cannot be used until this is fixed"));
   }
 
   private static String shown(SettingsResult.Loaded loaded, String key) {

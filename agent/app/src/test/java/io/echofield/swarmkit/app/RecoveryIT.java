@@ -129,7 +129,7 @@ class RecoveryIT {
     }
     assertThat(fresh.node().closed()).isEmpty();
     assertThat(spare.api().call("swarm.rotate", Map.of()).text("next"))
-        .startsWith("type it on base;");
+        .startsWith("run the command on base;");
     assertThat(ok(spare, "swarm.recover", Map.of("text", older)).document())
         .containsEntry("older_file", true);
     assertThat(ok(spare, "swarm.remove", Map.of("node", "base", "stolen", true)).rows("orders"))

@@ -97,7 +97,8 @@ class SettingsFaultsTest {
         bad(
             "one thing in two forms",
             "health_interval_seconds: 30\nhealth:\n  interval: 30s",
-            "1:26: health_interval_seconds: `health.interval` in line 3 says the same; remove one"),
+            "1:26: health_interval_seconds: `health.interval` in line 3 is the same setting;"
+                + " remove one"),
         bad(
             "broker",
             "broker: {enabled: oui, bind: mast, port: 70000, anonymous: all, prot: 1}",
@@ -116,7 +117,7 @@ class SettingsFaultsTest {
         bad(
             "a value in place of keys",
             "broker: true",
-            "1:9: broker: must be keys with values, not `true`; see the sample"),
+            "1:9: broker: must be a mapping, not `true`; see the sample"),
         bad(
             "keys that stand too far left",
             """
@@ -143,7 +144,7 @@ class SettingsFaultsTest {
             """,
             "4:5: unknown key `health.checks.web`; "
                 + "if it belongs below `health.checks.service`, indent it",
-            "5:3: unknown key `health.log_level`; it belongs to the beginning of a line",
+            "5:3: unknown key `health.log_level`; it belongs at the top level",
             "6:1: unknown key `log`; the nearest known key is `log_level`",
             "7:1: unknown key `alerts`; remove it"),
         bad(
@@ -159,7 +160,7 @@ class SettingsFaultsTest {
             """,
             "3:28: health.checks.reach.192.0.2.2: has no value; "
                 + "a list needs brackets: `wan: [192.0.2.1, 192.0.2.2, lte]`",
-            "3:39: health.checks.reach.lte: has no value; write the host that it asks, like "
+            "3:39: health.checks.reach.lte: has no value; write the host to check, like "
                 + "192.0.2.1, but a list needs brackets: `wan: [192.0.2.1, 192.0.2.2, lte]`",
             "3:55: unknown key `health.checks.reach.x.b`; a list needs brackets: `any: [a, b]`",
             "3:58: health.checks.reach.x.after: has no value; write one or remove the key",
@@ -168,11 +169,10 @@ class SettingsFaultsTest {
             "4:27: health.checks.disk./srv/video: has no value; "
                 + "write a name before it: `NAME: /srv/video`",
             "4:39: `video:/srv/video` has no value; "
-                + "write a blank behind the colon: `video: /srv/video`",
+                + "add a space after the colon: `video: /srv/video`",
             "5:35: health.checks.plugin.2: has no value; "
                 + "a value with a comma needs quotes: `clock: \"/x/check -w 1,...\"`",
-            "7:7: health.checks.service.db: has no value; "
-                + "write what proves that it lives, or running"),
+            "7:7: health.checks.service.db: has no value; " + "write a liveness probe, or running"),
         bad(
             "limits and lists without a value",
             """
@@ -193,7 +193,7 @@ class SettingsFaultsTest {
             discovery: {mdns: true, any_broker: true}
             broker: {websocket_port: 8083}
             """,
-            "1:34: unknown key `homeassistant.entity`; there are discovery, prefix",
+            "1:34: unknown key `homeassistant.entity`; known keys: discovery, prefix",
             "2:25: `discovery.any_broker` is not supported by this version; "
                 + "remove it or write false",
             "3:10: `broker.websocket_port` is not supported by this version; remove it or write 0"),
@@ -207,7 +207,7 @@ class SettingsFaultsTest {
             "1:14: http.page: must be HOST:PORT, not `8443`; write it like 127.0.0.1:8480",
             "1:29: http.metrics: must be true or false, not `maybe`; write one of these words",
             "2:42: homeassistant.prefix: must not be below swarm/, where the nodes exchange their "
-                + "own data; write what Home Assistant has as its discovery prefix",
+                + "own data; use Home Assistant's discovery prefix",
             "3:9: unknown key `tasks.event`; the nearest known key is `tasks.events`"),
         bad(
             "links that other versions have",
@@ -228,7 +228,7 @@ class SettingsFaultsTest {
             "2:18: links[0].meshtastic: must be usb, a serial port or the radio's address, not "
                 + "`true`; write it like usb, /dev/ttyACM0 or 192.0.2.30",
             "3:23: unknown key `links[1].rate`; remove it",
-            "4:5: links[2]: links `radio` and `radio-2` lead to one place; remove one of them",
+            "4:5: links[2]: links `radio` and `radio-2` have the same address; remove one of them",
             "5:33: links[3].channel: must be the name of a channel of the radio, at most 11 bytes, "
                 + "not `twelve-bytes`; write it as the radio's app shows it"),
         bad(
@@ -259,15 +259,16 @@ class SettingsFaultsTest {
                 + "characters, not `fleet/#`; write them like fleet/alpha",
             "5:12: links[3].mqtt: a broker of the swarm itself takes neither `client_id` nor "
                 + "`topic_prefix`; leave them out",
-            "6:12: links[4].mqtt: has a path, which only WebSocket knows; write ws:// or wss://, "
+            "6:12: links[4].mqtt: has a path, which is only valid for WebSocket; write ws://"
+                + " or wss://, "
                 + "or remove the path",
             "7:12: links[5].mqtt: the addresses of one link must lead to one broker or cluster "
                 + "and differ in host and port alone; make two links",
-            "8:12: links[6].mqtt: this `airtime` leaves less than 1 byte a second of such a "
-                + "`rate`; raise one of them",
+            "8:12: links[6].mqtt: this `airtime` leaves less than 1 byte a second at this"
+                + " `rate`; raise one of them",
             "9:12: links[7].mqtt: `metered` is for links that cost money, and a radio costs "
                 + "airtime; leave out `metered` or `profile: radio`",
-            "10:33: links[8].metered: must be true, false or the budget of a month, not `50`; "
+            "10:33: links[8].metered: must be true, false or a monthly budget, not `50`; "
                 + "write it like 50MB a month, 50MB/month or 1.5GB"),
         bad(
             "links that contradict",
@@ -284,11 +285,11 @@ class SettingsFaultsTest {
               - {mqtt: "mqtt://i", username: z, swarm: true}
             """,
             "3:5: links[1]: two links are called `a`; rename one of them",
-            "4:5: links[2]: links `a` and `c` lead to one place; remove one of them",
-            "5:5: links[3]: a link leads to one place; make two links",
+            "4:5: links[2]: links `a` and `c` have the same address; remove one of them",
+            "5:5: links[3]: a link can have only one transport; make two links",
             "6:5: links[4]: nothing to link to; give mqtt: mqtt://HOST or files: DIR",
-            "7:5: links[5]: must be keys with values, not `f`; see the sample",
-            "8:12: links[6].mqtt: a key says what the address says too; remove it from one",
+            "7:5: links[5]: must be a mapping, not `f`; see the sample",
+            "8:12: links[6].mqtt: an option is set both in the address and as a key; remove one",
             "9:12: links[7].mqtt: a password needs a user name; give that too",
             "10:12: links[8].mqtt: a swarm's account needs neither user name nor password; "
                 + "leave out these or `swarm`"),
@@ -400,7 +401,7 @@ class SettingsFaultsTest {
             "12:82: remediation.actions.g.max_files.default: must be 1 to 100000; correct it",
             "13:63: unknown key `remediation.actions.h.max_fils`; "
                 + "the nearest known key is `remediation.actions.h.max_files`",
-            "14:8: remediation.actions.i: must be keys with values, not a list; see the sample"),
+            "14:8: remediation.actions.i: must be a mapping, not a list; see the sample"),
         bad(
             "rules",
             """
@@ -421,11 +422,11 @@ class SettingsFaultsTest {
                 + "at most three decimals; write it like `disk_free_pct < 10 for 3 cycles`",
             "7:40: remediation.rules[2].do: no action `clean-own-tmp`; "
                 + "the nearest is `clean-own-temp`",
-            "8:40: remediation.rules[3].do: a rule cannot give `text` to `notify`; "
+            "8:40: remediation.rules[3].do: a rule cannot pass `text` to `notify`; "
                 + "define an action with handler notify where it is fixed or has a default",
             "9:7: remediation.rules[4].do: is missing; write {when: CONDITION, do: ACTION}",
             "10:7: remediation.rules[5].when: is missing; write {when: CONDITION, do: ACTION}",
-            "10:28: unknown key `remediation.rules[5].name`; there are do, mode, when"),
+            "10:28: unknown key `remediation.rules[5].name`; known keys: do, mode, when"),
         bad(
             "peers",
             "peers: [a, B, [c]]",
@@ -441,7 +442,7 @@ class SettingsFaultsTest {
                 + "write 127.0.0.1",
             "2:31: http.port: must be a whole number from 0 to 65535, not `x`; "
                 + "write a number of this range",
-            "3:8: links: must be a list, not keys with values; write [a, b] or lines with `-`",
+            "3:8: links: must be a list, not a mapping; write [a, b] or lines with `-`",
             "4:10: node_id: must be a single value, not a list; write one"));
   }
 
@@ -452,12 +453,12 @@ class SettingsFaultsTest {
         bad(
             "key twice",
             "node_id: a\nnode_id: b",
-            "2:1: `node_id` is there twice, first in line 1; remove one"),
+            "2:1: `node_id` appears twice, first in line 1; remove one"),
         bad(
             "tags",
             "node_id: !!str a\ndata_dir: !x b",
-            "1:10: tags like `tag:yaml.org,2002:str` are refused; remove it",
-            "2:11: tags like `!x` are refused; remove it"),
+            "1:10: tags like `tag:yaml.org,2002:str` are not supported; remove it",
+            "2:11: tags like `!x` are not supported; remove it"),
         bad(
             "alias of nothing",
             "node_id: *nope",
@@ -468,24 +469,24 @@ class SettingsFaultsTest {
             "1:12: no anchor `x` before this alias; write it out",
             "1:12: peers: must be a single value, not nothing; write one"),
         bad("aliases", aliases, "2:73: more than 16 aliases; write the values out"),
-        bad("levels", deep, "1:15: more than 12 levels; no key needs so many"),
+        bad("levels", deep, "1:15: more than 12 levels; reduce the nesting"),
         bad(
             "no blank behind colons",
             "node_id:a\n# x\ntopic_root:'sea'\nlinks: []",
-            "1:1: `node_id:a` has no value; write a blank behind the colon: `node_id: a`",
+            "1:1: `node_id:a` has no value; add a space after the colon: `node_id: a`",
             "3:1: `topic_root:'sea'` has no value; "
-                + "write a blank behind the colon: `topic_root: sea`"),
+                + "add a space after the colon: `topic_root: sea`"),
         bad(
             "no blank behind the last colon",
             "sync:\n  max_age: 20m\n  interval:10s # x\n",
-            "3:3: `interval:10s` has no value; write a blank behind the colon: `interval: 10s`"),
+            "3:3: `interval:10s` has no value; add a space after the colon: `interval: 10s`"),
         bad(
             "no blank behind the only colon",
             "links:\n  - files:/x",
-            "2:5: links[0]: must be keys with values, not `files:/x`; "
-                + "write a blank behind the colon: `files: /x`"),
-        bad("a list", "[a, b]", "1:1: must be keys with values, not a list; see the sample"),
-        bad("text", "text", "1:1: must be keys with values, not `text`; see the sample"),
+            "2:5: links[0]: must be a mapping, not `files:/x`; "
+                + "add a space after the colon: `files: /x`"),
+        bad("a list", "[a, b]", "1:1: must be a mapping, not a list; see the sample"),
+        bad("text", "text", "1:1: must be a mapping, not `text`; see the sample"),
         bad(
             "two documents",
             "node_id: a\n---\nnode_id: b",
@@ -493,11 +494,11 @@ class SettingsFaultsTest {
         bad(
             "open quote",
             "node_id: \"a\n",
-            "2:1: not YAML: found unexpected end of stream; check indentation and quotes"),
+            "2:1: invalid YAML: found unexpected end of stream; check indentation and quotes"),
         bad(
             "two colons",
             "a: b: c",
-            "1:5: not YAML: mapping values are not allowed here; check indentation and quotes"),
+            "1:5: invalid YAML: mapping values are not allowed here; check indentation and quotes"),
         bad(
             "key is a list",
             "? [a]\n: b",
@@ -599,7 +600,7 @@ class SettingsFaultsTest {
             "none.yaml",
             "--config: there is no file `none.yaml`; correct the path, "
                 + "or make one with: echofield config init"),
-        Arguments.of(Flag.CONFIG, ".", "--config: `.` is no file; name a file"));
+        Arguments.of(Flag.CONFIG, ".", "--config: `.` is not a regular file"));
   }
 
   @ParameterizedTest(name = "{0} {1}")
@@ -672,9 +673,9 @@ class SettingsFaultsTest {
     assertThat(machine.faults(AgentFlags.none()))
         .containsExactly(
             "echo_config.yaml:1:11: `“/srv/x”` begins with a typographic quote, "
-                + "which is none in YAML; write a straight one",
+                + "which YAML does not treat as a quote; write a straight one",
             "echo_config.yaml:2:16: `„north“` begins with a typographic quote, "
-                + "which is none in YAML; write a straight one");
+                + "which YAML does not treat as a quote; write a straight one");
   }
 
   @Test
@@ -698,7 +699,7 @@ class SettingsFaultsTest {
   void aFolderInPlaceOfTheFileIsRefused() {
     SettingsFixture.make(machine.work.resolve("echo_config.yaml"));
     assertThat(machine.faults(AgentFlags.none()))
-        .containsExactly("echo_config.yaml: cannot be read (IOException); check its rights");
+        .containsExactly("echo_config.yaml: cannot be read (IOException); check its permissions");
   }
 
   @Test
@@ -707,8 +708,8 @@ class SettingsFaultsTest {
         AgentFlags.none().with(Flag.TASK_STORE, "/a/t.json").with(Flag.STATE_STORE, "/b/s.json");
     assertThat(machine.faults(flags))
         .containsExactly(
-            "--state-store: the data folder would be /b, but by --task-store it is /a; "
-                + "say only --data-dir DIR");
+            "--state-store: the data folder would be /b, but --task-store sets it to /a; "
+                + "use only --data-dir DIR");
   }
 
   @Test
@@ -717,7 +718,7 @@ class SettingsFaultsTest {
     assertThat(machine.faults(AgentFlags.none()))
         .containsExactly(
             "echo_config.yaml:2:18: task_store_path: the data folder would be /a, "
-                + "but by echo_config.yaml:1:11 it is /c; say only --data-dir DIR");
+                + "but echo_config.yaml:1:11 sets it to /c; use only --data-dir DIR");
   }
 
   @Test
@@ -728,7 +729,7 @@ class SettingsFaultsTest {
         .containsExactly(
             "--task-store: "
                 + store
-                + " is of an early version, which this one does not read; move it away: mv '"
+                + " is from an early version and cannot be read; move it away: mv '"
                 + store
                 + "' '"
                 + store

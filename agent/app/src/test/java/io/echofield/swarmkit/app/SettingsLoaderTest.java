@@ -186,8 +186,8 @@ class SettingsLoaderTest {
     assertThat(loaded.notices())
         .containsExactly(
             "echo_config.yaml:1:9: the link sat has a budget of 2 MB a month and needs about 6 MB a"
-                + " month to stay alive, so it will move more than that; write a larger budget, or"
-                + " metered: true for none");
+                + " month to stay alive, so it will exceed the budget; raise it, or write"
+                + " metered: true for no limit");
   }
 
   @Test
@@ -280,7 +280,7 @@ class SettingsLoaderTest {
         .containsExactly(
             "echo_config.yaml:3:18: task_store_path: the data folder is "
                 + data
-                + "; better say --data-dir "
+                + "; prefer --data-dir "
                 + data);
   }
 
@@ -424,8 +424,8 @@ class SettingsLoaderTest {
     assertThat(settings.links()).extracting(LinkSetting::address).containsExactly("file:/of-flag");
     assertThat(loaded.notices())
         .containsExactly(
-            "--sync-path: the links of echo_config.yaml are not used, flags win; "
-                + "name them as --link too to keep them");
+            "--sync-path: the links of echo_config.yaml are overridden by options; add them"
+                + " with --link to keep them");
   }
 
   @Test
@@ -512,7 +512,7 @@ class SettingsLoaderTest {
     assertThat(loaded.settings().dataDir()).isEqualTo(data);
     assertThat(loaded.notices())
         .containsExactly(
-            "--task-store: the data folder is " + data + "; better say --data-dir " + data);
+            "--task-store: the data folder is " + data + "; prefer --data-dir " + data);
   }
 
   @Test

@@ -51,7 +51,7 @@ public final class AgentRegistration implements AutoCloseable {
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "cannot make the agent known to this user: " + FileErrors.of(e),
+          "cannot register the agent for this user: " + FileErrors.of(e),
           "free some space in " + dataDir + ", or set XDG_RUNTIME_DIR to a writable folder",
           e);
     }

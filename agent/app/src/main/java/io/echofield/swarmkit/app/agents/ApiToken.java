@@ -71,7 +71,7 @@ public final class ApiToken {
   private static ApiToken of(String content, Path file) throws IOException {
     String text = content.strip();
     if (!FORM.matcher(text).matches()) {
-      throw new IOException(file + " does not hold a token; restart the agent");
+      throw new IOException(file + " does not contain a token; restart the agent");
     }
     return new ApiToken(text);
   }

@@ -61,7 +61,7 @@ public final class MountWait {
       throw new AgentException(
           Exit.UNAVAILABLE,
           "the disk of the data folder " + folder + " was mounted after the start",
-          "start the node again, so that it reads its name there");
+          "restart the node so that it reads its name from that folder");
     }
   }
 
@@ -81,7 +81,10 @@ public final class MountWait {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new AgentException(
-          Exit.UNAVAILABLE, "stopped while it waited for its disk", "start it again", e);
+          Exit.UNAVAILABLE,
+          "stopped while waiting for the data folder's disk",
+          "start it again",
+          e);
     } finally {
       end.close();
     }

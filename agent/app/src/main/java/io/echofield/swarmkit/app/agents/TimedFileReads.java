@@ -25,7 +25,7 @@ public final class TimedFileReads {
     try {
       return new HangGuard().call(look, System.nanoTime() + NANOS_MAX);
     } catch (TimeoutException e) {
-      throw new IOException("its disk does not answer", e);
+      throw new IOException("the disk is not responding", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);

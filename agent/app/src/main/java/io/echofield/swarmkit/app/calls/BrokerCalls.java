@@ -38,7 +38,7 @@ record BrokerCalls(NodeHost agent) {
     String name = arguments.text("name");
     if (NodeId.isLegal(name) && node.authority().named(new NodeId(name)).isPresent()) {
       throw new IllegalArgumentException(
-          name + " is a member of the swarm, which needs no account; choose another name");
+          name + " is a member of the swarm and needs no account; choose another name");
     }
     List<String> read = arguments.list("read");
     List<String> write = arguments.list("write");
@@ -109,7 +109,7 @@ record BrokerCalls(NodeHost agent) {
       return BrokerCheck.run(arguments.text("broker"), agent.node().settings());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new AgentException(Exit.UNAVAILABLE, "the test was interrupted", "repeat it", e);
+      throw new AgentException(Exit.UNAVAILABLE, "the test was interrupted", "try again", e);
     }
   }
 
@@ -117,6 +117,6 @@ record BrokerCalls(NodeHost agent) {
     return new AgentException(
         Exit.FAILED,
         "%s has no broker that other machines can use".formatted(node.settings().nodeId()),
-        "echofield swarm create NAME opens it; in a closed swarm: broker.bind: 0.0.0.0");
+        "run echofield swarm create NAME; in a closed swarm, set broker.bind: 0.0.0.0");
   }
 }

@@ -93,17 +93,18 @@ public record NodeFolders(Path root) {
         }
         throw new AgentException(
             Exit.CANNOT_CREATE,
-            "the file system below "
+            "the file system of "
                 + root
-                + " has no Unix rights, as FAT and NTFS: every user of this machine could read the "
+                + " has no Unix permissions (like FAT and NTFS): every user of this machine"
+                + " could read the "
                 + "node's keys",
-            "choose another folder with --data-dir, or allow it by agent run --unprotected-data");
+            "choose another folder with --data-dir, or allow it with agent run --unprotected-data");
       }
       Files.createDirectories(temp());
     } catch (IOException e) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "cannot make or write the data folder " + root + ": " + FileErrors.of(e),
+          "cannot create or write to the data folder " + root + ": " + FileErrors.of(e),
           "make it writable, or choose another one with --data-dir",
           e);
     }

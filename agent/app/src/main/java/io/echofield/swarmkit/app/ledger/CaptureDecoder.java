@@ -50,7 +50,7 @@ public record CaptureDecoder(
     RecoveryText recovery = RecoveryText.parse(text);
     return new CaptureDecoder(
         recovery.swarmId(),
-        frame -> new Decoded.Rejected<>("the recovery file opens only snapshots"),
+        frame -> new Decoded.Rejected<>("the recovery file can only decrypt snapshots"),
         head -> KeyChain.unwrap(head, recovery.authority()));
   }
 
@@ -103,7 +103,7 @@ public record CaptureDecoder(
             reason ->
                 Optional.of(
                     reason.equals(FrameCodec.WRONG_MAC)
-                        ? "it is no frame of this swarm, or has a key that this node lacks"
+                        ? "the frame is from another swarm, or uses a key that this node lacks"
                         : reason));
   }
 }

@@ -48,14 +48,14 @@ public record LedgerCopies(LedgerFiles files, Path folder, Identity identity, Pr
       throw new AgentException(
           Exit.CANNOT_CREATE,
           file + (odd ? " is not a file" : " is in the node's own data folder"),
-          "choose another place for the file");
+          "choose another location for the file");
     }
     try {
       if (Files.exists(target) && !overOthers && !SnapshotFile.isOne(target)) {
         throw new AgentException(
             Exit.CANNOT_CREATE,
             file + " exists and is not a snapshot",
-            "choose another place, or replace it with --yes");
+            "choose another location, or replace it with --yes");
       }
     } catch (IOException e) {
       throw new AgentException(
@@ -70,8 +70,8 @@ public record LedgerCopies(LedgerFiles files, Path folder, Identity identity, Pr
     if (!view.faults().isEmpty()) {
       throw new AgentException(
           Exit.FAILED,
-          "the ledger has a fault: " + view.faults().get(0),
-          "echofield ledger verify lists all faults, echofield ledger repair repairs them");
+          "the ledger is damaged: " + view.faults().get(0),
+          "list the errors with echofield ledger verify; fix them with echofield ledger repair");
     }
   }
 
@@ -83,7 +83,7 @@ public record LedgerCopies(LedgerFiles files, Path folder, Identity identity, Pr
     } catch (UncheckedIOException e) {
       throw unreadable(e);
     } catch (IOException e) {
-      throw notWritten(file, e, "choose another place");
+      throw notWritten(file, e, "choose another location");
     }
   }
 

@@ -146,7 +146,7 @@ public final class LedgerMaintenance {
       throw new AgentException(
           Exit.UNAVAILABLE,
           "cannot read the snapshot " + snapshot + ": " + FileErrors.of(e),
-          "name another file",
+          "specify another file",
           e);
     }
     done.addAll(notes);

@@ -147,7 +147,7 @@ record SnapshotFile(Path file, Identity identity, Progress progress) {
     public void entries(List<Entry> entries) {
       taker.take(entries, List.of());
       taken += entries.size();
-      progress.at("taking entries", taken, manifest.entries());
+      progress.at("importing entries", taken, manifest.entries());
     }
 
     List<String> end(BundleReader.End end) {
@@ -155,7 +155,7 @@ record SnapshotFile(Path file, Identity identity, Progress progress) {
       if (end instanceof BundleReader.Broken broken) {
         notes.add(
             Texts.format(
-                "%s is damaged at byte %d: %s; %d entries were taken before it",
+                "%s is damaged at byte %d: %s; %d earlier entries were imported",
                 file, broken.offset(), broken.reason(), taken));
       } else if (end instanceof BundleReader.Whole whole
           && manifest.maker().equals(identity.signer().author())

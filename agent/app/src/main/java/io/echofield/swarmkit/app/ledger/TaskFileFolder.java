@@ -132,7 +132,7 @@ record TaskFileFolder(Path memoryFile, Path folder) implements TaskFiles {
         int at = table.getInt();
         ByteBuffer part = read(open, at, table.getInt());
         if (table.getInt() != checksum(at, part)) {
-          throw new IOException("it is damaged, or of another version");
+          throw new IOException("the file is damaged or from another version");
         }
         found.add(part);
       }
@@ -145,7 +145,7 @@ record TaskFileFolder(Path memoryFile, Path folder) implements TaskFiles {
 
   private static ByteBuffer read(RandomAccessFile file, int at, int bytes) throws IOException {
     if (at < 0 || bytes < 0 || bytes > READ_BYTES_MAX || (long) at + bytes > file.length()) {
-      throw new IOException("it is damaged, or of another version");
+      throw new IOException("the file is damaged or from another version");
     }
     byte[] content = new byte[bytes];
     file.seek(at);

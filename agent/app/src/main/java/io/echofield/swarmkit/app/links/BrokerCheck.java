@@ -112,6 +112,8 @@ public final class BrokerCheck {
       return mqtt;
     }
     throw new AgentException(
-        Exit.USAGE, link.address() + " is not an MQTT broker", "name one like 192.0.2.7:1883");
+        Exit.USAGE,
+        link.address() + " is not an MQTT broker",
+        "specify a broker, such as 192.0.2.7:1883");
   }
 }

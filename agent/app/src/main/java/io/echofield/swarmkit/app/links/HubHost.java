@@ -61,7 +61,7 @@ public final class HubHost implements AutoCloseable {
     if (settings.hub().tls() && identity.closed().isEmpty()) {
       throw new AgentException(
           Exit.CONFIG,
-          "in an open swarm the hub only answers on loopback, since anybody could call",
+          "in an open swarm the hub can only listen on loopback, since anyone could connect",
           "close the swarm: echofield swarm create NAME; or accept the risk with --insecure");
     }
     NodeFolders folders = new NodeFolders(settings.dataDir());

@@ -97,7 +97,7 @@ public final class LinkAlerts {
     } catch (TimeoutException e) {
       return Optional.of("the broker does not answer; it may still receive the message");
     } catch (ExecutionException e) {
-      throw new IllegalStateException("a link answers or does not", e);
+      throw new IllegalStateException("unexpected exception while publishing", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new RemedyException(FailureText.INTERRUPTED, e);

@@ -187,7 +187,7 @@ public final class SharedLinksFeature implements Feature {
       throw new CallRefusal(
           Exit.DENIED,
           "only an operator of a closed swarm can share addresses",
-          "see who is one: echofield swarm members");
+          "list the operators: echofield swarm members");
     } else if (typed.size() > SharedAddresses.URLS_MAX) {
       throw new CallRefusal(
           Exit.USAGE, "at most " + SharedAddresses.URLS_MAX + " addresses can be shared", "");
@@ -220,8 +220,10 @@ public final class SharedLinksFeature implements Feature {
       // The text is not repeated, because it may hold a password.
       throw new CallRefusal(
           Exit.USAGE,
-          "a shared address is mqtts://HOST[:PORT] or https://HOST:PORT, with no user and no option but ?pin=KEY",
-          "for the KEY, type on the machine at that address: echofield broker certificate -o json");
+          "a shared address must be mqtts://HOST[:PORT] or https://HOST:PORT, with no user"
+              + " and no option but ?pin=KEY",
+          "to get the KEY, run on the machine at that address: echofield broker certificate"
+              + " -o json");
     }
     return link.text();
   }

@@ -99,8 +99,10 @@ public final class Authority {
             () ->
                 new AgentException(
                     Exit.DENIED,
-                    "this node cannot change who is a member",
-                    "type it on " + holders() + "; if that is lost: echofield swarm recover FILE"));
+                    "this node cannot change the swarm's members",
+                    "run the command on "
+                        + holders()
+                        + "; if that node is lost: echofield swarm recover FILE"));
   }
 
   private String holders() {

@@ -47,14 +47,14 @@ public record Identity(
       if (!swarm.name().equals(topicRoot)) {
         throw new AgentException(
             Exit.CONFIG,
-            "the configuration says swarm \""
+            "the configuration specifies swarm \""
                 + topicRoot
                 + "\" but the keys in "
                 + keys
-                + " are of swarm \""
+                + " belong to swarm \""
                 + swarm.name()
                 + "\"",
-            "--swarm " + swarm.name() + ", or topic_root: " + swarm.name());
+            "use --swarm " + swarm.name() + ", or set topic_root: " + swarm.name());
       }
       SwarmHash hash = new SwarmHash(swarm.swarmId());
       EntryCodec codec = new EntryWire(hash);

@@ -70,7 +70,7 @@ public final class ToolAccounts {
     }
     if (next.size() >= ACCOUNTS_MAX) {
       throw new IllegalArgumentException(
-          "a broker has at most " + ACCOUNTS_MAX + " accounts for other programs; remove one");
+          "a broker can have at most " + ACCOUNTS_MAX + " accounts for other programs; remove one");
     }
     next.add(new ToolAccount(name, hash(password.toString()), read, write));
     keep(next);

@@ -300,7 +300,7 @@ public final class AgentNode implements AutoCloseable {
       throw new AgentException(
           Exit.CONFIG,
           "the broker of an open swarm listens on loopback only, since anybody could log in",
-          "close the swarm: echofield swarm create NAME; or say --insecure");
+          "close the swarm: echofield swarm create NAME; or pass --insecure");
     }
   }
 

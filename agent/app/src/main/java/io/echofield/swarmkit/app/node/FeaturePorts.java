@@ -98,7 +98,7 @@ final class FeaturePorts extends AbstractModule {
         node.isLive() ? LinkModule.proxies(node.settings().proxy()) : Proxies.NONE,
         (topic, json, deadline) ->
             node.links()
-                .orElseThrow(() -> new DeliveryException("the node does not run", null))
+                .orElseThrow(() -> new DeliveryException("the node is not running", null))
                 .notices()
                 .publishText(topic, json, deadline),
         () -> node.broker().filter(BrokerHost::isStarting).isPresent());

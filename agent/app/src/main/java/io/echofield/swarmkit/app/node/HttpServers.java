@@ -64,7 +64,7 @@ public final class HttpServers implements AutoCloseable {
       throw new AgentException(
           Exit.UNAVAILABLE,
           "cannot listen on " + http.text() + ": " + FileErrors.of(e),
-          "choose another address with --http; port 0 is a free one",
+          "choose another address with --http; port 0 selects a free port",
           e);
     }
     try {

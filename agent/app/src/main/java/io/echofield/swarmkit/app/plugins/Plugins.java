@@ -231,7 +231,7 @@ public final class Plugins {
   private static Module module(Plugin plugin, Set<ActionName> taken) {
     for (Action action : plugin.actions()) {
       if (taken.contains(action.name())) {
-        throw new IllegalArgumentException("there is an action " + action.name() + " already");
+        throw new IllegalArgumentException("action " + action.name() + " already exists");
       }
     }
     Module actions =
@@ -304,7 +304,7 @@ public final class Plugins {
     }
     Matcher twice = TWICE.matcher(text);
     if (twice.lookingAt()) {
-      text = "there is another one for " + twice.group(1);
+      text = "duplicate check or handler " + twice.group(1);
     }
     String first = text.strip().lines().findFirst().orElse("no reason given");
     return first.substring(0, Math.min(REASON_CHARACTERS_MAX, first.length()));

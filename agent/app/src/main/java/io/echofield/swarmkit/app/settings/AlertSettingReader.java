@@ -123,7 +123,7 @@ record AlertSettingReader(Section notices, Function<String, Decoded<Path>> paths
           one.at(),
           one.name()
               + ": "
-              + (kinds.isEmpty() ? "nowhere to go" : "a destination is one place")
+              + (kinds.isEmpty() ? "missing destination" : "more than one destination")
               + "; give one of "
               + String.join(", ", KINDS));
       one.finish();
@@ -132,7 +132,7 @@ record AlertSettingReader(Section notices, Function<String, Decoded<Path>> paths
     String kind = kinds.get(0);
     if (!kind.equals("webhook") && !rest.isEmpty()) {
       one.fault(
-          one.at(), one.name(rest.get(0)) + ": only a webhook has one; remove it or give webhook");
+          one.at(), one.name(rest.get(0)) + ": only valid for a webhook; remove it or add webhook");
     }
     Optional<List<Destination>> found =
         switch (kind) {
@@ -165,7 +165,7 @@ record AlertSettingReader(Section notices, Function<String, Decoded<Path>> paths
     String template = one.given("template", one.tolerant("template", body)).orElse("");
     String method = one.given("method", AlertSettingReader::method).orElse("");
     if (method.equals("GET") && !template.isEmpty()) {
-      one.fault(one.at(), one.name("template") + ": GET sends no text; write method: POST");
+      one.fault(one.at(), one.name("template") + ": a GET request has no body; write method: POST");
     }
     return addresses.map(
         some ->
@@ -205,7 +205,7 @@ record AlertSettingReader(Section notices, Function<String, Decoded<Path>> paths
           || OWN_HEADERS.contains(name.toLowerCase(Locale.ROOT))) {
         section.fault(
             entry.at(),
-            section.name() + ": " + Wording.shown(name) + " is no header to set; remove it");
+            section.name() + ": " + Wording.shown(name) + " is not an allowed header; remove it");
       } else {
         section
             .value(section.name(name), entry.value(), section.tolerant(name, this::header))

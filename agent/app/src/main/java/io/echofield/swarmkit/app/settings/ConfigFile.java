@@ -66,7 +66,7 @@ public record ConfigFile(String label, Path path) {
       faults.add(
           at,
           Files.exists(path.get())
-              ? Wording.shown(text) + " is no file; name a file"
+              ? Wording.shown(text) + " is not a regular file"
               : "there is no file "
                   + Wording.shown(text)
                   + "; correct the path, or make one with: echofield config init");
@@ -79,7 +79,7 @@ public record ConfigFile(String label, Path path) {
   public Optional<Layer> read(Surroundings surroundings, Faults faults, List<String> notices) {
     Optional<String> text = text(faults);
     if (text.filter(String::isBlank).isPresent()) {
-      notices.add(label + ": the file is empty, defaults hold; restore it if it had settings");
+      notices.add(label + ": the file is empty, using defaults; restore it if it had settings");
     }
     return text.flatMap(yaml -> YamlReader.read(label, yaml, faults))
         .map(
@@ -97,7 +97,7 @@ public record ConfigFile(String label, Path path) {
     } catch (IOException e) {
       faults.add(
           Origin.file(label),
-          "cannot be read (" + e.getClass().getSimpleName() + "); check its rights");
+          "cannot be read (" + e.getClass().getSimpleName() + "); check its permissions");
     }
     return Optional.empty();
   }

@@ -28,7 +28,7 @@ public final class ConfigTemplate {
     try (InputStream stream = ConfigTemplate.class.getResourceAsStream(RESOURCE)) {
       return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException e) {
-      throw new IllegalStateException(RESOURCE + " is part of this program", e);
+      throw new IllegalStateException("cannot read bundled resource " + RESOURCE, e);
     }
   }
 
@@ -60,7 +60,7 @@ public final class ConfigTemplate {
           .matcher(text)
           .replaceFirst(Matcher.quoteReplacement(line));
     } catch (IOException e) {
-      throw new IllegalStateException("no text cannot be written as JSON", e);
+      throw new IllegalStateException("cannot encode a string as JSON", e);
     }
   }
 
@@ -80,7 +80,7 @@ public final class ConfigTemplate {
           new FileAlreadyExistsException(
               file.toString(),
               null,
-              "is there already and was left as it is; name another file, or move it away");
+              "already exists and was not changed; name another file, or move it away");
       told.initCause(e);
       throw told;
     }

@@ -217,7 +217,7 @@ public record Consent(SortedSet<String> grants) {
     return AcceptedFolders.isPlain(plain)
         ? new Decoded.Accepted<>(plain)
         : new Decoded.Rejected<>(
-            Wording.shown(text) + " is no whole path below /; write one like /srv/maps");
+            Wording.shown(text) + " must be an absolute path other than /, such as /srv/maps");
   }
 
   public Consent plus(Consent more) {

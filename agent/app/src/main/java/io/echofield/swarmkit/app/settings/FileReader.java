@@ -161,7 +161,7 @@ final class FileReader {
               + setting.name()
               + "` in line "
               + structured.get().origin().line()
-              + " says the same; remove one");
+              + " is the same setting; remove one");
     } else {
       layer.put(setting, flat);
     }

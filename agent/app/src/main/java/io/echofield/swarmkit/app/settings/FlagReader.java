@@ -60,7 +60,7 @@ public record FlagReader(AgentFlags flags, Surroundings surroundings, Faults fau
       read(Flag.PEERS, text, ValueReader::nodeIds).ifPresent(peers::addAll);
     }
     if (peers.size() > Bounds.PEERS_MAX) {
-      faults.add(at(Flag.PEERS), "more than " + Bounds.PEERS_MAX + " peers; name fewer");
+      faults.add(at(Flag.PEERS), "more than " + Bounds.PEERS_MAX + " peers; remove some");
     }
     if (!flags.all(Flag.PEERS).isEmpty()) {
       layer.put(SettingKey.PEERS, peers, at(Flag.PEERS));
@@ -84,7 +84,7 @@ public record FlagReader(AgentFlags flags, Surroundings surroundings, Faults fau
         .map(folder -> LinkDraft.drop(at(Flag.SYNC_PATH), "", Optional.empty(), folder))
         .ifPresent(drafts::add);
     if (drafts.size() > Bounds.LINKS_MAX) {
-      faults.add(at(Flag.LINK), "more than " + Bounds.LINKS_MAX + " links; name fewer");
+      faults.add(at(Flag.LINK), "more than " + Bounds.LINKS_MAX + " links; remove some");
     }
     if (!drafts.isEmpty()) {
       layer.put(SettingKey.LINKS, LinkDraft.named(drafts, faults), drafts.get(0).at());

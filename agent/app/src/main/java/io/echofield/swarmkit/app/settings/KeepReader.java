@@ -35,7 +35,7 @@ final class KeepReader {
     if (!KEY.matcher(text).matches()) {
       return new Decoded.Rejected<>(
           Wording.shown(text)
-              + " is nothing that operators can share; write keys like health.checks.web,"
+              + " is not a setting that operators can share; write keys like health.checks.web,"
               + " health.interval, remediation.rules or remediation.limits");
     } else if (text.startsWith(RULE) && !rules.contains(text.substring(RULE.length()))) {
       return new Decoded.Rejected<>(

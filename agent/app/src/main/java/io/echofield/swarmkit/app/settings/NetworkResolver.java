@@ -53,7 +53,7 @@ record NetworkResolver(SettingChoices from, Surroundings surroundings) {
           .ifPresent(
               at ->
                   from.notices.add(
-                      "links are answered on "
+                      "the hub listens on "
                           + at.text()
                           + " without TLS: everybody on that network can read messages"));
     }
@@ -114,7 +114,7 @@ record NetworkResolver(SettingChoices from, Surroundings surroundings) {
           typed.get().origin().text()
               + ": the links of "
               + written.get().origin().source()
-              + " are not used, flags win; name them as --link too to keep them");
+              + " are overridden by options; add them with --link to keep them");
     }
     List<LinkSetting> links = new ArrayList<>();
     for (SourcedValue<LinkSetting> link :
@@ -133,7 +133,8 @@ record NetworkResolver(SettingChoices from, Surroundings surroundings) {
         .filter(tariff -> tariff.hasBudget() && tariff.monthBytesMax() < Tariff.ALIVE_MONTH_BYTES)
         .map(
             tariff ->
-                "the link %s has a budget of %s and needs about %s to stay alive, so it will move more than that; write a larger budget, or metered: true for none"
+                ("the link %s has a budget of %s and needs about %s to stay alive, so it will"
+                        + " exceed the budget; raise it, or write metered: true for no limit")
                     .formatted(
                         link.name(), tariff.text(), new Tariff(Tariff.ALIVE_MONTH_BYTES).text()));
   }

@@ -125,7 +125,7 @@ record NodeAndFolder(Surroundings surroundings, Faults faults, List<String> noti
           at,
           subject
               + store.value()
-              + " is of an early version, which this one does not read; move it away: mv "
+              + " is from an early version and cannot be read; move it away: mv "
               + file
               + " "
               + file
@@ -138,7 +138,7 @@ record NodeAndFolder(Surroundings surroundings, Faults faults, List<String> noti
                   subject
                       + "the data folder is "
                       + parent
-                      + "; better say --data-dir "
+                      + "; prefer --data-dir "
                       + ShellWord.of(parent))
               .line());
       return new SourcedValue<>(parent, at);
@@ -149,11 +149,11 @@ record NodeAndFolder(Surroundings surroundings, Faults faults, List<String> noti
           subject
               + "the data folder would be "
               + parent
-              + ", but by "
+              + ", but "
               + before.get().origin().text()
-              + " it is "
+              + " sets it to "
               + before.get().value()
-              + "; say only --data-dir DIR");
+              + "; use only --data-dir DIR");
     }
     return before.get();
   }

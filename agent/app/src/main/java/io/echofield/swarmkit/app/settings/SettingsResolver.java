@@ -188,8 +188,7 @@ public final class SettingsResolver {
           SettingKey.HA_PREFIX,
           "must not be below "
               + topicRoot
-              + "/, where the nodes exchange their own data; write what Home Assistant has as its "
-              + "discovery prefix");
+              + "/, where the nodes exchange their own data; use Home Assistant's discovery prefix");
     }
     return new ToolSetting(
         page,

@@ -49,7 +49,7 @@ class ApiTokenTest {
     assertThatThrownBy(() -> ApiToken.read(file)).isInstanceOf(NoSuchFileException.class);
     Files.writeString(file, "x");
     assertThatThrownBy(() -> ApiToken.read(file))
-        .hasMessage(file + " does not hold a token; restart the agent");
+        .hasMessage(file + " does not contain a token; restart the agent");
     Files.writeString(file, "0".repeat(200));
     assertThatThrownBy(() -> ApiToken.read(file)).hasMessage(file + " has more than 128 bytes");
   }

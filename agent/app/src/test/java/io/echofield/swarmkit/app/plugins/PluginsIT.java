@@ -153,11 +153,11 @@ class PluginsIT {
       await().until(() -> readings(agent).contains("flow_lpm"));
       assertThat(readings(agent)).contains("probe_depth_m", "plugin_jars_check_failed");
       assertThat(agent.api().call("health.show", Map.of()).rows("readings").toString())
-          .contains("b-twin.jar is left out: there is another one for \"flow\"")
+          .contains("b-twin.jar is left out: duplicate check or handler \"flow\"")
           .contains("c-old.jar is left out: NoSuchMethodError: Reading.of")
           .contains("d-gone.jar is left out: it has no class com.example.Gone")
           .contains("e-unplugged.jar is left out: ", "no /dev/ttyUSB7")
-          .contains("f-namesake.jar is left out: there is an action notify already")
+          .contains("f-namesake.jar is left out: action notify already exists")
           .contains("g-cut.jar is left out: ZipException")
           .doesNotContain("a-flow.jar");
     }

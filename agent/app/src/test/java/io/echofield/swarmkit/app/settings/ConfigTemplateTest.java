@@ -135,7 +135,7 @@ class ConfigTemplateTest {
     assertThatThrownBy(() -> ConfigTemplate.write(file, ConfigTemplate.text()))
         .isInstanceOf(FileAlreadyExistsException.class)
         .hasMessage(
-            file + ": is there already and was left as it is; name another file, or move it away");
+            file + ": already exists and was not changed; name another file, or move it away");
     assertThat(file).hasContent("mine");
   }
 }

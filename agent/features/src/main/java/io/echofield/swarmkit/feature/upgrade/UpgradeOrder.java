@@ -33,7 +33,7 @@ public final class UpgradeOrder {
     return KEY.matcher(text).matches()
         ? new Decoded.Accepted<>(text)
         : new Decoded.Rejected<>(
-            "that is no public key; write the one that tools/package --sign prints");
+            "not a valid public key; use the one that tools/package --sign prints");
   }
 
   public static Action of(List<String> keys) {

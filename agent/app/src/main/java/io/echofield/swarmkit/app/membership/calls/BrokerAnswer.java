@@ -59,8 +59,8 @@ final class BrokerAnswer {
     return switch (broker.reason()) {
       case NOT_INSTALLED ->
           broker.getMessage()
-              + "; install the package echofield-broker and start the agent again, or let the"
-              + " machines meet on a folder or another broker";
+              + "; install the package echofield-broker and start the agent again, or link"
+              + " the machines through a shared folder or another broker";
       case PORT_IN_USE -> broker.getMessage() + "; the agent tries again until it is free";
       case FOLDER_NOT_WRITABLE, FAILED -> broker.getMessage();
     };

@@ -284,7 +284,7 @@ final class JoinClient {
    */
   static AgentException silence(
       List<LinkStatus> links, Map<String, String> denials, boolean allForeign, long timeoutMillis) {
-    String ask = "ask for a new one; on the machine that made it: echofield swarm invite";
+    String ask = "ask for a new one; on the inviting machine: echofield swarm invite";
     Optional<Invitation.End> end = end(denials);
     if (end.isPresent()) {
       return new AgentException(Exit.DENIED, end.get().text(), ask);
@@ -312,8 +312,9 @@ final class JoinClient {
               "reached %s, but the inviting node did not answer within %d s",
               String.join(", ", reached), timeoutMillis / 1_000),
           "on the machine that issued the invitation, check that the agent is running and has the"
-              + " same link: echofield link list; gateways do not forward invitations. Without a"
-              + " common link, a file does: echofield swarm invite NODE --file FILE --offline");
+              + " same link: echofield link list; gateways do not forward invitations."
+              + " Without a common link, use a file: echofield swarm invite NODE --file FILE"
+              + " --offline");
     }
     Optional<String> ofLink =
         links.stream()
@@ -324,8 +325,8 @@ final class JoinClient {
         Exit.UNAVAILABLE,
         "cannot reach the inviting node: " + String.join(", ", failed),
         ofLink.orElse(
-            "check that the agent runs on the inviting machine and that this one is in its"
-                + " network; or name another link with --link or --sync-path"));
+            "check that the agent runs on the inviting machine and that both are on the same"
+                + " network, or specify another link with --link or --sync-path"));
   }
 
   /** Collects the answers from the received messages. */

@@ -148,7 +148,7 @@ final class JoinRoutes {
       if (link instanceof MeshtasticLinkSetting) {
         throw new AgentException(
             Exit.USAGE,
-            "invitations do not travel by radio",
+            "cannot join over a radio link",
             "join over another link, then add the radio to the configuration");
       }
       boolean there = settings.links().stream().anyMatch(l -> l.address().equals(link.address()));
@@ -171,9 +171,10 @@ final class JoinRoutes {
     if (routes.links.isEmpty()) {
       throw new AgentException(
           Exit.USAGE,
-          "this code names no link to the swarm: the inviting node had no network address, or no"
+          "this code contains no link to the swarm: the inviting node had no network"
+              + " address, or no"
               + " broker for other machines",
-          "name one that both machines use: --link mqtt://HOST or --sync-path DIR");
+          "specify a link that both machines use: --link mqtt://HOST or --sync-path DIR");
     }
     return routes;
   }

@@ -57,7 +57,7 @@ public record MembershipFile(NodeHost agent) {
     Ed25519Signer unused = node.authority().signer();
     if (node.authority().named(name).isPresent()) {
       throw new IllegalArgumentException(
-          "%s is a member already; remove it first: echofield swarm remove %s"
+          "%s is already a member; remove it first: echofield swarm remove %s"
               .formatted(name, name));
     }
     Ed25519Signer key = Ed25519Signer.generate(new SecureRandom());
@@ -154,7 +154,7 @@ public record MembershipFile(NodeHost agent) {
     if (before.identity().signer().author().equals(membership.signer().author())) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "this machine already is %s".formatted(membership.node()),
+          "this machine is already %s".formatted(membership.node()),
           "delete the file; see: echofield swarm members");
     } else if (belongs && !leave) {
       throw new AgentException(

@@ -27,7 +27,7 @@ final class Preconditions {
       return new NodeId(text.toLowerCase(Locale.ROOT));
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(
-          "a node's name has 1 to 32 letters a-z, digits and hyphens, but this is \"%s\"; for example %s"
+          "a node name must be 1 to 32 letters a-z, digits and hyphens, not \"%s\"; for example %s"
               .formatted(text, NodeId.nearest(text)),
           e);
     }

@@ -42,21 +42,22 @@ public record SwarmCreation(NodeHost agent) {
     String title = arguments.text("title").strip();
     if (!ClosedSwarm.isTitle(title)) {
       throw new IllegalArgumentException(
-          Texts.format("a swarm's name has 1 to %d characters", ClosedSwarm.TITLE_CHARACTERS_MAX));
+          Texts.format(
+              "a swarm name must have 1 to %d characters", ClosedSwarm.TITLE_CHARACTERS_MAX));
     }
     long keep = KeepPoll.tasks(arguments, "keep").orElse(KeepPoll.ALL);
     if (keep != KeepPoll.ALL && arguments.flag("no_authority")) {
       throw new IllegalArgumentException("a swarm without the authority's key cannot forget tasks");
     }
     if (arguments.flag("no_broker") && arguments.number("port", 0, 1, HostPort.PORT_MAX) != 0) {
-      throw new IllegalArgumentException("a node without a broker needs no port for it");
+      throw new IllegalArgumentException("cannot set a port for a node without a broker");
     }
     AgentNode before = agent.node();
     Optional<ClosedSwarm> closed = before.closed();
     if (closed.isPresent()) {
       throw new AgentException(
           Exit.CANNOT_CREATE,
-          "%s belongs to the closed swarm \"%s\" already"
+          "%s already belongs to the closed swarm \"%s\""
               .formatted(before.settings().nodeId(), closed.get().title()),
           "see: echofield swarm members");
     }
@@ -118,7 +119,7 @@ public record SwarmCreation(NodeHost agent) {
     String wanted = arguments.optionalText("topic_root").orElse(present);
     if (!SwarmCredentials.isLegalName(wanted)) {
       throw new IllegalArgumentException(
-          "a topic root has 1 to 8 letters a-z, digits and hyphens, but this is \"%s\""
+          "a topic root must be 1 to 8 letters a-z, digits and hyphens, not \"%s\""
               .formatted(wanted));
     } else if (!wanted.equals(present) && !present.equals(Settings.TOPIC_ROOT_DEFAULT)) {
       throw new IllegalArgumentException(

@@ -54,15 +54,16 @@ public record SwarmInvite(NodeHost agent) {
     if (!agent.isLive()) {
       throw new AgentException(
           Exit.UNAVAILABLE,
-          "no agent runs here, so the new machine would get no answer",
+          "no agent is running here, so the new machine would get no answer",
           "echofield agent run");
     }
     if (uses > 1 && name.isPresent()) {
       throw new IllegalArgumentException(
-          "a name is for one machine; leave it out to invite several, which keep their names");
+          "a name applies to one machine; omit it to invite several, which keep their names");
     }
     if (name.equals(Optional.of(node.settings().nodeId()))) {
-      throw new IllegalArgumentException(name.get() + " is this machine; name the other one");
+      throw new IllegalArgumentException(
+          name.get() + " is this machine; specify the machine to invite");
     }
     Invitation invitation =
         node.admissions().invitations().make(name, uses, System.currentTimeMillis());

@@ -110,7 +110,7 @@ public final class SwarmJoin {
     AgentNode before = agent.node();
     if (before.admissions().invitations().named(invitation.id()).isPresent()) {
       throw new IllegalArgumentException(
-          "this machine issued the code itself; type the command on the machine that should join");
+          "this machine issued the code itself; run the command on the machine that should join");
     }
     boolean belongs = before.closed().isPresent() && !before.authority().hasLeft();
     Optional<FormerSwarm> left = Optional.empty();

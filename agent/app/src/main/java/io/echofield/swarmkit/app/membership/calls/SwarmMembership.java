@@ -169,9 +169,10 @@ public record SwarmMembership(NodeHost agent) {
     if (lost && node.driver().query(n -> knowsNothingOf(n, member)).join()) {
       throw new AgentException(
           Exit.UNAVAILABLE,
-          "this node has reached no member yet, so it cannot keep what %s shared and ordered"
+          ("this node has not reached any member yet, so it cannot keep the shared settings"
+                  + " and orders of %s")
               .formatted(member.name()),
-          "wait until echofield node list shows one; to drop all that, add --stolen");
+          "wait until echofield node list shows a member, or add --stolen to discard them");
     }
     if (lost
         && TakeoverWindow.read(new NodeFolders(node.settings().dataDir()).keys()).beginMillis()
@@ -215,7 +216,7 @@ public record SwarmMembership(NodeHost agent) {
     NodeId name = Preconditions.name(arguments.text("new"));
     Ed25519Signer unused = node.authority().signer();
     if (node.authority().takenBy(name, old.author()).isPresent()) {
-      throw new IllegalArgumentException(name + " is a member already; choose another name");
+      throw new IllegalArgumentException(name + " is already a member; choose another name");
     }
     node.admissions().invitations().requireRoom(System.currentTimeMillis());
     Removal removal = remove(node, old, false);

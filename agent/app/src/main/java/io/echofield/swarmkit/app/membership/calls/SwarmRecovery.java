@@ -105,7 +105,7 @@ public record SwarmRecovery(NodeHost agent) {
           Exit.DENIED,
           "this recovery file is for \"%s\", but this node belongs to \"%s\""
               .formatted(recovery.title(), swarm.title()),
-          "type it on a member of that swarm, or on a new machine");
+          "run the command on a member of that swarm, or on a new machine");
     }
     requireIntact(recovery, swarm);
     if (!node.authority().isHere()) {
@@ -146,7 +146,8 @@ public record SwarmRecovery(NodeHost agent) {
         Exit.FAILED,
         "an earlier release wrote this recovery file: it lacks the swarm's key, the members and the"
             + " broker's key, so a new machine cannot use it",
-        "type the command on a member; echofield swarm backup FILE there writes a complete file");
+        "run the command on a member; then write a complete file there: echofield swarm"
+            + " backup FILE");
   }
 
   /**

@@ -21,7 +21,7 @@ public record ClosedSwarm(
       throw new IllegalArgumentException(
           "a swarm's name must have 1 to "
               + TITLE_CHARACTERS_MAX
-              + " characters, but this is \""
+              + " characters but was \""
               + title
               + "\"");
     }

@@ -67,7 +67,8 @@ public record Invitation(
   public Invitation {
     joined = List.copyOf(joined);
     if (secret.size() != SECRET_BYTES || uses < 1 || uses > USES_MAX) {
-      throw new IllegalArgumentException("an invitation serves 1 to " + USES_MAX + " machines");
+      throw new IllegalArgumentException(
+          "an invitation must be for 1 to " + USES_MAX + " machines");
     }
   }
 

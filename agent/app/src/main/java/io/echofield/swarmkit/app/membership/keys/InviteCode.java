@@ -119,7 +119,7 @@ public record InviteCode(
     int dash = plain.indexOf('-');
     if (plain.length() > CHARACTERS_MAX || dash < 1) {
       throw new IllegalArgumentException(
-          "this is not an invitation code; on the inviting machine, type: echofield swarm invite");
+          "this is not an invitation code; on the inviting machine, run: echofield swarm invite");
     }
     byte[] all = decode(plain.substring(dash + 1).replace("-", ""));
     if (all.length < 2 + Invitation.SECRET_BYTES) {
@@ -132,7 +132,7 @@ public record InviteCode(
       int newer = (head >> 7) & 3;
       if (head >> 12 != VERSION) {
         throw new IllegalArgumentException(
-            "this code is damaged, or of a newer version of the program; copy the whole line again,"
+            "this code is damaged or from a newer version; copy the whole line again,"
                 + " or update this machine");
       }
       if (check(head & ~CHECK_MASK, Bytes.copyOf(all, 2, all.length).toArray())
@@ -165,7 +165,7 @@ public record InviteCode(
 
   private static IllegalArgumentException damaged() {
     return new IllegalArgumentException(
-        "this code is damaged or cut short; copy the whole line again");
+        "this code is damaged or truncated; copy the whole line again");
   }
 
   private static void put(ByteArrayOutputStream out, Endpoint endpoint) {

@@ -75,7 +75,7 @@ final class KeyText {
     String first = kind + ": " + VERSION;
     if (!lines[0].strip().equals(first)) {
       throw new KeyException(
-          file + ":1: damaged or of another version: the first line must be \"" + first + "\"");
+          file + ":1: damaged or from another version: the first line must be \"" + first + "\"");
     }
     Map<String, String> values = new TreeMap<>();
     for (int i = 1; i < lines.length; i++) {
@@ -90,7 +90,7 @@ final class KeyText {
             file + ":" + (i + 1) + ": damaged: expected \"name: value\" with one of " + names);
       }
       if (values.put(name, line.substring(colon + 1).strip()) != null) {
-        throw new KeyException(file + ":" + (i + 1) + ": " + name + " is there twice");
+        throw new KeyException(file + ":" + (i + 1) + ": " + name + " appears twice");
       }
     }
     for (String name : names) {

@@ -43,7 +43,7 @@ public final class KeyWrap {
       throws KeyException {
     if (swarmKey.size() != SwarmCredentials.KEY_BYTES) {
       throw new IllegalArgumentException(
-          "a swarm key has " + SwarmCredentials.KEY_BYTES + " bytes");
+          "a swarm key must have " + SwarmCredentials.KEY_BYTES + " bytes");
     }
     Bytes secret = Secrets.random(random, X25519Keys.KEY_BYTES);
     Bytes sender = X25519Keys.publicOf(secret);

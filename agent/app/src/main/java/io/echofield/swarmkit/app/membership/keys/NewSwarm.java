@@ -37,7 +37,7 @@ public record NewSwarm(
 
   /** Like {@link #install(Path)}, with a display name. */
   public void install(Path keysFolder, String title) throws KeyException {
-    refuse(keysFolder.resolve(SwarmKeyFile.NAME), "this node belongs to a swarm already");
+    refuse(keysFolder.resolve(SwarmKeyFile.NAME), "this node already belongs to a swarm");
     RosterFile.write(keysFolder, roster);
     SwarmKeyFile.write(keysFolder, new ClosedSwarm(credentials, title, 1, encrypted));
   }
@@ -59,7 +59,7 @@ public record NewSwarm(
    */
   public static void keepAuthority(Path keysFolder, Ed25519Signer authority) throws KeyException {
     Path file = keysFolder.resolve(AUTHORITY_FILE);
-    refuse(file, "there is an authority's key already");
+    refuse(file, "an authority key already exists");
     SignerFile.write(file, AUTHORITY_KIND, authority);
   }
 

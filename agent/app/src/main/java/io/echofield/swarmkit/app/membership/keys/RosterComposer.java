@@ -146,14 +146,14 @@ public final class RosterComposer {
       // A lost member is revoked again when a further log of it appears.
       if (base.members().stream().noneMatch(member -> member.author().equals(revoke.author()))
           && revoke.heads().stream().noneMatch(RemovalCut::isOpen)) {
-        throw new KeyException(revoke.author() + " is no member of the swarm");
+        throw new KeyException(revoke.author() + " is not a member of the swarm");
       }
     }
     for (RosterItem.Member added : change.added()) {
       Recipient member = recipient(added);
       members.put(member.author(), member);
       if (members.values().stream().filter(m -> m.name().equals(member.name())).count() > 1) {
-        throw new KeyException("the swarm has a member " + member.name() + " already");
+        throw new KeyException("the swarm already has a member " + member.name());
       }
     }
     if (members.isEmpty()) {

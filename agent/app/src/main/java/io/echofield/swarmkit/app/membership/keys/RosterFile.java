@@ -86,7 +86,7 @@ public final class RosterFile {
   static Bytes encode(List<Entry> entries) throws KeyException {
     if (entries.size() > ENTRIES_MAX) {
       throw new KeyException(
-          "a roster has at most " + ENTRIES_MAX + " items but this one has " + entries.size());
+          "a roster can have at most " + ENTRIES_MAX + " items but this one has " + entries.size());
     }
     int bytes = FRAME_BYTES;
     for (Entry entry : entries) {
@@ -119,14 +119,14 @@ public final class RosterFile {
     while (buffer.remaining() >= Integer.BYTES) {
       int length = buffer.getInt();
       if (length < 0 || length > buffer.remaining()) {
-        throw damaged(file, "a length does not fit");
+        throw damaged(file, "invalid entry length");
       }
       int from = buffer.position();
       parts.add(Bytes.copyOf(content, from, from + length));
       buffer.position(from + length);
     }
     if (buffer.hasRemaining() || parts.size() != count) {
-      throw damaged(file, "it says " + count + " entries but has " + parts.size());
+      throw damaged(file, "expected " + count + " entries but found " + parts.size());
     }
     return parts;
   }

@@ -28,8 +28,7 @@ final class SignerFile {
     KeyText text = content.get();
     Ed25519Signer signer = Ed25519Signer.ofSeed(text.hex(SEED, Ed25519Signer.SEED_BYTES));
     if (!signer.publicKey().equals(text.hex(PUBLIC, Ed25519Keys.PUBLIC_KEY_BYTES))) {
-      throw new KeyException(
-          file + ": damaged: " + SEED + " and " + PUBLIC + " do not belong together");
+      throw new KeyException(file + ": damaged: " + SEED + " and " + PUBLIC + " do not match");
     }
     return Optional.of(signer);
   }

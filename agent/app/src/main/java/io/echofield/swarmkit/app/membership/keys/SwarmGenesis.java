@@ -45,9 +45,7 @@ public record SwarmGenesis(RandomGenerator random, Function<SwarmId, EntryCodec>
       throws KeyException {
     if (!SwarmCredentials.isLegalName(swarmName)) {
       throw new KeyException(
-          "a swarm's name has 1 to 8 of a-z, 0-9 and hyphen, but this one is \""
-              + swarmName
-              + "\"");
+          "a swarm name must be 1 to 8 letters a-z, digits and hyphens, not \"" + swarmName + "\"");
     }
     refuseDoubles(members);
     SwarmId swarmId = new SwarmId(Secrets.random(random, SwarmId.BYTES));
@@ -75,7 +73,7 @@ public record SwarmGenesis(RandomGenerator random, Function<SwarmId, EntryCodec>
         roster.add(codec.compose(draft, authority));
       } catch (IllegalArgumentException e) {
         throw new KeyException(
-            "cannot enter "
+            "cannot add "
                 + (each instanceof Member member ? member.name() : "the key")
                 + ": "
                 + e.getMessage(),
@@ -88,7 +86,7 @@ public record SwarmGenesis(RandomGenerator random, Function<SwarmId, EntryCodec>
   private static void refuseDoubles(List<Member> members) throws KeyException {
     if (members.isEmpty() || members.size() > RosterFile.ENTRIES_MAX) {
       throw new KeyException(
-          "a roster has 1 to "
+          "a roster must have 1 to "
               + RosterFile.ENTRIES_MAX
               + " members but this one has "
               + members.size());

@@ -59,7 +59,7 @@ public final class SwarmKeyFile {
     String name = text.text(SWARM_NAME);
     if (!SwarmCredentials.isLegalName(name)) {
       throw new KeyException(
-          file + ": damaged: " + SWARM_NAME + " must be 1 to 8 of a-z, 0-9 and hyphen");
+          file + ": damaged: " + SWARM_NAME + " must be 1 to 8 letters a-z, digits and hyphens");
     }
     String title = text.optional(TITLE).orElse(name);
     if (!ClosedSwarm.isTitle(title)) {
@@ -91,7 +91,7 @@ public final class SwarmKeyFile {
   private static int keyVersion(Path file, KeyText text) throws KeyException {
     String version = text.optional(KEY_VERSION).orElse("1");
     if (!version.matches("[1-9][0-9]{0,8}")) {
-      throw new KeyException(file + ": damaged: " + KEY_VERSION + " must be a number from 1 on");
+      throw new KeyException(file + ": damaged: " + KEY_VERSION + " must be a positive integer");
     }
     return Integer.parseInt(version);
   }

@@ -98,7 +98,7 @@ final class NamedChecksReader {
     }
     String name = nameOf(key);
     if (TAKEN.contains(name)) {
-      return Optional.of("this name belongs to a reading of the machine itself; choose another");
+      return Optional.of("this name is reserved for a built-in reading; choose another");
     }
     SourcedValue<NamedCheck> other = checks.get(name);
     if (other != null) {
@@ -173,7 +173,9 @@ final class NamedChecksReader {
               + ": after: "
               + (checks.containsKey(after)
                   ? Wording.shown(after) + " waits for this one too; remove one of them"
-                  : "there is no named check " + Wording.shown(after) + "; name one of yours"));
+                  : "there is no named check "
+                      + Wording.shown(after)
+                      + "; use the name of a configured check"));
     }
     return ordered;
   }

@@ -99,7 +99,7 @@ record ServiceForms(Function<String, Decoded<Path>> paths) {
       return new Decoded.Accepted<>(new ServiceProbe.Answer(target.value()));
     }
     return new Decoded.Rejected<>(
-        "must be a proof of life, not "
+        "must be a liveness probe, not "
             + Wording.shown(text)
             + "; write running, http://HOST:PORT/PATH, tcp://HOST:PORT or FILE within 10m");
   }

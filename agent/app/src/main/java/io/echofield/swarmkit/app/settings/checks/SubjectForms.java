@@ -47,10 +47,10 @@ final class SubjectForms {
 
   /** Kinds of named checks. */
   enum Kind {
-    REACH(ReachTargets.LONGEST_SUFFIX, "write the host that it asks, like 192.0.2.1"),
+    REACH(ReachTargets.LONGEST_SUFFIX, "write the host to check, like 192.0.2.1"),
     DISK(ExtraDisk.LONGEST_SUFFIX, "write a folder on that disk, like /srv/video"),
-    PLUGIN(Plugin.LONGEST_SUFFIX, "write the program with its whole path"),
-    SERVICE(LocalService.LONGEST_SUFFIX, "write what proves that it lives, or running");
+    PLUGIN(Plugin.LONGEST_SUFFIX, "write the program's absolute path"),
+    SERVICE(LocalService.LONGEST_SUFFIX, "write a liveness probe, or running");
 
     private final String longestSuffix;
     private final String missing;

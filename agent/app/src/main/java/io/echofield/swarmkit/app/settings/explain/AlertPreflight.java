@@ -127,7 +127,7 @@ final class AlertPreflight {
     if (usualJson && place.startsWith("ntfy.sh/")) {
       lines.add("ntfy shows the JSON of a webhook as it is; write ntfy://ntfy.sh/TOPIC");
     } else if (usualJson && NEEDS_TEMPLATE.matcher(place).matches()) {
-      lines.add(address.name() + " expects JSON of its own; give it a template");
+      lines.add(address.name() + " expects its own JSON format; give it a template");
     }
   }
 
@@ -147,7 +147,7 @@ final class AlertPreflight {
     String program =
         CommandLine.read(to.address()).fold(line -> line.words().get(0), reason -> to.address());
     ProgramPreflight.fault(program)
-        .ifPresent(why -> lines.add("no notice goes to the " + to.name() + ": " + why));
+        .ifPresent(why -> lines.add("cannot send alerts to the " + to.name() + ": " + why));
   }
 
   /** Returns the lines of a file that are text. */

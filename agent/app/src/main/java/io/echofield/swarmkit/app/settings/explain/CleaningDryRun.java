@@ -74,7 +74,7 @@ public final class CleaningDryRun {
     boolean isPart = parameters.remove(UNTIL) != null;
     Path folder = Path.of(parameters.getOrDefault("path", "/"));
     if (ThisUser.isBlindTo(folder) || (Files.isDirectory(folder) && !Files.isReadable(folder))) {
-      return Optional.of(unknown(ThisUser.name() + " may not look into " + folder));
+      return Optional.of(unknown(ThisUser.name() + " may not read " + folder));
     }
     if (!Files.isDirectory(folder)) {
       return Optional.empty();
@@ -85,7 +85,7 @@ public final class CleaningDryRun {
     }
     return Optional.of(
         CleanableFolder.rehearsal(parameters, settings.dataDir())
-            .map(why -> new Told(false, told.text() + " It only says so: " + why + "."))
+            .map(why -> new Told(false, told.text() + " Dry run only: " + why + "."))
             .orElse(told));
   }
 

@@ -134,7 +134,7 @@ record HarmWarnings(
             && rule.terms().stream().allMatch(term -> term.hold().equals(Hold.NOW))
             && !action.handler().equals(ActionCatalog.CLEAN_DIRECTORY)
         ? Optional.of(
-            "one bad moment is enough to "
+            "one bad reading is enough to "
                 + effect(action)
                 + "; write `"
                 + trouble.text()

@@ -69,14 +69,14 @@ public record Preflight(Predicate<Path> isUnprotected, ServicePreflight services
     dataFolder(settings).forEach(line -> add.accept(SettingKey.DATA_DIR.name(), line));
     for (LinkSetting link : settings.links()) {
       link(link)
-          .map(why -> why + "; the link " + link.name() + " stays down without that")
+          .map(why -> why + "; the link " + link.name() + " stays down until this is fixed")
           .ifPresent(line -> add.accept("links." + link.name(), line));
     }
     settings
         .proxy()
         .passwordFile()
         .flatMap(Preflight::unreadable)
-        .map(why -> why + "; nothing goes through the proxy without that")
+        .map(why -> why + "; the proxy cannot be used until this is fixed")
         .ifPresent(line -> add.accept(SettingKey.PROXY_PASSWORD.name(), line));
     sensors(settings).ifPresent(line -> add.accept(SettingKey.CHECK_SENSORS_IGNORED.name(), line));
     services.lines(settings).forEach(add);
@@ -106,7 +106,8 @@ public record Preflight(Predicate<Path> isUnprotected, ServicePreflight services
       lines.add(
           (hasKeys ? "every user can read the keys in " : "agent run refuses ")
               + folder
-              + " on this machine, because its file system has no Unix rights; choose another "
+              + " on this machine, because its file system has no Unix permissions; choose"
+              + " another "
               + "folder, or see unprotected_data");
     }
     if (!Files.isWritable(nearest)) {
@@ -128,7 +129,8 @@ public record Preflight(Predicate<Path> isUnprotected, ServicePreflight services
     String names =
         known.isEmpty()
             ? "it has none"
-            : "its names are " + known.stream().limit(NAMES_MAX).collect(Collectors.joining(", "));
+            : "available sensors: "
+                + known.stream().limit(NAMES_MAX).collect(Collectors.joining(", "));
     return Optional.of(
         "there is no sensor " + String.join(" or ", missing) + " on this machine; " + names);
   }
@@ -145,7 +147,7 @@ public record Preflight(Predicate<Path> isUnprotected, ServicePreflight services
     String path = action.fixed().get("path");
     String mayNot = " will fail: " + ThisUser.name() + " may not ";
     if (ThisUser.isBlindTo(Path.of(path))) {
-      return Optional.of(mayNot + "look into " + Path.of(path) + "; write as: root");
+      return Optional.of(mayNot + "read " + Path.of(path) + "; write as: root");
     }
     try {
       Path folder = CleanableFolder.check(path, data, Path.of(System.getProperty("user.home")));

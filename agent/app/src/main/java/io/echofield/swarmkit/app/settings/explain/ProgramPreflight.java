@@ -49,7 +49,7 @@ final class ProgramPreflight {
             "health.checks.service." + check.name(),
             "the check "
                 + check.name()
-                + " cannot look: "
+                + " cannot run: "
                 + ThisUser.name()
                 + " may not see "
                 + written.file());
@@ -60,7 +60,7 @@ final class ProgramPreflight {
                 why ->
                     lines.put(
                         "health.checks.plugin." + check.name(),
-                        "the check " + check.name() + " cannot look: " + why));
+                        "the check " + check.name() + " cannot run: " + why));
       }
     }
     for (Action action : settings.remediation().actions()) {
@@ -115,7 +115,7 @@ final class ProgramPreflight {
     if (gainsNoRights() && (givesRights(program) || (isMail && givesRights(POSTDROP)))) {
       return Optional.of(
           program
-              + " needs rights that a service does not get; "
+              + " needs privileges that the service does not have; "
               + (isMail ? "use a webhook or a topic" : "write as: root"));
     }
     boolean manages =

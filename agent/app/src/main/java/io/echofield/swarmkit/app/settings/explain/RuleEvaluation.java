@@ -23,7 +23,7 @@ public final class RuleEvaluation {
           "_starting", "is starting",
           "_slow", "is slow, because this machine is busy",
           "_pause", "is paused",
-          "_waits", "is not judged now");
+          "_waits", "is not evaluated now");
 
   /** Thousandths that people do not need. */
   private static final long ROUNDED_MILLI = 100;

@@ -249,7 +249,7 @@ public final class RuleSentences {
       }
     }
     if (byLimit.isEmpty()) {
-      return "Once, until it is well again.";
+      return "Once, until the condition clears.";
     } else if (byLimit.size() == 1) {
       String each = byLimit.values().iterator().next().size() == 1 ? "" : "Each at most ";
       String limit = text(byLimit.keySet().iterator().next());

@@ -88,7 +88,7 @@ final class ServicePreflight {
                     + " has neither a status nor a pid file, so this node cannot tell a stop from a"
                     + " crash and starts "
                     + name
-                    + " after neither; let its start write the process number to /run/"
+                    + " after neither; let its start write the PID to /run/"
                     + name
                     + ".pid, and its stop remove that file");
           }
@@ -123,8 +123,8 @@ final class ServicePreflight {
       if (check.subject() instanceof LocalService local) {
         String lack =
             local.proof() instanceof ServiceProbe.Running
-                ? "the check " + check.name() + " cannot look"
-                : "the check " + check.name() + " sees only its proof of life";
+                ? "the check " + check.name() + " cannot run"
+                : "the check " + check.name() + " only uses its liveness probe";
         add(uses, local.service(), CHECKS + check.name(), lack);
       }
     }

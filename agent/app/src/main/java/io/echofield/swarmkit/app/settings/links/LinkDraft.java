@@ -72,7 +72,7 @@ public record LinkDraft(
                 + other
                 + "` and `"
                 + link.name()
-                + "` lead to one place; remove one of them");
+                + "` have the same address; remove one of them");
       }
       links.add(new SourcedValue<>(link, draft.at));
     }

@@ -74,7 +74,7 @@ public final class LinkListReader {
     boolean otherKind = KINDS_OF_OTHER_VERSIONS.stream().anyMatch(kind -> isThere(link, kind));
     long kinds = KINDS.stream().filter(kind -> isThere(link, kind)).count();
     if (kinds > 1) {
-      link.fault(link.at(), link.name() + ": a link leads to one place; make two links");
+      link.fault(link.at(), link.name() + ": a link can have only one transport; make two links");
     } else if (kinds == 0 && !otherKind) {
       link.fault(
           link.at(), link.name() + ": nothing to link to; give mqtt: mqtt://HOST or files: DIR");

@@ -113,7 +113,7 @@ record LinkOptions(Map<Part<?>, Object> given) {
       }
     }
     if (all.keySet().stream().anyMatch(this::has)) {
-      faults.add("a key says what the address says too; remove it from one");
+      faults.add("an option is set both in the address and as a key; remove one");
     }
     all.putAll(given);
     return Decoding.unless(faults.stream().findFirst(), new LinkOptions(all));

@@ -115,7 +115,7 @@ public final class LinkTexts {
       }
     }
     return new Decoded.Rejected<>(
-        "must be true, false or the budget of a month, not "
+        "must be true, false or a monthly budget, not "
             + Wording.shown(text)
             + "; write it like 50MB a month, 50MB/month or 1.5GB");
   }
@@ -177,7 +177,9 @@ public final class LinkTexts {
     }
     if (path.startsWith("//") && ESCAPED.matcher(path).find()) {
       return new Decoded.Rejected<>(
-          "must be written without %-signs, not " + Wording.shown(path) + "; write file:/DIR");
+          "must be written without percent-encoding, not "
+              + Wording.shown(path)
+              + "; write file:/DIR");
     }
     return Decoding.map(
         PathText.readOrExisting(path.startsWith("//") ? path.substring(2) : path, base, home),

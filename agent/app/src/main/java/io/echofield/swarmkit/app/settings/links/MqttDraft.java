@@ -77,7 +77,7 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
     }
     if (options.ofRadio() && radio().bytesPerSecond() < 1) {
       return Optional.of(
-          "this `airtime` leaves less than 1 byte a second of such a `rate`; raise one of them");
+          "this `airtime` leaves less than 1 byte a second at this `rate`; raise one of them");
     }
     return tls && bySwarm && !pinned
         ? Optional.of("over TLS a swarm's own broker is known by its key; give that as `pin`")

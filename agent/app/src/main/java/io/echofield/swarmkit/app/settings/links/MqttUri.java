@@ -58,7 +58,8 @@ record MqttUri(
     String path = form.group(5) == null ? "" : form.group(5);
     if (!webSocket && path.length() > 1) {
       return new Decoded.Rejected<>(
-          "has a path, which only WebSocket knows; write ws:// or wss://, or remove the path");
+          "has a path, which is only valid for WebSocket; write ws:// or wss://, or remove"
+              + " the path");
     }
     if (form.group(3) != null && form.group(3).contains(":")) {
       return new Decoded.Rejected<>(UriOptions.HOLDS_PASSWORD);

@@ -139,7 +139,7 @@ final class ActionReader {
         section.fault(
             section.at(),
             section.name(place)
-                + ": is missing, the command has a place for it; write "
+                + ": is missing, but the command has a placeholder for it; write "
                 + place
                 + ": {one_of: [a, b]}");
         good = false;

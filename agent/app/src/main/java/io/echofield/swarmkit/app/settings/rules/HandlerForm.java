@@ -204,7 +204,8 @@ record HandlerForm(
 
     private static long millis(String text) {
       OptionalLong millis = TimeSpan.millis(text);
-      return millis.orElseThrow(() -> new IllegalStateException("checked before: " + text));
+      return millis.orElseThrow(
+          () -> new IllegalStateException("invalid duration after validation: " + text));
     }
 
     private static Decoded<Parameter.Kind> crossed() {

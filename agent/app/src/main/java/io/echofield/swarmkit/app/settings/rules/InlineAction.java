@@ -88,7 +88,7 @@ final class InlineAction {
             section.fault(
                 section.at(),
                 section.name(parameter.name())
-                    + ": a rule cannot give it; write one value, or a default"));
+                    + ": a rule cannot supply it; write one value, or a default"));
     return open.isEmpty();
   }
 

@@ -174,7 +174,7 @@ final class RuleReader {
     return open.isEmpty()
         ? new Decoded.Accepted<>(new ActionName(text))
         : new Decoded.Rejected<>(
-            "a rule cannot give `"
+            "a rule cannot pass `"
                 + open.get().name()
                 + "` to "
                 + Wording.shown(text)
@@ -192,7 +192,7 @@ final class RuleReader {
     HandlerForm.ALL.keySet().stream().filter(InlineAction::isWord).forEach(all::add);
     return Wording.misspelt(text, all)
         .map(name -> "the nearest is `" + name + "`")
-        .orElseGet(() -> "there are " + String.join(", ", all));
+        .orElseGet(() -> "known actions: " + String.join(", ", all));
   }
 
   /** The action's name, with a number if another rule has it. */

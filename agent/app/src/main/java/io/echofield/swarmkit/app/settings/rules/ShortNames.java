@@ -85,7 +85,7 @@ final class ShortNames {
       return new Decoded.Rejected<>(
           "column "
               + (sign + 1)
-              + ": only readings that end in _pct are per cent; write it like"
+              + ": only readings that end in _pct are percentages; write it like"
               + " `video_free_pct < 10%`");
     }
     return RuleText.parse(plain.toString())
@@ -134,7 +134,7 @@ final class ShortNames {
                     .setScale(0, RoundingMode.HALF_UP)
                     .longValueExact())
             : Integer.toString(processors);
-    return "the load is no percentage, it counts busy processors; this machine has "
+    return "load is not a percentage but a number of busy CPUs; this machine has "
         + processors
         + ", so write `load1 > "
         + same

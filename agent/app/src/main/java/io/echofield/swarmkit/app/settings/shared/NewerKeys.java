@@ -146,7 +146,8 @@ public final class NewerKeys {
     if (!ofRest.isEmpty() || !rest.equals(all.filter(key -> !KEYS.contains(key)).toList())) {
       faults.add(
           Origin.file(file),
-          "scripts and schedules travel apart from the rest; begin a line with each of these keys, and use no anchor of theirs elsewhere");
+          "scripts and schedules are sent separately; start each of these keys on its own"
+              + " line, and do not use their anchors elsewhere");
     }
   }
 

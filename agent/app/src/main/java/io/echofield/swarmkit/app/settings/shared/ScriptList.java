@@ -83,10 +83,11 @@ public final class ScriptList {
     if (!ActionName.isLegal(name)) {
       return new Decoded.Rejected<>(
           Wording.shown(stem(path))
-              + " is no name of an action: up to 32 letters a-z, digits, - and _; rename the file");
+              + " is not a valid action name: up to 32 letters a-z, digits, - and _; rename"
+              + " the file");
     }
     return builtIn || taken.contains(name)
-        ? new Decoded.Rejected<>("there is an action " + name + " already; rename the file")
+        ? new Decoded.Rejected<>("action " + name + " already exists; rename the file")
         : new Decoded.Accepted<>(new Listed(new ActionName(name), path, at));
   }
 

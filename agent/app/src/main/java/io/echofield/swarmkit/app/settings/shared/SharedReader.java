@@ -227,10 +227,10 @@ public final class SharedReader {
   private static Optional<String> refusal(Yaml.Entry parameter) {
     if (ADDRESSES.contains(parameter.key())) {
       return Optional.of(
-          "addresses for messages are not shared; remove it, and write notices.to into a"
+          "alert destinations are not shared; remove it, and write notices.to into a"
               + " machine's own file");
     } else if (RIGHTS.contains(parameter.key())) {
-      return Optional.of("counts only in a machine's own file; remove it");
+      return Optional.of("is only allowed in a machine's own file; remove it");
     }
     return parameter.value() instanceof Yaml.Mapping
         ? Optional.of("a shared rule has no choices; write one value")

@@ -313,7 +313,7 @@ public record StoredSettings(
     if (gone.isEmpty() && link.startsWith(BrokerSelection.PREFIX)) {
       throw new AgentException(
           Exit.USAGE,
-          "the node finds the link %s automatically as long as that broker is near".formatted(link),
+          "the node finds the link %s automatically while that broker is nearby".formatted(link),
           "write \"discovery: {mdns: false}\" in the configuration");
     }
     if (gone.isEmpty() && link.matches("shared-[0-9]+")) {
@@ -334,8 +334,8 @@ public record StoredSettings(
           "the link %s leads to this node's own broker, and stays as long as that runs"
               .formatted(link),
           configured.broker().enabled()
-              ? "to do without that broker, switch it off: echofield config show names the place"
-              : "to do without that broker, stop the node and delete the line \"broker\" in "
+              ? "to remove it, disable the broker; echofield config show lists where it is set"
+              : "to remove that broker, stop the node and delete the line \"broker\" in "
                   + new NodeFolders(configured.dataDir()).kept());
     }
     if (gone.isEmpty()) {
@@ -353,7 +353,7 @@ public record StoredSettings(
       throw new AgentException(
           Exit.USAGE,
           "the link %s comes from the configuration, not from an invitation".formatted(link),
-          "delete it there: echofield config show names the place");
+          "delete it there; echofield config show lists where it is set");
     }
     return withOnly(rest);
   }

@@ -32,12 +32,12 @@ public final class PathText {
       List.of(
           new Slip(
               "^" + BLANK + "|" + BLANK + "$|\\p{Cntrl}",
-              "a path without blanks around it or control characters",
+              "a path without surrounding spaces or control characters",
               "remove them, invisible ones too"),
           new Slip("^" + QUOTE + "|" + QUOTE + "$", "a path without quotes", "remove them"),
           new Slip(
               "\\$[A-Za-z_{(]|%[A-Za-z_]+%",
-              "a path without variables", "write out what they stand for; ~ is the home folder"),
+              "a path without variables", "replace them with their values; ~ is the home folder"),
           new Slip(
               "^~[^/]+/|^~[a-z_][a-z0-9_-]*$",
               "a path without ~NAME",
@@ -47,13 +47,13 @@ public final class PathText {
           new Slip(
               "\\{\\{|\\{%|%\\(|\\{[A-Za-z_][A-Za-z0-9_.]*\\}|<[^<>]+>"
                   + "|@[A-Za-z_][A-Za-z0-9_.-]*@|![A-Za-z_][A-Za-z0-9_]*!",
-              "a path without placeholders", "write out what they stand for"),
+              "a path without placeholders", "replace them with their values"),
           new Slip("\\*", "one path, not a pattern", "write it without *"));
 
   /** What is a path on Windows alone. */
   private static final List<Slip> WINDOWS =
       List.of(
-          new Slip("^[A-Za-z]:|\\\\", "a path of this system", "write it like /srv/swarm"),
+          new Slip("^[A-Za-z]:|\\\\", "a Unix path", "write it like /srv/swarm"),
           new Slip(
               "^//[^/]",
               "a path of this machine",

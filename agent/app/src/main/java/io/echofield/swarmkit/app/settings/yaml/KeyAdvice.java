@@ -67,7 +67,7 @@ final class KeyAdvice {
   record Parted(String key, String value) {
     /** What to write. */
     String advice() {
-      return "write a blank behind the colon: " + Wording.shown(key + ": " + value);
+      return "add a space after the colon: " + Wording.shown(key + ": " + value);
     }
   }
 
@@ -113,7 +113,7 @@ final class KeyAdvice {
             () ->
                 known.isEmpty() || known.size() > LISTED_MAX
                     ? "remove it"
-                    : "there are " + String.join(", ", known));
+                    : "known keys: " + String.join(", ", known));
   }
 
   private static String nearest(String path, String key, String other) {
@@ -168,7 +168,7 @@ final class KeyAdvice {
     }
     return Optional.of(
         places.contains("")
-            ? "it belongs to the beginning of a line"
+            ? "it belongs at the top level"
             : "it belongs below "
                 + places.stream()
                     .map(name -> "`" + name + "`")

@@ -132,7 +132,7 @@ public final class Section {
     if (value instanceof Yaml.Mapping below) {
       return Optional.of(new Section(name + ".", below, faults));
     }
-    fault(value.at(), name + ": must be keys with values, not " + KeyAdvice.noKeys(value));
+    fault(value.at(), name + ": must be a mapping, not " + KeyAdvice.noKeys(value));
     return Optional.empty();
   }
 
@@ -160,9 +160,7 @@ public final class Section {
   /** Returns the first items, and reports a fault if there are more. */
   private List<Yaml> atMost(int itemsMax, String name, List<Yaml> items) {
     if (items.size() > itemsMax) {
-      fault(
-          items.get(itemsMax).at(),
-          name + ": more than " + itemsMax + " items; remove those that are too many");
+      fault(items.get(itemsMax).at(), name + ": more than " + itemsMax + " items; remove some");
     }
     return items.stream().limit(itemsMax).toList();
   }

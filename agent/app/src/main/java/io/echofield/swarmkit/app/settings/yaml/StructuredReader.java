@@ -53,7 +53,7 @@ public final class StructuredReader implements SettingItem {
     value
         .map(setting.itemName())
         .filter(earlier.stream().map(setting.itemName()).toList()::contains)
-        .ifPresent(name -> fault(Wording.shown(name) + " is there twice; remove one"));
+        .ifPresent(name -> fault(Wording.shown(name) + " appears twice; remove one"));
     return value;
   }
 

@@ -43,7 +43,7 @@ public sealed interface Yaml {
   record Mapping(Origin at, boolean inBraces, List<Entry> entries) implements Yaml {
     @Override
     public String kind() {
-      return "keys with values";
+      return "a mapping";
     }
   }
 

@@ -96,12 +96,13 @@ public final class YamlReader {
           .skip(Math.max(0, at.line() - 1))
           .limit(1)
           .anyMatch(BARE_CRON.asPredicate())) {
-        faults.add(at, "not YAML; put the cron line in quotes, like cron: \"*/5 * * * *\"");
+        faults.add(at, "invalid YAML; put the cron line in quotes, like cron: \"*/5 * * * *\"");
       } else if (!tellParted(at, text.lines().toList(), faults)) {
-        faults.add(at, "not YAML: " + oneLine(e.getProblem()) + "; check indentation and quotes");
+        faults.add(
+            at, "invalid YAML: " + oneLine(e.getProblem()) + "; check indentation and quotes");
       }
     } catch (YamlEngineException e) {
-      faults.add(Origin.file(file), "not YAML: " + oneLine(e.getMessage()) + "; remove it");
+      faults.add(Origin.file(file), "invalid YAML: " + oneLine(e.getMessage()) + "; remove it");
     } catch (BeyondLimitException e) {
       faults.add(e.at, e.getMessage());
     }
@@ -150,14 +151,14 @@ public final class YamlReader {
     if (content instanceof Yaml.Mapping mapping) {
       return Optional.of(mapping);
     }
-    faults.add(content.at(), "must be keys with values, not " + KeyAdvice.noKeys(content));
+    faults.add(content.at(), "must be a mapping, not " + KeyAdvice.noKeys(content));
     return Optional.empty();
   }
 
   private Yaml node(NodeEvent event, int depth) throws BeyondLimitException {
     if (depth > DEPTH_MAX) {
       throw new BeyondLimitException(
-          at(event), "more than " + DEPTH_MAX + " levels; no key needs so many");
+          at(event), "more than " + DEPTH_MAX + " levels; reduce the nesting");
     }
     if (event instanceof AliasEvent alias) {
       return alias(alias);
@@ -196,7 +197,8 @@ public final class YamlReader {
       faults.tolerate(
           at(event),
           Wording.shown(text)
-              + " begins with a typographic quote, which is none in YAML; write a straight one");
+              + " begins with a typographic quote, which YAML does not treat as a quote;"
+              + " write a straight one");
     }
     return NULLS.contains(text) ? new Yaml.Nothing(at(event)) : new Yaml.Scalar(at(event), text);
   }
@@ -226,7 +228,7 @@ public final class YamlReader {
       Yaml key = node(keyEvent, depth + 1);
       Origin at = at(keyEvent);
       if (entries.size() == KEYS_MAX || entries.size() == NAMES_MAX) {
-        String message = "more than " + KEYS_MAX + " keys in one section; none needs so many";
+        String message = "more than " + KEYS_MAX + " keys in one section; remove some";
         if (depth < DEPTH_OF_NAMES || entries.size() == NAMES_MAX) {
           throw new BeyondLimitException(at, message);
         }
@@ -247,7 +249,7 @@ public final class YamlReader {
           faults.add(
               at,
               Wording.shown(name.text())
-                  + " is there twice, first in line "
+                  + " appears twice, first in line "
                   + first.line()
                   + (value instanceof Yaml.Mapping
                       ? "; move these settings into that section"
@@ -271,7 +273,8 @@ public final class YamlReader {
   private void refuseTag(Event event, Optional<String> tag) {
     tag.ifPresent(
         text ->
-            faults.add(at(event), "tags like " + Wording.shown(text) + " are refused; remove it"));
+            faults.add(
+                at(event), "tags like " + Wording.shown(text) + " are not supported; remove it"));
   }
 
   private Origin at(Event event) {

@@ -176,10 +176,10 @@ class SwarmKeysTest {
     assertThatThrownBy(
             () -> composer(5).compose(start, RosterChange.remove(List.of(stranger)), NOW))
         .isInstanceOf(KeyException.class)
-        .hasMessageContaining("no member");
+        .hasMessageContaining("is not a member");
     assertThatThrownBy(() -> composer(5).compose(start, RosterChange.add(member("van", late)), NOW))
         .isInstanceOf(KeyException.class)
-        .hasMessageContaining("van already");
+        .hasMessageContaining("already has a member van");
     assertThatThrownBy(() -> new RosterChange(List.of(), List.of(), Optional.empty(), false))
         .isInstanceOf(IllegalArgumentException.class);
     assertThat(start.toString()).doesNotContain(start.swarmKey().hex());

@@ -75,17 +75,19 @@ class ChecksReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "reach: {disk: 192.0.2.1} | reach.disk: this name belongs to a reading of the machine",
+        "reach: {disk: 192.0.2.1} | reach.disk: this name is reserved for a built-in reading",
         "reach: {Wan: 192.0.2.1} | reach.Wan: a name must match [a-z][a-z0-9_-]*; rename it",
         "reach: {wan: ftp://x} | reach.wan: must be an address, not `ftp://x`; write HOST,",
         "reach: {wan: {after: x}} | reach.wan.any: is missing; add it",
-        "reach: {a: {any: h, after: b}} | a: after: there is no named check `b`; name one of yours",
+        "reach: {a: {any: h, after: b}} | a: after: there is no named check `b`; use the"
+            + " name of a configured check",
         "reach: {a: {any: h, after: a}} | a: after: `a` waits for this one too; remove one",
         "reach: {a: {any: h, timeout: 1h}} | reach.a.timeout: must be 100ms to 15s, not `1h`",
         "disk: {a-rather-long-name: /x} | its reading a_rather_long_name_inodes_free_pct has more",
         "disk: {degradd: 10%} | disk.degradd: must be an absolute path, not `10%`; write",
         "plugin: {a: check_procs} | plugin.a: must begin with the absolute path of a program",
-        "service: {a: walking} | service.a: must be a proof of life, not `walking`; write running,",
+        "service: {a: walking} | service.a: must be a liveness probe, not `walking`; write"
+            + " running,",
         "service: {a: x.log within 1m} | service.a: must be an absolute path, not `x.log`; write",
         "service: {a: x*.log within 1m} | service.a: must be an absolute path, not `x*.log`; write",
         "disk: {a: /srv/*} | disk.a: must be one path, not a pattern, not `/srv/*`; write it",

@@ -110,7 +110,7 @@ class HarmWarningsTest {
   @Test
   void oneLostAnswerIsNoReasonForARestart() {
     assertThat(danger("{when: wan down for 1 cycle, do: reboot}"))
-        .isEqualTo("one bad moment is enough to reboot; write `wan down for 3 cycles`");
+        .isEqualTo("one bad reading is enough to reboot; write `wan down for 3 cycles`");
     assertThat(danger("{when: wan_ms > 500 for 1 cycle, do: {restart: openvpn}}"))
         .contains("restart openvpn", "`wan_ms > 500 for 3 cycles`");
     assertThat(danger("{when: load1 > 20 for 1 cycle, do: {restart: web}}")).contains("load1 > 20");

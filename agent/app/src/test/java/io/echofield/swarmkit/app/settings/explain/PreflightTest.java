@@ -36,7 +36,7 @@ class PreflightTest {
         .containsExactly(
             "echo_config.yaml:2:5: there is no password file "
                 + machine.work.resolve("missing")
-                + " on this machine; the link mast stays down without that");
+                + " on this machine; the link mast stays down until this is fixed");
   }
 
   @Test
@@ -48,7 +48,8 @@ class PreflightTest {
         .containsExactly(
             "echo_config.yaml:1:11: agent run refuses "
                 + machine.work.resolve("new/node")
-                + " on this machine, because its file system has no Unix rights; choose another "
+                + " on this machine, because its file system has no Unix permissions; choose"
+                + " another "
                 + "folder, or see unprotected_data");
     machine.file("data_dir: new/node\nunprotected_data: true");
     assertThat(lines(onProfile, machine.loaded(AgentFlags.none()))).isEmpty();
@@ -83,9 +84,9 @@ class PreflightTest {
     assertThat(ofServices(services(), machine))
         .containsExactly(
             "echo_config.yaml:5:15: there is no service ef-wbe on this machine, so the check ef_wbe"
-                + " cannot look and restart-ef-wbe will fail; the nearest is ef-web",
+                + " cannot run and restart-ef-wbe will fail; the nearest is ef-web",
             "echo_config.yaml:6:11: there is no service ef-postgres on this machine, so the check db"
-                + " sees only its proof of life; the nearest is ef-postgresql",
+                + " only uses its liveness probe; the nearest is ef-postgresql",
             "echo_config.yaml:10:27: there is no service other on this machine, so restart-other"
                 + " will fail");
   }
@@ -150,7 +151,7 @@ class PreflightTest {
         .containsExactly(
             "echo_config.yaml:1:37: /etc/init.d/ef-web has neither a status nor a pid file, so this"
                 + " node cannot tell a stop from a crash and starts ef-web after neither; let its"
-                + " start write the process number to /run/ef-web.pid, and its stop remove that"
+                + " start write the PID to /run/ef-web.pid, and its stop remove that"
                 + " file");
   }
 
@@ -165,7 +166,7 @@ class PreflightTest {
     Path zone = SettingsFixture.make(folder.resolve("class/thermal/thermal_zone0"));
     SettingsFixture.write(zone.resolve("type"), "cpu-thermal\n");
     assertThat(lines(obstacles, machine.loaded(AgentFlags.none())))
-        .containsExactly(line.formatted("gpu") + "its names are cpu-thermal, thermal_zone0");
+        .containsExactly(line.formatted("gpu") + "available sensors: cpu-thermal, thermal_zone0");
   }
 
   @Test

@@ -61,7 +61,7 @@ class RuleEvaluationTest {
         "battery_pct < 5 and wan down | Not true now: wan is up.",
         "battery_pct < 5 | Not known now: there is no reading battery_pct.",
         "db down | Not known now: db was stopped, so rules leave it alone.",
-        "wan_2 down | Not known now: wan_2 is not judged now.",
+        "wan_2 down | Not known now: wan_2 is not evaluated now.",
         "clock_offset > 5 | Not known now: the check clock failed: no such program.",
         "vpn down and web down | Not known now: there is no reading vpn_up."
       })

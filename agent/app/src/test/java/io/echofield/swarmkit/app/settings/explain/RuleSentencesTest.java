@@ -62,7 +62,7 @@ class RuleSentencesTest {
             + " 10 min, 5 an hour, 10 a day.",
         "{when: mem_pct >= 90 for 2 of 5 cycles, do: [collect-diagnostics, {notify: full}]}"
             + "| When mem_pct has been 90 or more in 2 of 5 checks (10 s): collect diagnostics,"
-            + " then tell \"full\". Once, until it is well again."
+            + " then tell \"full\". Once, until the condition clears."
       })
   void aRuleIsDescribedInASentence(String rule, String text) {
     RuleSentences told = told(rule);

@@ -101,14 +101,15 @@ class InlineActionTest {
         "{clean-directory: /x/y, older_than: 1d, sure: {one_of: [true]}} | do.sure: must be fixed, no task may choose it",
         "{command: reset} | do.command: must begin with the absolute path of a program",
         "{command: /bin/a ; /bin/b} | do.command: has ;, but there is no shell",
-        "{command: '/bin/a {port}'} | do.port: is missing, the command has a place for it",
-        "{command: '/bin/a {port}', port: {one_of: [a]}} | do.port: a rule cannot give it",
+        "{command: '/bin/a {port}'} | do.port: is missing, but the command has a placeholder"
+            + " for it",
+        "{command: '/bin/a {port}', port: {one_of: [a]}} | do.port: a rule cannot supply it",
         "{notify: x, webhook: file:///etc/passwd} | do.webhook: must be an address like https://",
         "{notify: x, topic: 'alarms/#'} | do.topic: must be an MQTT topic like alarms/pump",
         "{notify: x, topic: $SYS/x} | do.topic: must be an MQTT topic like alarms/pump",
         "{notify: x, topic: {min: a}} | do.topic: tasks may only choose from a list",
-        "[reboot] | do: must be keys with values",
-        "shutdown | do: must be keys with values"
+        "[reboot] | do: must be a mapping",
+        "shutdown | do: must be a mapping"
       })
   void mistakesAreReported(String yaml, String fault) {
     assertThat(read(yaml)).isEmpty();

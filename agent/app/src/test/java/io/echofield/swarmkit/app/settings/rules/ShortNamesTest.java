@@ -73,7 +73,7 @@ class ShortNamesTest {
     for (String name : List.of("load", "load1")) {
       assertThat(read("web down and " + name + " > 50%"))
           .isEqualTo(
-              "column 14: the load is no percentage, it counts busy processors; this machine has "
+              "column 14: load is not a percentage but a number of busy CPUs; this machine has "
                   + processors
                   + ", so write `load1 > "
                   + half
@@ -91,7 +91,7 @@ class ShortNamesTest {
         .endsWith("; write it like `disk_free_pct < 10 for 3 cycles`");
     assertThat(read("video < 10%"))
         .isEqualTo(
-            "column 11: only readings that end in _pct are per cent; write it like"
+            "column 11: only readings that end in _pct are percentages; write it like"
                 + " `video_free_pct < 10%`");
     assertThat(read("mem > 90% " + "x".repeat(200))).contains("at most 200 characters");
   }

@@ -115,11 +115,13 @@ class SharedScriptsTest {
         "scripts: [maps] | '# as: root' | maps: a shared script never runs as root",
         "scripts: [maps] | '# timeout: 13h' | maps: line 1: the timeout",
         "scripts: [maps, other] | true | a.yaml:1:17: scripts: other is empty, missing",
-        "scripts: [maps, a/maps.py] | true | a.yaml:1:17: scripts: there is an action maps",
-        "scripts: [maps, reboot] | true | a.yaml:1:17: scripts: there is an action reboot",
-        "scripts: [maps, My_Maps] | true | a.yaml:1:17: scripts: `My_Maps` is no name",
+        "scripts: [maps, a/maps.py] | true | a.yaml:1:17: scripts: action maps already exists",
+        "scripts: [maps, reboot] | true | a.yaml:1:17: scripts: action reboot already exists",
+        "scripts: [maps, My_Maps] | true | a.yaml:1:17: scripts: `My_Maps` is not a valid"
+            + " action name",
         "health: {interval: 1m} | true | a.yaml: does not name the script maps",
-        "{health: {interval: 1m}, scripts: [maps]} | true | a.yaml: scripts and schedules travel apart"
+        "{health: {interval: 1m}, scripts: [maps]} | true | a.yaml: scripts and schedules"
+            + " are sent separately"
       })
   void theOperatorLearnsOfEachMistake(String yaml, String script, String fault) {
     Faults faults = new Faults();

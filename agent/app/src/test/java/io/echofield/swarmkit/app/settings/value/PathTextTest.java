@@ -53,14 +53,14 @@ class PathTextTest {
         "\"/srv/x\"|without quotes",
         "'/srv/x'|without quotes",
         "`pwd`/x|without quotes",
-        "C:\\data|of this system",
-        "C:/data|of this system",
-        "\\\\server\\share|of this system",
-        "/srv/my\\ data|of this system",
+        "C:\\data|a Unix path",
+        "C:/data|a Unix path",
+        "\\\\server\\share|a Unix path",
+        "/srv/my\\ data|a Unix path",
         "file:/srv/x|not an address",
         "smb://server/x|not an address",
         "/srv/x/*|not a pattern",
-        "C:sync|of this system",
+        "C:sync|a Unix path",
         "//nas/share|of this machine",
         "{{ data }}/tp|without placeholders",
         "{{data}}|without placeholders",
@@ -72,11 +72,11 @@ class PathTextTest {
         "!HOME!/x|without placeholders",
         "<data>|without placeholders",
         "/srv/<node name>/x|without placeholders",
-        " /srv/x|without blanks around it",
-        "/srv/x |without blanks around it",
-        "/srv/x\u00a0|without blanks around it",
-        "\u200b/srv/x|without blanks around it",
-        "/srv/x\r|without blanks around it"
+        " /srv/x|without surrounding spaces",
+        "/srv/x |without surrounding spaces",
+        "/srv/x\u00a0|without surrounding spaces",
+        "\u200b/srv/x|without surrounding spaces",
+        "/srv/x\r|without surrounding spaces"
       })
   void unexpandedOrForeignPathsAreRefused(String text, String cause) {
     String reason = PathText.read(text, BASE, HOME).fold(Path::toString, why -> why);

@@ -73,7 +73,7 @@ class FileTextTest {
   void anEmptyFileIsNoticed() throws IOException {
     assertThat(saved(new byte[0]).loaded(AgentFlags.none()).notices())
         .containsExactly(
-            "echo_config.yaml: the file is empty, defaults hold; restore it if it had settings");
+            "echo_config.yaml: the file is empty, using defaults; restore it if it had settings");
   }
 
   @ParameterizedTest

@@ -134,7 +134,7 @@ class CliIT extends InLab {
     assertThat(lab.run("config", "check").out())
         .contains("echo_config.yaml is valid", "This node sends no alerts.")
         .doesNotContain("Nobody");
-    refused(lab.run("config", "init"), 73, "echo_config.yaml", "left as it is");
+    refused(lab.run("config", "init"), 73, "echo_config.yaml", "was not changed");
     Lab.Result shown = lab.run("config", "show", "--effective", "-n", "n", "-o", "json");
     assertThat(shown.json().docs("settings"))
         .anySatisfy(

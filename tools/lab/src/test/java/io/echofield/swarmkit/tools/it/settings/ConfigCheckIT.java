@@ -253,8 +253,8 @@ class ConfigCheckIT extends InLab {
     command.addAll(List.of("config", "check", file.toString()));
     String said = said(lab.runProgram(command));
     assertThat(said)
-        .contains("What it would delete is not known: nobody may not look into " + video + ".")
-        .contains("will fail: nobody may not look into " + video + "/old; write as: root")
+        .contains("What it would delete is not known: nobody may not read " + video + ".")
+        .contains("will fail: nobody may not read " + video + "/old; write as: root")
         .contains("add --now")
         .doesNotContain("rue now:");
   }

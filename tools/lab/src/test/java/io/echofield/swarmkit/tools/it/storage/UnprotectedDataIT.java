@@ -44,7 +44,7 @@ class UnprotectedDataIT extends InLab {
     Lab.Result refused = lab.run("agent", "run", "-n", "usb", "--data-dir", data.toString());
     assertThat(refused.exit()).as(refused.toString()).isEqualTo(73);
     assertThat(refused.err())
-        .contains("has no Unix rights", data.toString(), "--unprotected-data")
+        .contains("has no Unix permissions", data.toString(), "--unprotected-data")
         .doesNotContain("chmod");
     assertThat(data).doesNotExist();
 
@@ -52,7 +52,7 @@ class UnprotectedDataIT extends InLab {
     Files.writeString(config, "data_dir: " + data + "\n");
     Lab.Result noted = lab.run("config", "check", config.toString());
     assertThat(noted.exit()).as(noted.toString()).isZero();
-    assertThat(noted.out()).contains("has no Unix rights", "usb.yaml is valid");
+    assertThat(noted.out()).contains("has no Unix permissions", "usb.yaml is valid");
     assertThat(data).doesNotExist();
 
     Files.writeString(config, "unprotected_data: true\n");
