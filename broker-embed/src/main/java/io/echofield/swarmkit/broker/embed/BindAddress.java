@@ -64,7 +64,9 @@ record BindAddress(InetAddress address) {
   private static BrokerException notAnAddress(String text, Throwable cause) {
     return new BrokerException(
         Reason.FAILED,
-        "the broker's address must be one like 127.0.0.1, 0.0.0.0 or ::1 but was \"" + text + "\"",
+        "the broker's address must be an IP address such as 127.0.0.1, 0.0.0.0 or ::1 but was \""
+            + text
+            + "\"",
         cause);
   }
 }

@@ -134,8 +134,7 @@ final class BrokerConfiguration {
       Set<String> differing = new TreeSet<>(found.keySet());
       differing.addAll(values.keySet());
       differing.removeIf(path -> Objects.equals(found.get(path), values.get(path)));
-      throw new BrokerException(
-          Reason.FAILED, file + " does not say what was asked in " + differing);
+      throw new BrokerException(Reason.FAILED, file + " has unexpected values in " + differing);
     }
   }
 

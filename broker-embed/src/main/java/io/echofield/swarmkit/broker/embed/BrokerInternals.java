@@ -34,7 +34,8 @@ record BrokerInternals(
           parts.getInstance(RetainedMessagePersistence.class),
           parts.getInstance(ChannelGroup.class));
     } catch (ReflectiveOperationException e) {
-      throw new BrokerException(BrokerException.Reason.FAILED, "this HiveMQ is not supported", e);
+      throw new BrokerException(
+          BrokerException.Reason.FAILED, "this version of HiveMQ is not supported", e);
     }
   }
 

@@ -66,7 +66,7 @@ final class ChildProcess {
     } catch (IOException e) {
       child.kill();
       throw new BrokerException(
-          Reason.FAILED, "broker process ended at once: " + child.lastLines(), e);
+          Reason.FAILED, "broker process ended immediately: " + child.lastLines(), e);
     }
     return child;
   }
@@ -96,7 +96,7 @@ final class ChildProcess {
     } catch (InterruptedException e) {
       kill();
       Thread.currentThread().interrupt();
-      throw new BrokerException(Reason.FAILED, "interrupted while the broker started", e);
+      throw new BrokerException(Reason.FAILED, "interrupted while starting the broker", e);
     }
   }
 
@@ -120,7 +120,7 @@ final class ChildProcess {
     try {
       order(ChildProtocol.admit(access));
     } catch (IOException e) {
-      lastLines.add("accounts not taken: " + e.getMessage());
+      lastLines.add("cannot send accounts: " + e.getMessage());
     }
   }
 
@@ -146,7 +146,7 @@ final class ChildProcess {
       }
     } catch (IOException e) {
       // It is ending already; kill it to make sure.
-      lastLines.add("stop not taken: " + e.getMessage());
+      lastLines.add("cannot send stop command: " + e.getMessage());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

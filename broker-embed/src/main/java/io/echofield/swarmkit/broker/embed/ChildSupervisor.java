@@ -140,7 +140,7 @@ final class ChildSupervisor {
     }
     if (isStopping()) {
       fresh.kill();
-      throw new BrokerException(Reason.FAILED, "broker was stopped while it started");
+      throw new BrokerException(Reason.FAILED, "broker was stopped during startup");
     }
     return fresh.awaitReady(startMax.toMillis(), SILENT_MILLIS_MAX);
   }

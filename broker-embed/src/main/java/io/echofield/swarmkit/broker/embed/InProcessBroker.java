@@ -213,7 +213,7 @@ public final class InProcessBroker implements LocalBroker {
           Reason.FAILED, "broker did not start within " + START_SECONDS_MAX + " s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new BrokerException(Reason.FAILED, "interrupted while the broker started", e);
+      throw new BrokerException(Reason.FAILED, "interrupted while starting the broker", e);
     } finally {
       Thread.setDefaultUncaughtExceptionHandler(handler);
     }

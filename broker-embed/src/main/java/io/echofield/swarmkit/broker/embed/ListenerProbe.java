@@ -55,7 +55,7 @@ final class ListenerProbe {
       throw taken(listener, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new BrokerException(Reason.FAILED, "interrupted while the broker started", e);
+      throw new BrokerException(Reason.FAILED, "interrupted while starting the broker", e);
     }
   }
 

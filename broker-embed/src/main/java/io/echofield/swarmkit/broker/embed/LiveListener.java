@@ -37,7 +37,7 @@ record LiveListener(String kind, String bind, int port) {
     }
     if (!rest.isEmpty() || ports.size() != asked.size()) {
       throw new BrokerException(
-          Reason.FAILED, "broker does not listen as asked on " + asked + " but on " + live);
+          Reason.FAILED, "broker should listen on " + asked + " but listens on " + live);
     }
     return ports;
   }

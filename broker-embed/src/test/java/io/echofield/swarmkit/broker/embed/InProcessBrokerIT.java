@@ -139,7 +139,7 @@ class InProcessBrokerIT {
         new InProcessBroker(Swarm.settings(folder, port), InProcessBrokerIT::withWebSocket);
     assertThatThrownBy(() -> broker.start(state -> {}))
         .isInstanceOf(BrokerException.class)
-        .hasMessageContaining("does not listen as asked")
+        .hasMessageContaining("broker should listen on")
         .hasMessageContaining("WEBSOCKET");
     assertThat(Swarm.listens(port)).isFalse();
     broker.stop();
