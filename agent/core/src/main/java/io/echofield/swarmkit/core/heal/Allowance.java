@@ -12,7 +12,7 @@ public record Allowance(int times, long millis) {
   public Allowance {
     if (times < 0 || millis < 1) {
       throw new IllegalArgumentException(
-          "not an allowance: " + times + " in " + Spans.exact(millis));
+          "invalid rate limit: " + times + " in " + Spans.exact(millis));
     }
   }
 

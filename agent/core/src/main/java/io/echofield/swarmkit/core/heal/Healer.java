@@ -69,7 +69,7 @@ public final class Healer {
     restored.episodes().forEach(state -> known.put(state.rule(), state));
     for (Rule rule : rules) {
       if (episode(rule.name()).isPresent()) {
-        throw new IllegalArgumentException("two rules are called \"" + rule.name() + "\"");
+        throw new IllegalArgumentException("duplicate rule name \"" + rule.name() + "\"");
       }
       EpisodeState state = known.get(rule.name());
       boolean same = state != null && state.text().equals(rule.text());

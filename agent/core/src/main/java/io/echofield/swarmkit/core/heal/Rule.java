@@ -60,7 +60,7 @@ public final class Rule extends io.echofield.swarmkit.core.health.Rule {
 
   private static <T> T first(List<T> parts, int max, String what) {
     if (parts.isEmpty() || parts.size() > max) {
-      throw new IllegalArgumentException("a rule has 1 to " + max + " " + what);
+      throw new IllegalArgumentException("a rule must have 1 to " + max + " " + what);
     }
     return parts.get(0);
   }

@@ -14,7 +14,7 @@ public record Term(String reading, Comparison comparison, long thresholdMilli, H
 
   public Term {
     if (!Reading.isLegalName(reading)) {
-      throw new IllegalArgumentException("not a reading's name: \"" + reading + "\"");
+      throw new IllegalArgumentException("invalid reading name: \"" + reading + "\"");
     }
   }
 

@@ -64,7 +64,7 @@ public final class HealthBoard {
   public HealthBoard(long maxAgeMillis, long beaconMillis) {
     if (maxAgeMillis < 1 || beaconMillis < 1) {
       throw new IllegalArgumentException(
-          "maximum age and beacon interval must be 1 ms or more but were "
+          "maximum age and beacon interval must be at least 1 ms but were "
               + maxAgeMillis
               + " and "
               + beaconMillis);

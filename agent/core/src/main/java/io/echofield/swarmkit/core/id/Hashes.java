@@ -16,7 +16,7 @@ public final class Hashes {
     try {
       return MessageDigest.getInstance(algorithm);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(algorithm + " is part of every JDK", e);
+      throw new IllegalStateException(algorithm + " is not available in this JDK", e);
     }
   }
 
@@ -27,7 +27,7 @@ public final class Hashes {
       mac.init(new SecretKeySpec(key.toArray(), HMAC));
       return Bytes.copyOf(mac.doFinal(message));
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException(HMAC + " is part of every JDK", e);
+      throw new IllegalStateException(HMAC + " is not available in this JDK", e);
     }
   }
 }

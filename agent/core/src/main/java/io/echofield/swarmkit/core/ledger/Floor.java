@@ -187,7 +187,7 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
     if (seq < 1
         || count - kept.size() < seq - kept.values().stream().distinct().count()
         || kept.values().stream().anyMatch(at -> at < 1 || at > seq)) {
-      throw new IllegalArgumentException("a mark contradicts itself");
+      throw new IllegalArgumentException("inconsistent floor mark");
     }
     return new Mark(seq, chain, count, sum, time, kept);
   }
@@ -198,7 +198,7 @@ public record Floor(long number, SortedMap<LogId, Floor.Mark> marks) {
 
   private static Bytes take(ByteBuffer in, int length) {
     if (in.remaining() < length) {
-      throw new IllegalArgumentException("a floor is cut short");
+      throw new IllegalArgumentException("truncated floor");
     }
     byte[] bytes = new byte[length];
     in.get(bytes);

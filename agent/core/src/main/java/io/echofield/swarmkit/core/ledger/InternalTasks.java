@@ -52,7 +52,7 @@ public final class InternalTasks {
   public static ActionName reserved(String name) {
     ActionName action = new ActionName(name);
     if (!has(action, TaskStatus.DONE)) {
-      throw new IllegalArgumentException("a script may have the name " + name);
+      throw new IllegalArgumentException("not a reserved action name: " + name);
     }
     return action;
   }

@@ -137,7 +137,7 @@ public final class SwarmHash {
     try {
       return (MessageDigest) digest.clone();
     } catch (CloneNotSupportedException e) {
-      throw new IllegalStateException("SHA-256 of the JDK can be cloned", e);
+      throw new IllegalStateException("cannot clone the SHA-256 digest", e);
     }
   }
 

@@ -109,7 +109,7 @@ record CommandHandler(
     if (add.target().isPresent() && !add.labels().isEmpty()) {
       return Optional.of(
           new Reply.Refused(
-              Reply.Refused.Kind.INVALID, "a task has either a node or labels, not both"));
+              Reply.Refused.Kind.INVALID, "a task cannot have both a node and labels"));
     } else if (add.exclusive() && add.spec().attemptsMax() > 1) {
       return Optional.of(
           new Reply.Refused(
@@ -132,9 +132,8 @@ record CommandHandler(
         "cancel",
         task -> TaskSteps.cancel(task, cancel.reason()),
         task ->
-            "the task is "
+            "the task is already "
                 + task.status().word()
-                + " already"
                 + (Cancelling.is(task, node.roster, node.now.wallMillis())
                     ? ", but may still run; see echofield why task"
                     : ""));
@@ -197,8 +196,8 @@ record CommandHandler(
         TaskSteps::approve,
         task ->
             task.settled()
-                ? "the task is " + task.status().word() + " already"
-                : "the task is approved already; to see what it waits for: echofield why task");
+                ? "the task is already " + task.status().word()
+                : "the task is already approved; to see what it waits for: echofield why task");
   }
 
   @Override

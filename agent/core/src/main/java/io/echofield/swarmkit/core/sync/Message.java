@@ -253,7 +253,7 @@ public sealed interface Message {
         boolean ascending = i == 0 || items.get(i - 1).log().compareTo(items.get(i).log()) < 0;
         if (!ascending || !covers(lower, upper, items.get(i).log())) {
           throw new IllegalArgumentException(
-              "heads ascend within their bounds but not at " + items.get(i).log());
+              "heads must ascend within their bounds but do not at " + items.get(i).log());
         }
       }
     }
@@ -322,7 +322,8 @@ public sealed interface Message {
         Bytes before = ranges.get(i - 1).upper();
         Bytes upper = ranges.get(i).upper();
         if (before.isEmpty() || (!upper.isEmpty() && upper.compareTo(before) <= 0)) {
-          throw new IllegalArgumentException("ranges ascend but " + upper + " follows " + before);
+          throw new IllegalArgumentException(
+              "ranges must ascend but " + upper + " follows " + before);
         }
       }
       int idBytes = idBytes(ranges);

@@ -42,7 +42,7 @@ public final class FingerprintTree {
   public FingerprintTree(int keyBytes) {
     if (keyBytes < 0 || keyBytes > KEY_BYTES_MAX) {
       throw new IllegalArgumentException(
-          "a key has 0 to " + KEY_BYTES_MAX + " bytes but " + keyBytes + " were asked for");
+          "key size must be 0 to " + KEY_BYTES_MAX + " bytes but was " + keyBytes);
     }
     recordBytes = keyBytes + IdSum.BYTES;
     root = new TreeLeaf(recordBytes);
@@ -122,7 +122,7 @@ public final class FingerprintTree {
     long count = count(from, to);
     if (index <= 0 || index >= count) {
       throw new IllegalArgumentException(
-          "a bound is inside a range of " + count + " records but was asked for at " + index);
+          "index must be inside a range of " + count + " records but was " + index);
     }
     return bound(rank(from) + index);
   }
@@ -135,8 +135,7 @@ public final class FingerprintTree {
    */
   public List<Bytes> evenBounds(Bytes from, Bytes to, int parts) {
     if (parts < 1) {
-      throw new IllegalArgumentException(
-          "a range has at least 1 part but " + parts + " were asked");
+      throw new IllegalArgumentException("parts must be at least 1 but was " + parts);
     }
     long first = rank(from);
     long count = count(from, to);
@@ -156,8 +155,7 @@ public final class FingerprintTree {
    */
   public List<Bytes> recentBounds(Bytes from, Bytes to, int leaf) {
     if (leaf < 1) {
-      throw new IllegalArgumentException(
-          "a leaf has at least 1 record but " + leaf + " were asked");
+      throw new IllegalArgumentException("leaf size must be at least 1 but was " + leaf);
     }
     long first = rank(from);
     long count = count(from, to);
@@ -192,7 +190,7 @@ public final class FingerprintTree {
   private byte[] checked(Bytes record) {
     if (record.size() != recordBytes) {
       throw new IllegalArgumentException(
-          "a record has " + recordBytes + " bytes but there were " + record.size());
+          "record must have " + recordBytes + " bytes but had " + record.size());
     }
     return record.toArray();
   }

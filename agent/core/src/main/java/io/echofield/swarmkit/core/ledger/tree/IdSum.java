@@ -16,7 +16,7 @@ public record IdSum(long w0, long w1, long w2, long w3) {
   public static IdSum of(Bytes bytes) {
     if (bytes.size() != BYTES) {
       throw new IllegalArgumentException(
-          "a sum has " + BYTES + " bytes but there were " + bytes.size());
+          "sum must have " + BYTES + " bytes but had " + bytes.size());
     }
     return new IdSum(bytes.longAt(0), bytes.longAt(8), bytes.longAt(16), bytes.longAt(24));
   }

@@ -78,7 +78,7 @@ public record NodeSettings(
               + Spans.exact(leaseMillis));
     }
     if (!Message.Beacon.isVersion(version)) {
-      throw new IllegalArgumentException("not a version that a beacon may tell: " + version);
+      throw new IllegalArgumentException("invalid version for a beacon: " + version);
     }
   }
 

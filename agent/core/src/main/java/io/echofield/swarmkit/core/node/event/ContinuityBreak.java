@@ -13,7 +13,7 @@ public record ContinuityBreak(Kind kind, long sinceWallMillis, String detail) {
   public ContinuityBreak {
     if (detail.length() > DETAIL_CHARACTERS_MAX || detail.chars().anyMatch(c -> c < ' ')) {
       throw new IllegalArgumentException(
-          "a detail is one line of at most "
+          "detail must be one line of at most "
               + DETAIL_CHARACTERS_MAX
               + " characters but was \""
               + detail

@@ -46,7 +46,7 @@ record FeedHost(SyncHost host) implements SyncHost {
 
   @Override
   public void listen(LinkName link, Listening listening) {
-    throw new IllegalStateException("a feed is only sent");
+    throw new IllegalStateException("a feed session cannot subscribe");
   }
 
   @Override

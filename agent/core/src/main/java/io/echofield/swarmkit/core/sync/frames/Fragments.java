@@ -67,7 +67,8 @@ public final class Fragments {
   static List<Message.Frag> cut(Entry entry, int offset, FrameCodec codec, int frameBytesMax) {
     int room = frameBytesMax - codec.fragOverheadBytes();
     if (room < 1) {
-      throw new IllegalArgumentException("a frame of " + frameBytesMax + " bytes fits no piece");
+      throw new IllegalArgumentException(
+          "a frame of " + frameBytesMax + " bytes is too small for a fragment");
     }
     Bytes whole = entry.canonical();
     List<Message.Frag> pieces = new ArrayList<>();

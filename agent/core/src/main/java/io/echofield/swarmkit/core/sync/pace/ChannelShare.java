@@ -29,11 +29,11 @@ public final class ChannelShare {
     this((long) bytesPerSecond, burstBytes * MILLIS_A_SECOND, nowMono);
     if (bytesPerSecond < 1 || burstBytes < 1) {
       throw new IllegalArgumentException(
-          "a share is of 1 byte or more but was "
+          "rate and burst must be at least 1 but were "
               + bytesPerSecond
               + " bytes per second and "
               + burstBytes
-              + " at once");
+              + " bytes");
     }
   }
 

@@ -31,9 +31,9 @@ public final class RepairBackoff {
   public static long millis(RandomGenerator random, long maxMillis, int groupSize) {
     if (maxMillis < 0 || groupSize < 1 || groupSize > GROUP_MAX) {
       throw new IllegalArgumentException(
-          "a back-off is of 0 ms or more among 1 to "
+          "backoff must be at least 0 ms among 1 to "
               + GROUP_MAX
-              + " members but was asked for "
+              + " members but was "
               + maxMillis
               + " ms among "
               + groupSize);

@@ -36,14 +36,11 @@ public final class Trickle {
   public Trickle(RandomGenerator random, long shortestMillis, int doublings, int k, long nowMono) {
     if (shortestMillis < 2 || shortestMillis > Integer.MAX_VALUE) {
       throw new IllegalArgumentException(
-          "the shortest interval is of 2 to 2^31 - 1 ms but was " + shortestMillis);
+          "the shortest interval must be 2 to 2^31 - 1 ms but was " + shortestMillis);
     }
     if (doublings < 0 || doublings > Integer.SIZE || k < 1) {
       throw new IllegalArgumentException(
-          "there are 0 to 32 doublings and k is at least 1 but they were "
-              + doublings
-              + " and "
-              + k);
+          "doublings must be 0 to 32 and k at least 1 but were " + doublings + " and " + k);
     }
     this.random = random;
     this.shortestMillis = shortestMillis;

@@ -117,7 +117,7 @@ final class FingerprintTreeTest {
   void aRecordMustHaveTheExactLength() {
     assertThatThrownBy(() -> tree.add(Bytes.ofHex("00".repeat(33))))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("34 bytes but there were 33");
+        .hasMessageContaining("34 bytes but had 33");
     assertThatThrownBy(() -> tree.remove(Bytes.EMPTY)).isInstanceOf(IllegalArgumentException.class);
     assertThatThrownBy(() -> new FingerprintTree(65)).isInstanceOf(IllegalArgumentException.class);
   }
