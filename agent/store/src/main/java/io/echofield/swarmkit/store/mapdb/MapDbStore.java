@@ -134,7 +134,7 @@ public final class MapDbStore implements NodeStore {
   @Override
   public synchronized Restored open() throws StoreException {
     if (lock.isPresent()) {
-      throw new IllegalStateException("the store is open already");
+      throw new IllegalStateException("the store is already open");
     }
     boolean interrupted = Thread.interrupted();
     boolean opened = false;
@@ -273,7 +273,7 @@ public final class MapDbStore implements NodeStore {
       disk.openToWrite(now.format()).close();
     } catch (IOException e) {
       throw new StoreException(
-          StoreException.Reason.IO, "the disk takes no writes: " + e.getMessage(), e);
+          StoreException.Reason.IO, "the disk is not writable: " + e.getMessage(), e);
     }
     if (byWriting) {
       try {
@@ -357,7 +357,7 @@ public final class MapDbStore implements NodeStore {
     if (!isOpen(ledger) || (whole.isEmpty() && ledger.runs().size() > 1)) {
       throw new StoreException(
           StoreException.Reason.IO,
-          "the ledger in %s was closed while it was compacted: nothing has changed"
+          "the ledger in %s was closed during compaction: nothing has changed"
               .formatted(folder.root()));
     }
     ledger.endCompacting(whole);
@@ -474,7 +474,7 @@ public final class MapDbStore implements NodeStore {
     if (failed) {
       throw new StoreException(
           StoreException.Reason.IO,
-          "the store in " + folder.root() + " failed before: close and open it again");
+          "the store in " + folder.root() + " has failed: close and reopen it");
     }
     return open.orElseThrow(() -> new IllegalStateException("the store is not open"));
   }

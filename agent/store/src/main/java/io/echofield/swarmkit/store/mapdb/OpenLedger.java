@@ -137,7 +137,7 @@ final class OpenLedger {
       }
     } catch (IOException | DBException | InternalError e) {
       notices.accept(
-          "upkeep of the ledger in %s failed and will be retried; nothing is lost: %s"
+          "maintenance of the ledger in %s failed and will be retried; nothing is lost: %s"
               .formatted(files.folder().root(), e.getMessage()));
       retryAtBytes = journal.bytes() + settings.allocationBytes();
     }

@@ -26,7 +26,8 @@ public final class StoreFailures {
     return new StoreException(
         StoreException.Reason.NO_SPACE,
         "no space left for the ledger in %s: %s, nothing was lost"
-            .formatted(folder, hasBytes(folder) ? "its quota or inodes are used up" : "free some"),
+            .formatted(
+                folder, hasBytes(folder) ? "its quota or inodes are used up" : "free up space"),
         cause);
   }
 
@@ -72,7 +73,7 @@ public final class StoreFailures {
     if (notWritable(cause)) {
       return new StoreException(
           StoreException.Reason.NOT_WRITABLE,
-          "the data folder %s cannot be made or written: %s".formatted(folder, reasonOf(cause)),
+          "the data folder %s cannot be created or written: %s".formatted(folder, reasonOf(cause)),
           cause);
     }
     return working(folder, "opening the store", cause);
@@ -85,7 +86,7 @@ public final class StoreFailures {
 
   private static String reasonOf(IOException cause) {
     if (cause instanceof FileAlreadyExistsException) {
-      return "a file is in its place";
+      return "a file with that name exists";
     }
     if (cause instanceof AccessDeniedException) {
       return "permission denied";

@@ -174,7 +174,7 @@ public final class Journal implements AutoCloseable {
     if (payloadBytes > SegmentFormat.PAYLOAD_BYTES_MAX) {
       throw new IllegalStateException(
           Texts.format(
-              "a batch has at most %d bytes but had %d",
+              "a batch must have at most %d bytes but had %d",
               SegmentFormat.PAYLOAD_BYTES_MAX, payloadBytes));
     }
     writer.reserve(SegmentFormat.RECORD_HEADER_BYTES + payloadBytes);

@@ -79,7 +79,8 @@ public final class FormatFile {
       throw new StoreException(
           StoreException.Reason.TOO_NEW,
           Texts.format(
-              "the data folder %s has format %d but this program knows formats up to %d: use a newer one",
+              "the data folder %s has format %d but this release supports formats up to %d:"
+                  + " use a newer one",
               folder.root(), found, NEWEST));
     }
     if (found < FIRST) {

@@ -25,7 +25,7 @@ public record Replay(
       throw new StoreException(
           StoreException.Reason.DAMAGED,
           Texts.format(
-              "batch %d of the journal %s does not fit the ledger: %s; if keys were lost,"
+              "batch %d of the journal %s does not match the ledger: %s; if keys were lost,"
                   + " restore them from a backup, or move the data folder away and join again",
               number, folder.journal(), e.getMessage()),
           e);

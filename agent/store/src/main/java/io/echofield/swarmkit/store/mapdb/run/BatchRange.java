@@ -12,7 +12,7 @@ public record BatchRange(long first, long last) implements Comparable<BatchRange
 
   public BatchRange {
     if (first < 1 || last < first) {
-      throw new IllegalArgumentException("no batches go from " + first + " to " + last);
+      throw new IllegalArgumentException("invalid batch range: " + first + " to " + last);
     }
   }
 

@@ -87,7 +87,7 @@ public final class LayeredCells {
 
   public void put(byte[] key, byte[] value) {
     if (value.length == 0) {
-      throw new IllegalArgumentException("an empty value means removed");
+      throw new IllegalArgumentException("value must not be empty");
     }
     memtable.put(key, value);
   }

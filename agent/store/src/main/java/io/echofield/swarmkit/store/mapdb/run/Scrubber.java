@@ -46,7 +46,7 @@ public final class Scrubber {
         text(files.seal(span), text -> RunChecksums.parse(text).isPresent())
             .flatMap(RunChecksums::parse);
     if (seal.isEmpty() || !seal.get().span().equals(span)) {
-      return Optional.of("its seal cannot be read");
+      return Optional.of("its checksum file cannot be read");
     }
     Path data = files.data(span);
     if (!disk.exists(data)) {

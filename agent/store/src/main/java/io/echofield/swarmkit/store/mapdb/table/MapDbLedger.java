@@ -35,7 +35,7 @@ public record MapDbLedger(Guard guard) implements LedgerReader {
     if (idPrefix.size() < EntryId.PREFIX_BYTES || idPrefix.size() > EntryId.BYTES) {
       throw new IllegalArgumentException(
           Texts.format(
-              "an id prefix has %d to %d bytes but had %d",
+              "an id prefix must have %d to %d bytes but had %d",
               EntryId.PREFIX_BYTES, EntryId.BYTES, idPrefix.size()));
     }
     return guard.read(tables -> tables.byPrefix(idPrefix).stream().limit(max).toList());
@@ -81,7 +81,7 @@ public record MapDbLedger(Guard guard) implements LedgerReader {
     if (!hexDigits.matches("[0-9a-f]{1," + KEY_HEX_DIGITS + "}")) {
       throw new IllegalArgumentException(
           Texts.format(
-              "a task key begins with 1 to %d hex digits but was \"%s\"",
+              "a task key prefix must have 1 to %d hex digits but was \"%s\"",
               KEY_HEX_DIGITS, hexDigits));
     }
     int missing = KEY_HEX_DIGITS - hexDigits.length();

@@ -137,7 +137,9 @@ public final class Tables {
         StoredEntry stored = entry(arrival);
         Bytes id = stored.entry().id().bytes();
         check(
-            id.startsWith(prefix.slice(0, EntryId.PREFIX_BYTES)), "the id index leads to", arrival);
+            id.startsWith(prefix.slice(0, EntryId.PREFIX_BYTES)),
+            "the id index refers to the wrong",
+            arrival);
         if (id.startsWith(prefix)) {
           matching.add(stored);
         }
@@ -150,7 +152,7 @@ public final class Tables {
   /** Returns the entry for an arrival number from an index. */
   public StoredEntry entry(long arrival) {
     byte[] value = cells.get(CellKeys.entry(arrival));
-    check(value != null, "an index refers to a missing entry", arrival);
+    check(value != null, "an index refers to a missing", arrival);
     return decode(arrival, value);
   }
 
@@ -188,7 +190,7 @@ public final class Tables {
       Entry entry = stored.entry();
       check(
           Arrays.equals(key, CellKeys.log(entry.log(), entry.seq(), entry.id(), stored.arrival())),
-          "the log index leads to",
+          "the log index refers to the wrong",
           stored.arrival());
       found.add(stored);
       before = Arrays.copyOf(key, CellKeys.LOG_TIE_BYTES);
@@ -242,7 +244,9 @@ public final class Tables {
     while (found.size() < max && keys.hasNext()) {
       StoredEntry stored = entries.apply(CellKeys.arrival(keys.next().key()));
       check(
-          stored.entry().key().equals(Optional.of(task)), "the history leads to", stored.arrival());
+          stored.entry().key().equals(Optional.of(task)),
+          "the history refers to the wrong",
+          stored.arrival());
       found.add(stored);
     }
     return found;

@@ -100,10 +100,10 @@ public final class WriteBatch {
     EntryId id = stored.entry().id();
     if (stored.arrival() <= lastArrival || stored.arrival() > CellKeys.ARRIVAL_MAX) {
       return Optional.of(
-          "arrival numbers must grow but " + stored.arrival() + " came after " + lastArrival);
+          "arrival numbers must increase but " + stored.arrival() + " came after " + lastArrival);
     }
     if (fresh.containsKey(id) || tables.arrivalOf(id) != 0) {
-      return Optional.of("entry " + id + " is stored already");
+      return Optional.of("entry " + id + " is already stored");
     }
     return Optional.empty();
   }

@@ -68,14 +68,14 @@ final class EntriesCheck {
         tables -> {
           LayeredCells cells = tables.cells();
           if (tables.arrivalOf(entry.id()) != arrival) {
-            faults.add("entry " + entry.id(), "the index of IDs does not have it");
+            faults.add("entry " + entry.id(), "missing from the index of IDs");
           }
           if (cells.get(CellKeys.log(entry.log(), entry.seq(), entry.id(), arrival)) == null) {
-            faults.add("entry " + entry.id(), "the index of logs does not have it");
+            faults.add("entry " + entry.id(), "missing from the index of logs");
           }
           Optional<TaskKey> task = entry.key();
           if (task.isPresent() && cells.get(CellKeys.history(task.get(), arrival)) == null) {
-            faults.add("entry " + entry.id(), "the history of its task does not have it");
+            faults.add("entry " + entry.id(), "missing from the history of its task");
           }
           return true;
         });

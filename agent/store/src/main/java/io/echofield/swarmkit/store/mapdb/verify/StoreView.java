@@ -161,7 +161,8 @@ public record StoreView(
         if (LocalisedFileNames.areIn(folder)) {
           throw new StoreException(
               StoreException.Reason.DAMAGED,
-              "files in %s are named with the digits of another language; the next start of the node corrects it"
+              ("files in %s have non-ASCII digits in their names; the next start of the node"
+                      + " corrects it")
                   .formatted(folder.root()));
         }
         chain();

@@ -46,11 +46,11 @@ final class MapDbStoreFolderTest {
   void aFolderThatCannotBeMadeOrWrittenIsRefused() throws Exception {
     Path file = Files.createFile(root.resolve("file"));
     assertRefused(
-        store(file, "alpha"), StoreException.Reason.NOT_WRITABLE, "cannot be made or written");
+        store(file, "alpha"), StoreException.Reason.NOT_WRITABLE, "cannot be created or written");
     assertRefused(
         store(file.resolve("below"), "alpha"),
         StoreException.Reason.NOT_WRITABLE,
-        "cannot be made or written");
+        "cannot be created or written");
   }
 
   @Test

@@ -306,7 +306,7 @@ final class MapDbStoreCrashTest {
           .isInstanceOf(UncheckedIOException.class);
       assertThatThrownBy(() -> store.commit(List.of(new Write.Digest(LiveDigest.EMPTY))))
           .isInstanceOf(StoreException.class)
-          .hasMessageContaining("open it again");
+          .hasMessageContaining("close and reopen it");
     }
     Files.write(oldest, whole);
     assertRecovers(root.resolve("node"), source, new SplittableRandom(12)).close();

@@ -90,7 +90,7 @@ final class RunChecksumsTest {
     Files.delete(files.data(SPAN));
     assertThat(look(true)).isEqualTo("it is missing");
     Files.delete(files.seal(SPAN));
-    assertThat(look(true)).isEqualTo("its seal cannot be read");
+    assertThat(look(true)).isEqualTo("its checksum file cannot be read");
     assertThat(notices).isEmpty();
   }
 

@@ -126,9 +126,9 @@ final class StoreCareTest {
     overlay(wrong);
     assertThat(check().faults().toString())
         .contains(
-            "the index of IDs does not have it",
-            "the index of logs does not have it",
-            "the history of its task does not have it");
+            "missing from the index of IDs",
+            "missing from the index of logs",
+            "missing from the history of its task");
   }
 
   @Test
@@ -228,7 +228,7 @@ final class StoreCareTest {
                         }
                       }))
           .isInstanceOf(StoreException.class)
-          .hasMessageContaining("was closed while it was compacted");
+          .hasMessageContaining("was closed during compaction");
       reopening.get(0).join();
       write(store, 10);
     }

@@ -50,10 +50,10 @@ class FailingDiskIT {
         .until(() -> lab.run("node", "list", "-n", "peer").out().contains("the disk is failing"));
     Lab.Result status = lab.run("status", "-n", "card");
     assertThat(status.exit()).as(status.toString()).isEqualTo(2);
-    assertThat(status.out()).contains("card is critical", "the disk takes no writes");
+    assertThat(status.out()).contains("card is critical", "the disk is not writable");
     Lab.Result refused = add();
     assertThat(refused.exit()).as(refused.toString()).isEqualTo(73);
-    assertThat(refused.err()).contains("the disk takes no writes", "check the disk");
+    assertThat(refused.err()).contains("the disk is not writable", "check the disk");
     assertThat(card.taskIds()).containsExactly(before);
 
     disk.uncover();
@@ -77,10 +77,10 @@ class FailingDiskIT {
     assertThat(stopped("task", "list", "-o", "jsonl").out()).contains(task);
     assertThat(stopped("why", "task", task).exit()).isZero();
     assertThat(stopped("ledger", "hash").out()).isNotEmpty();
-    assertThat(stopped("status").out()).contains("card is stopped", "the disk takes no writes");
+    assertThat(stopped("status").out()).contains("card is stopped", "the disk is not writable");
     Lab.Result refused = stopped("task", "add", "notify", "--param", "text=more");
     assertThat(refused.exit()).as(refused.toString()).isEqualTo(73);
-    assertThat(refused.err()).contains("the disk takes no writes");
+    assertThat(refused.err()).contains("the disk is not writable");
     Lab.Result run = stopped("agent", "run");
     assertThat(run.exit()).as(run.toString()).isEqualTo(73);
     assertThat(run.err()).contains("make that disk writable").doesNotContain("another");
