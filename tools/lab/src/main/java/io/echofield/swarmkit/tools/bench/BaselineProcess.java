@@ -84,7 +84,7 @@ final class BaselineProcess implements AutoCloseable {
   private AnswerFields answer() throws IOException {
     String line = answers.readLine();
     if (line == null) {
-      throw new IOException("the program of " + name + " ended before it answered");
+      throw new IOException("the " + name + " baseline exited without answering");
     }
     return new AnswerFields(JSON.std.mapFrom(line));
   }

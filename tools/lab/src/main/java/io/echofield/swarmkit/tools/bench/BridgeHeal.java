@@ -70,7 +70,7 @@ final class BridgeHeal {
     try {
       one.close();
     } catch (Exception e) {
-      throw new IOException("cannot stop what was started: " + e.getMessage(), e);
+      throw new IOException("cannot stop a broker or proxy: " + e.getMessage(), e);
     }
   }
 

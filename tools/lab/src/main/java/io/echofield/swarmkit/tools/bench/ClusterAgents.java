@@ -101,7 +101,8 @@ final class ClusterAgents implements AutoCloseable {
     }
     agents.addAll(swarm.calls().values());
     if (agents.size() != names.size()) {
-      throw new IOException("only " + agents.size() + " of " + names.size() + " agents run");
+      throw new IOException(
+          "only " + agents.size() + " of " + names.size() + " agents are running");
     }
     for (String name : names) {
       Wait.until(
@@ -162,7 +163,7 @@ final class ClusterAgents implements AutoCloseable {
     while (done(group) < agents.size()) {
       long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
       if (millis > WAIT_MILLIS_MAX) {
-        throw new IOException("the operator does not get all results");
+        throw new IOException("timed out waiting for the operator to receive all results");
       }
       Thread.sleep(millis / LOOKS_A_TIME);
     }

@@ -200,7 +200,7 @@ final class FileTransfer implements Benchmark {
   private static Measurement bytes(List<Path> files, Path to, TcpProxy cable) throws IOException {
     for (Path file : files) {
       if (Files.mismatch(file, to.resolve(file.getFileName())) >= 0) {
-        throw new IOException("the copy differs");
+        throw new IOException("the copy differs from the original file");
       }
     }
     return new Measurement(BYTES, (double) (cable.bytesBack() + cable.bytesThere()) / size(files));
@@ -234,7 +234,7 @@ final class FileTransfer implements Benchmark {
       long start = System.nanoTime();
       for (int tries = 0; program("--fsync", module + names, to + "/").waitFor() != 0; tries++) {
         if (tries > TASKS) {
-          throw new IOException("rsync does not copy the file");
+          throw new IOException("rsync failed to copy the file");
         }
         TimeUnit.SECONDS.sleep(1); // the daemon starts
         start = System.nanoTime();
@@ -263,7 +263,7 @@ final class FileTransfer implements Benchmark {
       while (!pair.isDone(task)) {
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - start);
         if (millis > WAIT_MILLIS_MAX) {
-          throw new IOException("the file does not arrive");
+          throw new IOException("timed out waiting for the file");
         } else if (millis < (breaks + 1) * CUT_EVERY_MILLIS / 2) {
           TimeUnit.MILLISECONDS.sleep(200);
         } else if (++breaks % 2 == 0) {
@@ -316,7 +316,7 @@ final class FileTransfer implements Benchmark {
       while (!tasks.isEmpty()) {
         most = Math.max(most, pair.van.descriptors());
         if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(WAIT_MILLIS_MAX)) {
-          throw new IOException("the files do not arrive");
+          throw new IOException("timed out waiting for the files");
         } else if (pair.isDone(tasks.get(0))) {
           tasks.remove(0);
         } else if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(5L * (delays.size() + 1))) {

@@ -148,7 +148,7 @@ final class ForgettingLedger implements Benchmark {
         load.growTo(tasks, new NodeFolders(swarm.dataDir(BASE)).store(), new LinkName("none"));
         try (FieldNode base = swarm.hurried().start(BASE)) {
           await(
-              "the base has forgotten",
+              "the base has removed its old tasks",
               () ->
                   base.ask("swarm.keep", Map.of()).number("tasks") < keep + keep / 4
                       && isSettled(base));
@@ -167,7 +167,7 @@ final class ForgettingLedger implements Benchmark {
     private static void await(String what, Callable<Boolean> holds) throws Exception {
       for (long waited = 0; !holds.call(); waited += LOOK_MILLIS) {
         if (waited > WAIT_MILLIS_MAX) {
-          throw new IOException("timed out before " + what);
+          throw new IOException("timed out waiting until " + what);
         }
         TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
       }
@@ -185,7 +185,7 @@ final class ForgettingLedger implements Benchmark {
         base.heapBytes().ifPresent(heap -> results.add(new Measurement(HEAP, heap / MEGA)));
         try (FieldNode joiner = swarm.start(JOINER, broker, cable)) {
           await(
-              "both are equal",
+              "both nodes have converged",
               () -> FieldNode.same(joiner, base) && joiner.tasks().equals(base.tasks()));
           results.add(new Measurement(JOIN, joiner.cpuNanos() / GIGA));
           results.add(new Measurement(RECEIVED, cable.bytesBack() / MEGA));

@@ -67,7 +67,7 @@ final class FrameLog implements SwarmWatcher {
             .fold(
                 read -> read.message(),
                 reason -> {
-                  throw new IllegalStateException("a node sent a frame that is refused: " + reason);
+                  throw new IllegalStateException("a node sent an invalid frame: " + reason);
                 });
     Kind kind = channel == Channel.TAIL ? Kind.TAIL : message.accept(new KindOf(cell));
     said.add(new Said(swarm.nowMillis(), node, kind, message, frame.size()));

@@ -137,7 +137,7 @@ final class HealRounds implements Benchmark {
       swarm.cells().forEach(cell -> cell.quality = LOSES);
     }
     if (equal(swarm)) {
-      throw new IllegalStateException("the halves were not cut apart");
+      throw new IllegalStateException("the swarm was not partitioned");
     }
     long before = swarm.cells().stream().mapToLong(cell -> cell.bytes).sum();
     halves.heal().run();
@@ -145,7 +145,8 @@ final class HealRounds implements Benchmark {
     while (!equal(swarm)) {
       swarm.run(LOOK_MILLIS);
       if (swarm.nowMillis() - start > HEAL_MILLIS_MAX) {
-        throw new IllegalStateException("not equal after " + HEAL_MILLIS_MAX + " ms");
+        throw new IllegalStateException(
+            "the nodes did not converge within " + HEAL_MILLIS_MAX + " ms");
       }
     }
     double millis = swarm.nowMillis() - start;

@@ -140,8 +140,7 @@ final class Joiner implements Benchmark {
               readings(seconds, near.bytesBack(), near.bytesThere(), retained, broker, empty);
           long held = FieldNode.equalTasks(holder, joiner).count();
           if (held != tasks) {
-            throw new IOException(
-                Texts.format("%d tasks were made, but %d are there", tasks, held));
+            throw new IOException(Texts.format("expected %d tasks, but found %d", tasks, held));
           }
           readings.add(new Measurement(TASKS, held));
           return readings;

@@ -98,7 +98,7 @@ final class LedgerOpen implements Benchmark {
       long found = (long) child.number(LedgerChild.ENTRIES);
       if (found != entries) {
         throw new IOException(
-            Texts.format("%d entries were acknowledged but %d are there", entries, found));
+            Texts.format("%d entries were acknowledged, but the store has %d", entries, found));
       }
       return List.of(
           new Measurement(TIME, child.number(LedgerChild.SECONDS)),

@@ -94,7 +94,7 @@ final class MeasuredJvm implements AutoCloseable {
       if (!done) {
         throw new IOException(
             Texts.format(
-                "the process for \"%s\" ended with code %d",
+                "the process for \"%s\" exited with code %d",
                 String.join(" ", arguments), process.waitFor()));
       }
       return new MeasuredJvm(process, numbers);
@@ -108,7 +108,7 @@ final class MeasuredJvm implements AutoCloseable {
   private static List<String> flags() throws IOException {
     String flags = System.getProperty(FLAGS_PROPERTY);
     if (flags == null) {
-      throw new IOException("the flags of an agent are not known: start this by bin/echofield");
+      throw new IOException("the agent's JVM flags are unknown; run this with bin/echofield");
     }
     return flags.lines().filter(flag -> !flag.isBlank()).toList();
   }
@@ -132,7 +132,7 @@ final class MeasuredJvm implements AutoCloseable {
   double number(String name) throws IOException {
     Double number = numbers.get(name);
     if (number == null) {
-      throw new IOException("the process did not tell \"" + name + "\"");
+      throw new IOException("the process did not report \"" + name + "\"");
     }
     return number;
   }

@@ -109,7 +109,7 @@ final class MergeRate implements Benchmark {
     long start = System.nanoTime();
     for (Bytes canonical : entries) {
       if (!run.take(canonical)) {
-        throw new IllegalStateException("an entry of the load came twice");
+        throw new IllegalStateException("duplicate entry in the workload");
       }
     }
     run.commit();

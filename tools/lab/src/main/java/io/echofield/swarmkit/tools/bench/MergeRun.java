@@ -65,7 +65,7 @@ final class MergeRun {
             .fold(
                 good -> good,
                 reason -> {
-                  throw new IllegalArgumentException("an entry of the load was refused: " + reason);
+                  throw new IllegalArgumentException("invalid entry in the workload: " + reason);
                 });
     Optional<Ledger.Merged> merged = ledger.merge(entry);
     merged.ifPresent(uncommitted::add);
@@ -93,7 +93,7 @@ final class MergeRun {
     if (store.size() != entries || ledger.index().openTasks() != 0) {
       throw new IllegalStateException(
           Texts.format(
-              "%d entries were merged and %d are there, %d tasks are open",
+              "merged %d entries, but the store has %d and %d tasks are open",
               entries, store.size(), ledger.index().openTasks()));
     }
   }

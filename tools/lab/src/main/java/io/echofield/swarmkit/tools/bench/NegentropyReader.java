@@ -20,7 +20,7 @@ final class NegentropyReader {
    */
   NegentropyReader(byte[] message) {
     if (message[0] != NegentropyWriter.VERSION) {
-      throw new IllegalArgumentException("version " + message[0]);
+      throw new IllegalArgumentException("unsupported version " + message[0]);
     }
     this.message = message;
   }

@@ -35,7 +35,7 @@ final class NegentropyWriter {
           return mode;
         }
       }
-      throw new IllegalArgumentException("mode " + number);
+      throw new IllegalArgumentException("unknown mode " + number);
     }
   }
 

@@ -111,7 +111,7 @@ final class OutboxReplay implements Benchmark {
       AnswerFields pending = a.ask("outbox.show", Map.of());
       double connected = heal(cable);
       double replayed =
-          Wait.until("the other has all", EQUAL_MILLIS_MAX, () -> FieldNode.same(a, b));
+          Wait.until("the peer has all entries", EQUAL_MILLIS_MAX, () -> FieldNode.same(a, b));
       return List.of(
           new Measurement(REPLAYED, replayed),
           new Measurement(HEALED, connected + replayed),
@@ -161,7 +161,7 @@ final class OutboxReplay implements Benchmark {
     cable.heal();
     while (cable.bytesThere() == before) {
       if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(MEET_MILLIS_MAX)) {
-        throw new IOException("nobody connects through the healed cable");
+        throw new IOException("timed out waiting for a client to reconnect");
       }
       // A queue may be empty again before the next poll of Wait.
       Thread.sleep(1);

@@ -110,7 +110,7 @@ final class PartitionHeal implements Benchmark {
       if (reached.count() != 2L * tasks || entries != before + 2L * tasks) {
         throw new IOException(
             Texts.format(
-                "%d tasks were made, but there are %d tasks and %d new entries",
+                "created %d tasks, but found %d tasks and %d new entries",
                 2 * tasks, reached.count(), entries - before));
       }
       return List.of(

@@ -83,7 +83,7 @@ final class RadioIdle implements Benchmark {
     swarm.startAll();
     swarm.run(HOURS_A_DAY * HOUR_MILLIS);
     if (!swarm.converged()) {
-      throw new IllegalStateException("a radio cell in which nothing happens did not become equal");
+      throw new IllegalStateException("an idle radio cell did not converge");
     }
     log.clear();
     swarm.run(hours * HOUR_MILLIS);

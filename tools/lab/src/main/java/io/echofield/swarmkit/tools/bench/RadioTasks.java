@@ -99,7 +99,7 @@ final class RadioTasks implements Benchmark {
     long done = swarm.runUntil(() -> executed(swarm) == tasks, DAY_MILLIS);
     long equal = done + swarm.runUntil(swarm::converged, DAY_MILLIS);
     if (equal < done || done < 0) {
-      throw new IllegalStateException("tasks were not everywhere after a day by radio");
+      throw new IllegalStateException("the tasks did not reach all nodes by radio within a day");
     }
     double carried = (cell.bytes - bytesBefore) * MILLIS / equal;
     return List.of(

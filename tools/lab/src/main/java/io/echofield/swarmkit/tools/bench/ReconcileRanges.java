@@ -146,7 +146,9 @@ final class ReconcileRanges implements Benchmark {
       Negentropy.Cost cost = Negentropy.reconcile(fewer, new NegentropySet(items));
       if (cost.need().size() != news.size() || !cost.have().isEmpty()) {
         throw new IllegalStateException(
-            Texts.format("%d are lacking but %d were found", news.size(), cost.need().size()));
+            Texts.format(
+                "%d entries are missing, but Negentropy found %d",
+                news.size(), cost.need().size()));
       }
       return cost;
     }

@@ -78,7 +78,7 @@ final class SerfFleet implements Fleet {
         return;
       }
     }
-    throw new IOException(agents.size() + " agents of Serf keep this machine busy; try fewer");
+    throw new IOException(agents.size() + " Serf agents overload this machine; try fewer");
   }
 
   /** Returns the CPU time so far of the running agents. */

@@ -126,7 +126,7 @@ final class StateSize implements Benchmark {
         new BundleReader(new ByteArrayInputStream(bundle), SampleEntries.SWARM, SampleEntries.CODEC)
             .read(new Taking(read));
     if (!(end instanceof BundleReader.Whole) || !read.equals(entries)) {
-      throw new IllegalStateException("the bundle does not give back what was put in: " + end);
+      throw new IllegalStateException("the bundle differs from the entries written to it: " + end);
     }
   }
 
@@ -138,7 +138,7 @@ final class StateSize implements Benchmark {
 
     @Override
     public void proof(HeadSig proof) {
-      throw new IllegalStateException("there is a head signature that nobody put in");
+      throw new IllegalStateException("unexpected head signature in the bundle");
     }
 
     @Override

@@ -134,7 +134,7 @@ final class Suppression implements Benchmark {
       log.clear();
       asker.start();
       if (swarm.runUntil(() -> LedgerComparison.equal(asker, writer), SETTLE_MILLIS) < 0) {
-        throw new IllegalStateException("nobody answered a member of a cell of " + nodes);
+        throw new IllegalStateException("no peer answered a request in a cell of size " + nodes);
       }
       swarm.run(SETTLE_MILLIS);
       log.show();

@@ -178,7 +178,7 @@ final class SyncPair {
   long until(BooleanSupplier holds) {
     long took = swarm.runUntil(holds, DAY_MILLIS);
     if (took < 0) {
-      throw new IllegalStateException("two nodes did not become equal within a day");
+      throw new IllegalStateException("two nodes did not converge within a day");
     }
     return took;
   }

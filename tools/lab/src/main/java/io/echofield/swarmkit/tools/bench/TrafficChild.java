@@ -128,7 +128,7 @@ final class TrafficChild {
                   // Only the end of the input matters.
                 }
               } catch (IOException e) {
-                System.err.println("the benchmark is gone: " + e.getMessage());
+                System.err.println("lost contact with the benchmark process: " + e.getMessage());
               }
               Runtime.getRuntime().halt(1);
             },
@@ -150,7 +150,7 @@ final class TrafficChild {
       nodes.put(METERED, swarm.start(METERED, List.of("--config", meteredLink().toString())));
     }
     for (String name : ordinary) {
-      Wait.until(name + " reaches all", MEET_MILLIS_MAX, () -> reachesAll(nodes.get(name)));
+      Wait.until(name + " reaches all peers", MEET_MILLIS_MAX, () -> reachesAll(nodes.get(name)));
     }
     addTasks(1, FieldSwarm.ABSENT);
     awaitTasks(nodes.keySet());

@@ -78,7 +78,7 @@ final class Child implements AutoCloseable {
       return Optional.empty();
     }
     if (!line.startsWith(word)) {
-      throw new IOException("the child printed \"" + line + "\" and not " + word);
+      throw new IOException("the child printed \"" + line + "\" instead of " + word);
     }
     return Optional.of(line.substring(word.length()));
   }
@@ -135,7 +135,7 @@ final class Child implements AutoCloseable {
       }
     }
     if (!process.waitFor(END_SECONDS_MAX, TimeUnit.SECONDS)) {
-      throw new IOException("a killed process does not end");
+      throw new IOException("timed out waiting for a killed process to exit");
     }
     return acknowledged;
   }

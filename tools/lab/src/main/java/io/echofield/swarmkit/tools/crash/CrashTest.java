@@ -44,13 +44,13 @@ public final class CrashTest implements AutoCloseable {
       for (String name : experiments) {
         if (!names().contains(name)) {
           throw new IllegalArgumentException(
-              "unknown experiment \"%s\": there are %s"
+              "unknown experiment \"%s\"; choose from %s"
                   .formatted(name, String.join(", ", names())));
         }
       }
       if (count.isPresent() && count.getAsInt() < 1) {
         throw new IllegalArgumentException(
-            "the count must be positive but was " + count.getAsInt());
+            "the count must be at least 1, but was " + count.getAsInt());
       }
     }
   }

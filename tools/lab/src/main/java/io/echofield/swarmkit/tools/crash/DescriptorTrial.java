@@ -42,7 +42,8 @@ final class DescriptorTrial {
         long acknowledged = child.awaitEndWithin(Long.MAX_VALUE);
         if (child.killedHere() || child.exit() != 0) {
           throw new InvariantViolation(
-              "with %s descriptors left it failed: %s".formatted(left, child.lastWords()), node);
+              "the writer failed with %s free descriptors: %s".formatted(left, child.lastWords()),
+              node);
         }
         Inspection inspection =
             Inspection.of(TestStore.in(node), node, load, acknowledged, acknowledged);

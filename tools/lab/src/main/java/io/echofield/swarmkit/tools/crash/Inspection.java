@@ -57,7 +57,8 @@ record Inspection(long batches, long openMicros, List<String> notices) {
       }
       return new Inspection(batches, micros, store.notices());
     } catch (StoreException | RuntimeException e) {
-      throw new InvariantViolation("it cannot be opened and read: " + e + noticesOf(store), folder);
+      throw new InvariantViolation(
+          "cannot open and read the store: " + e + noticesOf(store), folder);
     }
   }
 
@@ -101,11 +102,12 @@ record Inspection(long batches, long openMicros, List<String> notices) {
   private static Optional<String> number(long batches, long least, long most) {
     if (batches < least) {
       return Optional.of(
-          Texts.format("batch %d was acknowledged but only %d are there", least, batches));
+          Texts.format("batch %d was acknowledged, but the store has only %d", least, batches));
     }
     return batches <= most
         ? Optional.empty()
-        : Optional.of(Texts.format("only %d batches were begun but %d are there", most, batches));
+        : Optional.of(
+            Texts.format("only %d batches were started, but the store has %d", most, batches));
   }
 
   private static String noticesOf(MapDbStore store) {

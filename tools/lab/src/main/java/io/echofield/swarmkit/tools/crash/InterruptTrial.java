@@ -41,7 +41,7 @@ final class InterruptTrial {
   void run() throws InvariantViolation, InterruptedException {
     while (acknowledged < BATCHES) {
       if (refusals > REFUSALS_MAX) {
-        throw new InvariantViolation("interrupts keep it from working at all", node);
+        throw new InvariantViolation("the store makes no progress under interrupts", node);
       }
       write();
     }
@@ -63,7 +63,8 @@ final class InterruptTrial {
           || SeededBatches.batchesIn(restored) > begun) {
         throw new InvariantViolation(
             Texts.format(
-                "of %d batches %d are there", acknowledged, SeededBatches.batchesIn(restored)),
+                "%d batches were acknowledged, but the store has %d",
+                acknowledged, SeededBatches.batchesIn(restored)),
             node);
       }
       acknowledged = SeededBatches.batchesIn(restored);
@@ -81,7 +82,7 @@ final class InterruptTrial {
       findings.count("refused under interrupts: " + e.reason());
     } catch (RuntimeException e) {
       throw new InvariantViolation(
-          Texts.format("under interrupts it failed at batch %d: %s", begun, e), node);
+          Texts.format("the store failed under interrupts at batch %d: %s", begun, e), node);
     } finally {
       over = true;
       boolean unused = Thread.interrupted();

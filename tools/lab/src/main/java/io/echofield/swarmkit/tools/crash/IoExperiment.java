@@ -50,7 +50,8 @@ final class IoExperiment implements Experiment {
               "%s at %s: %s".formatted(fault.word(), disk.failed(), e.getMessage()), node);
         }
         if (disk.failed().isEmpty()) {
-          throw new InvariantViolation(Texts.format("operation %d did not come again", n), node);
+          throw new InvariantViolation(
+              Texts.format("operation %d did not recur when the workload was repeated", n), node);
         }
         findings.count(fault.word());
         FolderRemoval.remove(node);

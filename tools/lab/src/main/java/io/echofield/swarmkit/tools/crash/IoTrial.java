@@ -49,7 +49,8 @@ final class IoTrial {
     write(TestStore.on(disk, node), BATCHES_FIRST);
     write(TestStore.on(disk, node), BATCHES);
     if (acknowledged < BATCHES && disk.failed().isEmpty()) {
-      throw new InvariantViolation("without a failure it stopped at batch " + acknowledged, node);
+      throw new InvariantViolation(
+          "no fault was injected, but the store stopped at batch " + acknowledged, node);
     }
     MapDbStore store = TestStore.on(Disk.real(), node);
     Inspection inspection = Inspection.of(store, node, load, acknowledged, begun);
@@ -60,7 +61,7 @@ final class IoTrial {
     write(TestStore.on(Disk.real(), node), acknowledged + 2);
     write(TestStore.on(Disk.real(), node), acknowledged);
     if (acknowledged != begun) {
-      throw new InvariantViolation("on a good disk it still fails", node);
+      throw new InvariantViolation("the store still fails on a healthy disk", node);
     }
   }
 
@@ -72,7 +73,7 @@ final class IoTrial {
       if (found < acknowledged || found > begun) {
         throw new InvariantViolation(
             Texts.format(
-                "%d to %d batches were written but %d are there", acknowledged, begun, found),
+                "%d to %d batches were written, but the store has %d", acknowledged, begun, found),
             node);
       }
       acknowledged = found;
@@ -89,13 +90,14 @@ final class IoTrial {
       }
     } catch (StoreException e) {
       if (!FITTING.contains(e.reason())) {
-        throw new InvariantViolation("it blames the content for the disk: " + e.getMessage(), node);
+        throw new InvariantViolation(
+            "a disk error was reported as damaged data: " + e.getMessage(), node);
       }
       findings.count("refused: " + e.reason());
     } catch (UncheckedIOException e) {
       findings.count("look-up failed");
     } catch (RuntimeException | Error e) {
-      throw new InvariantViolation("it failed: " + e, node);
+      throw new InvariantViolation("the store failed: " + e, node);
     }
   }
 
@@ -116,7 +118,8 @@ final class IoTrial {
                         store.reader().arrivals(0, Integer.MAX_VALUE),
                         model.ledger().all()));
     if (difference.isPresent()) {
-      throw new InvariantViolation("after a refusal for space: " + difference.get(), node);
+      throw new InvariantViolation(
+          "after a batch was refused for lack of space: " + difference.get(), node);
     }
     if (refusalsLeft == 0) {
       throw refusal;

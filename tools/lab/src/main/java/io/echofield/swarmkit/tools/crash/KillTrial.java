@@ -80,7 +80,7 @@ final class KillTrial {
       alive = child.awaitAcknowledgement();
     }
     if (!alive) {
-      throw new InvariantViolation("the process ended by itself: " + child.lastWords(), node);
+      throw new InvariantViolation("the process exited unexpectedly: " + child.lastWords(), node);
     }
     TimeUnit.MICROSECONDS.sleep(micros);
     child.kill();

@@ -144,7 +144,7 @@ final class PowerDisk extends ForwardingDisk {
       LostNames.Target below = part.toString().isEmpty() ? null : found.get(part.toString());
       if (!part.toString().isEmpty()) {
         if (below == null) {
-          throw new IOException("no folder " + folder);
+          throw new IOException("no such folder: " + folder);
         }
         found = below.folder();
       }

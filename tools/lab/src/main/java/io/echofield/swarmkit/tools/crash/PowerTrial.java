@@ -90,7 +90,7 @@ final class PowerTrial implements PowerDisk.Moment {
       if (found < acknowledged || found > begun) {
         throw new InvariantViolation(
             Texts.format(
-                "%d to %d batches were written but %d are there", acknowledged, begun, found),
+                "%d to %d batches were written, but the store has %d", acknowledged, begun, found),
             top);
       }
       acknowledged = found;
@@ -101,7 +101,7 @@ final class PowerTrial implements PowerDisk.Moment {
         acknowledged++;
       }
     } catch (StoreException | RuntimeException e) {
-      throw new InvariantViolation("on a good disk it failed: " + e, top);
+      throw new InvariantViolation("the store failed on a healthy disk: " + e, top);
     }
     if (broken.isPresent()) {
       throw broken.get();

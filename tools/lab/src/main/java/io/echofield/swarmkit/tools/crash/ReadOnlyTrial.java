@@ -40,17 +40,18 @@ final class ReadOnlyTrial {
         refuses(store, acknowledged + 1);
       }
     } catch (StoreException e) {
-      throw new InvariantViolation("on a good disk it failed: " + e.getMessage(), node);
+      throw new InvariantViolation("the store failed on a healthy disk: " + e.getMessage(), node);
     }
     try (MapDbStore store = TestStore.in(node)) {
       long readable = store.open().arrivals();
       if (readable < acknowledged) {
-        throw new InvariantViolation("of " + acknowledged + " entries it reads " + readable, node);
+        throw new InvariantViolation(
+            "only " + readable + " of " + acknowledged + " entries are readable", node);
       }
       refuses(store, acknowledged + 1);
       findings.count("opened to read");
     } catch (StoreException e) {
-      throw new InvariantViolation("it cannot be read where it cannot be written: " + e, node);
+      throw new InvariantViolation("cannot read the store on a read-only disk: " + e, node);
     }
     disk.unmount();
     disk.mount();
@@ -63,7 +64,7 @@ final class ReadOnlyTrial {
   private void refuses(MapDbStore store, long batch) throws InvariantViolation {
     try {
       store.commit(load.batch(batch));
-      throw new InvariantViolation("a disk that cannot be written takes batch " + batch, node);
+      throw new InvariantViolation("the store on a read-only disk accepted batch " + batch, node);
     } catch (StoreException e) {
       findings.count("refused: " + e.reason());
     }

@@ -66,7 +66,8 @@ final class RotTrial {
         }
       }
     } catch (StoreException e) {
-      throw new InvariantViolation("on a good disk it failed: " + e.getMessage(), pristine);
+      throw new InvariantViolation(
+          "the store failed on a healthy disk: " + e.getMessage(), pristine);
     }
   }
 
@@ -91,7 +92,7 @@ final class RotTrial {
     } catch (StoreException e) {
       return refused(rotten, done, e);
     } catch (RuntimeException e) {
-      throw new InvariantViolation("it failed: " + e, rotten);
+      throw new InvariantViolation("the store failed: " + e, rotten);
     }
   }
 
@@ -120,7 +121,7 @@ final class RotTrial {
             && Inspection.difference(store, restored, load, found).isEmpty();
     if (!mayBe) {
       throw new InvariantViolation(
-          "a wrong or missing answer without a notice about it: %s; notices: %s"
+          "data is wrong or missing, but the store did not report it: %s; notices: %s"
               .formatted(difference, store.notices()),
           folder);
     }
@@ -134,7 +135,8 @@ final class RotTrial {
       throws InvariantViolation, IOException {
     if (refusal.reason() != StoreException.Reason.DAMAGED) {
       throw new InvariantViolation(
-          "refused as " + refusal.reason() + ": " + refusal.getMessage(), rotten);
+          "the store refused to open with reason " + refusal.reason() + ": " + refusal.getMessage(),
+          rotten);
     }
     Files.copy(
         pristine.resolve(done.file()),

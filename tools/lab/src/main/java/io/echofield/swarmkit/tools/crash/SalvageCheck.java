@@ -40,24 +40,26 @@ record SalvageCheck(StoreModel model, Path folder, Path damaged) {
     for (StoredEntry stored : found) {
       StoredEntry known = before.remove(stored.entry().id());
       if (known == null || !known.entry().canonical().equals(stored.entry().canonical())) {
-        throw new InvariantViolation("it has an entry that was never written: " + stored, folder);
+        throw new InvariantViolation(
+            "the store has an entry that was never written: " + stored, folder);
       }
     }
     for (StoredEntry missing : before.values()) {
       if (isWhole(missing)) {
         throw new InvariantViolation(
             Texts.format(
-                "entry %s, arrival %d, is whole in a run but was lost",
+                "entry %s, arrival %d, is intact in a sorted run but was lost",
                 missing.entry().id(), missing.arrival()),
             folder);
       }
     }
     Optional<String> disagreement = logs(found, restored).or(() -> live(store, restored));
     if (disagreement.isPresent()) {
-      throw new InvariantViolation("after a loss it does not agree: " + disagreement.get(), folder);
+      throw new InvariantViolation(
+          "the store is inconsistent after data loss: " + disagreement.get(), folder);
     }
     if (restored.counter(Write.Counter.Name.EPOCH) != 0) {
-      throw new InvariantViolation("after a loss it goes on in the same log epoch", folder);
+      throw new InvariantViolation("the store kept its log epoch after data loss", folder);
     }
   }
 

@@ -40,7 +40,7 @@ final class SpaceTrial {
       store.open();
       while (commit(store)) {
         if (acknowledged == BATCHES_MAX) {
-          throw new InvariantViolation("a full disk refuses nothing", node);
+          throw new InvariantViolation("the store refused no batch on a full disk", node);
         }
       }
       // Another file takes the last space: reserved space remains usable, and nothing fails.
@@ -53,13 +53,14 @@ final class SpaceTrial {
       Files.delete(filler);
       for (int i = 0; i < BATCHES_AFTER; i++) {
         if (!commit(store)) {
-          throw new InvariantViolation("there is space again, but it refuses", node);
+          throw new InvariantViolation(
+              "the store still refuses batches after space was freed", node);
         }
       }
-      compare(store, "with space again");
+      compare(store, "after space was freed");
       findings.count("full, then space again");
     } catch (StoreException e) {
-      throw new InvariantViolation("it cannot be opened: " + e.getMessage(), node);
+      throw new InvariantViolation("cannot open the store: " + e.getMessage(), node);
     }
     inspect();
     SmallDisk.fill(rest);
@@ -83,7 +84,7 @@ final class SpaceTrial {
       findings.count("refused: NO_SPACE");
       return false;
     } catch (RuntimeException | Error e) {
-      throw new InvariantViolation("it failed for lack of space: " + e, node);
+      throw new InvariantViolation("the store failed for lack of space: " + e, node);
     }
   }
 

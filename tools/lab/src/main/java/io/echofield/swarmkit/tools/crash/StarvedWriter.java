@@ -60,7 +60,7 @@ public final class StarvedWriter {
     }
     try (MapDbStore store = TestStore.in(folder.resolve("format"))) {
       store.open();
-      throw new IllegalStateException("a file is no folder");
+      throw new IllegalStateException("opening a regular file as a store should have failed");
     } catch (StoreException e) {
       FolderRemoval.remove(folder);
     }

@@ -62,6 +62,7 @@ public record Build(String side, Path launcher) {
       TimeUnit.SECONDS.sleep(ARCHIVE_LOOK_SECONDS);
     }
     throw new IOException(
-        "no class archive for nodes was made; try: ECHOFIELD_CLASS_ARCHIVE=now " + launcher);
+        "the class archive for nodes was not created; try: ECHOFIELD_CLASS_ARCHIVE=now "
+            + launcher);
   }
 }

@@ -40,7 +40,7 @@ public record ClientLine(String name, String broker) {
         return new Traffic(bytes - packets * ETHERNET_HEADER_BYTES, packets);
       }
     }
-    throw new IOException("there is no interface " + name);
+    throw new IOException("no such network interface: " + name);
   }
 
   /**

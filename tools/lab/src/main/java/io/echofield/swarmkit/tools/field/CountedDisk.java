@@ -61,7 +61,7 @@ public final class CountedDisk implements AutoCloseable {
             .strip()
             .split("\\s+", -1);
     if (fields.length <= FLUSHES_FIELD) {
-      throw new IOException("this kernel counts no flushes; Linux 5.5 and newer do");
+      throw new IOException("counting flushes requires Linux 5.5 or newer");
     }
     return new Writes(
         Long.parseLong(fields[SECTORS_FIELD]) * SECTOR_BYTES,

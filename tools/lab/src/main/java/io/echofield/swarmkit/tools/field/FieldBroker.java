@@ -86,7 +86,8 @@ public final class FieldBroker implements MeasuredProgram {
         mosquitto()
             .orElseThrow(
                 () ->
-                    new IOException("there is no mosquitto; on Debian: apt-get install mosquitto"));
+                    new IOException(
+                        "mosquitto is not installed; on Debian: apt-get install mosquitto"));
     int port = FreePort.find();
     Path config = folder.resolve("mosquitto-" + port + ".conf");
     // Everything else as it comes, but for what a client may leave unread: the peer needs that.

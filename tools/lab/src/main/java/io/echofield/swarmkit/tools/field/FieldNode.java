@@ -149,7 +149,8 @@ public final class FieldNode implements MeasuredProgram {
     Tasks ofA = a.tasks();
     Tasks ofB = b.tasks();
     if (!ofA.equals(ofB)) {
-      throw new IOException("equal histories, but " + ofA + " is not " + ofB);
+      throw new IOException(
+          "the agents have the same entries but different tasks: " + ofA + " and " + ofB);
     }
     return ofA;
   }

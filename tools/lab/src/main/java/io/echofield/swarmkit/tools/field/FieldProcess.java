@@ -159,7 +159,7 @@ final class FieldProcess implements AutoCloseable {
         return Long.parseLong(matcher.group(2)) * KIBIBYTE;
       }
     }
-    throw new IOException("the kernel does not tell the memory of " + name);
+    throw new IOException("the kernel does not report the memory use of " + name);
   }
 
   /** Processor time so far of the threads whose names begin so, in nanoseconds. */

@@ -104,7 +104,7 @@ public final class FieldSwarm {
       }
       return swarm;
     } catch (KeyException e) {
-      throw new IOException("cannot make keys: " + e.getMessage(), e);
+      throw new IOException("cannot create keys: " + e.getMessage(), e);
     }
   }
 
@@ -259,7 +259,7 @@ public final class FieldSwarm {
     Path launcher = Path.of(System.getProperty("echofield.home", ""), "bin/echofield");
     if (!Files.isExecutable(launcher)) {
       throw new IOException(
-          "agents are started by bin/echofield, and there is none: start this by tools/echofield");
+          "cannot find bin/echofield to start agents; run this with tools/echofield");
     }
     return launcher;
   }

@@ -69,7 +69,8 @@ public final class NatsCluster implements AutoCloseable {
     if (!FieldProcess.isInstalled(PROGRAM, "-v")
         || !FieldProcess.isInstalled("openssl", "version")) {
       throw new IOException(
-          "a cluster needs programs; on Debian: apt-get install nats-server openssl iproute2");
+          "nats-server or openssl is not installed; on Debian: apt-get install nats-server"
+              + " openssl iproute2");
     }
     NatsCluster cluster = new NatsCluster(folder);
     cluster.configure();

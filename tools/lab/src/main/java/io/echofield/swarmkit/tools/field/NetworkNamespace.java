@@ -38,7 +38,7 @@ public final class NetworkNamespace {
         run(List.of(tool.getKey(), "-V"), "");
       } catch (IOException e) {
         throw new IOException(
-            "there is no " + tool.getKey() + "; on Debian: apt-get install " + tool.getValue(), e);
+            tool.getKey() + " is not installed; on Debian: apt-get install " + tool.getValue(), e);
       }
     }
     List<String> command = new ArrayList<>(COMMAND);

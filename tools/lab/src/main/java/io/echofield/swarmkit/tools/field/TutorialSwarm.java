@@ -108,7 +108,8 @@ public final class TutorialSwarm {
     Path stored = dataDir(name).resolve("fleet.yaml");
     Matcher links = BROKER_ADDRESS.matcher(Files.readString(stored));
     if (links.results().count() != 1) {
-      throw new IOException(name + " has not stored exactly one link: " + Files.readString(stored));
+      throw new IOException(
+          name + " must have exactly one stored link: " + Files.readString(stored));
     }
     Files.writeString(stored, links.replaceFirst("mqtts://127.0.0.1:" + atPort));
     return start(name);

@@ -25,7 +25,7 @@ public final class Wait {
     long start = System.nanoTime();
     while (!condition.met()) {
       if (System.nanoTime() - start > TimeUnit.MILLISECONDS.toNanos(millisMax)) {
-        throw new IOException("waited " + millisMax / 1_000 + " s in vain until " + what);
+        throw new IOException("timed out after " + millisMax / 1_000 + " s waiting until " + what);
       }
       Thread.sleep(LOOK_MILLIS);
     }

@@ -60,7 +60,8 @@ public final class WiredBroker {
         FieldBroker.mosquitto()
             .orElseThrow(
                 () ->
-                    new IOException("there is no mosquitto; on Debian: apt-get install mosquitto"));
+                    new IOException(
+                        "mosquitto is not installed; on Debian: apt-get install mosquitto"));
     Path config = folder.resolve("mosquitto.conf");
     Path chain = folder.resolve("chain.pem");
     Path key = folder.resolve("key.pem");
@@ -116,7 +117,7 @@ public final class WiredBroker {
       Files.writeString(key, pem("PRIVATE KEY", store.getKey(alias, password).getEncoded()));
       Files.writeString(folder.resolve(AUTHORITY), made.authorityPem());
     } catch (KeyException | GeneralSecurityException e) {
-      throw new IOException("cannot make a certificate: " + e.getMessage(), e);
+      throw new IOException("cannot create a certificate: " + e.getMessage(), e);
     }
   }
 

@@ -42,11 +42,12 @@ import picocli.CommandLine.Spec;
     customSynopsis = "echofield bench NAME | --all | --list [--rounds N] [--record FILE]",
     description = {
       "Compares this program with others that do similar work, on this machine.",
-      "Each round runs every side in turn. The tables show medians, our ratio to each of the others,",
+      "Each round runs every program in turn. The tables show medians, our ratio to each of"
+          + " the others,",
       "and the targets. A missed target is not a failure."
     },
     footerHeading =
-        "%nExit code 0 whatever it measures, 1 if a benchmark fails to run.%n%nExamples%n",
+        "%nExit code 0 regardless of the results, 1 if a benchmark fails to run.%n%nExamples%n",
     footer = {
       "  echofield bench --list                 all benchmarks",
       "  echofield bench durable-append",
@@ -60,7 +61,11 @@ final class BenchCommand implements Callable<Integer> {
   private final List<Benchmark> benchmarks;
   @Spec private CommandSpec spec;
 
-  @Parameters(index = "0", arity = "0..1", paramLabel = "NAME", description = "which benchmark")
+  @Parameters(
+      index = "0",
+      arity = "0..1",
+      paramLabel = "NAME",
+      description = "name of the benchmark")
   private String name;
 
   @Option(names = "--all", description = "run all benchmarks")
@@ -85,7 +90,7 @@ final class BenchCommand implements Callable<Integer> {
   @Option(
       names = "--record",
       paramLabel = "FILE",
-      description = "also write the results to this file, in place of older ones")
+      description = "also write the results to this file, replacing older ones")
   private Path record;
 
   private BenchCommand(Globals globals, List<Benchmark> benchmarks) {
@@ -172,15 +177,16 @@ final class BenchCommand implements Callable<Integer> {
 
   private List<Benchmark> chosen() {
     if (all == (name != null)) {
-      throw usage(all ? "--all and a name exclude each other" : "which benchmark?");
+      throw usage(
+          all ? "--all cannot be used with a benchmark name" : "specify a benchmark or --all");
     }
     if (rounds < 1 || rounds > Rounds.MAX) {
-      throw usage("--rounds must be 1 to " + Rounds.MAX + " but was " + rounds);
+      throw usage("--rounds must be between 1 and " + Rounds.MAX + ", but was " + rounds);
     }
     List<Benchmark> chosen =
         benchmarks.stream().filter(one -> all || one.name().equals(name)).toList();
     if (chosen.isEmpty()) {
-      throw usage("there is no benchmark " + name);
+      throw usage("unknown benchmark " + name);
     }
     return chosen;
   }

@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     description = {
       "Crashes and damages a real store, and checks that it loses nothing acknowledged.",
       "Each experiment compares the store with the acknowledged writes. Without a name it runs a",
-      "little of each, in about a minute.",
+      "short test of each, in about a minute.",
       "",
       "  kill      kills a writing process, also while it merges or recovers",
       "  syscall   kills it within a system call such as fdatasync (needs strace)",
@@ -43,9 +43,9 @@ import picocli.CommandLine.Parameters;
         "%nExit code 0 if every invariant held; 1 if not, with the command that repeats the"
             + " failure.%n%nExamples%n",
     footer = {
-      "  echofield crash-test                               a little of each",
-      "  echofield crash-test --kills 500 --seed 1          500 kills, some minutes",
-      "  echofield crash-test power io --seed 7 -o json     for programs",
+      "  echofield crash-test                               a short test of each",
+      "  echofield crash-test --kills 500 --seed 1          500 kills, a few minutes",
+      "  echofield crash-test power io --seed 7 -o json     output for scripts",
       "  echofield crash-test flip --count 1000 --keep /tmp/rotten"
     })
 final class CrashTestCommand implements Callable<Integer> {
@@ -62,7 +62,7 @@ final class CrashTestCommand implements Callable<Integer> {
   @Option(
       names = "--count",
       paramLabel = "N",
-      description = "number of kills, power losses, flips or workloads (default: few)")
+      description = "number of kills, power losses, flips or workloads (default: a few)")
   private Integer count;
 
   @Option(names = "--kills", paramLabel = "N", description = "short for: kill --count N")

@@ -30,7 +30,7 @@ final class NamedScenario {
   private static Scenario file(String name) {
     Path file = Path.of(name);
     if (!Files.isReadable(file)) {
-      throw new Failure(Exit.USAGE, "there is no scenario and no file " + name, LISTED);
+      throw new Failure(Exit.USAGE, "no such scenario or file: " + name, LISTED);
     }
     if (Files.isDirectory(file)) {
       throw new Failure(Exit.USAGE, name + " is a folder, not a scenario", LISTED);

@@ -31,7 +31,7 @@ record NumberRange(long first, long last) {
   }
 
   private static Failure refused(String flag, String typed, String next, Exception cause) {
-    String what = flag + " is N or A..B with A up to B, but was \"" + typed + "\"";
+    String what = flag + " must be N or A..B with A <= B, but was \"" + typed + "\"";
     return new Failure(Exit.USAGE, what, next, cause);
   }
 

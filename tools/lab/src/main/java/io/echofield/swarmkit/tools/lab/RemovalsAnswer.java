@@ -53,11 +53,11 @@ record RemovalsAnswer(RemovalsRun.Options options, RemovalsRun.Result result) {
 
   private static String line(String step, RemovalsRun.Cost cost) {
     return Texts.format(
-        "%-13s  %s, %d kB sent, %d ms of CPU time a node",
+        "%-13s  %s, %d kB sent, %d ms CPU per node",
         step,
         cost.millis() < 0
-            ? "not equal within 1 h"
-            : Texts.format("equal after %.2f s", cost.millis() / 1_000.0),
+            ? "not converged within 1 h"
+            : Texts.format("converged after %.2f s", cost.millis() / 1_000.0),
         cost.bytes() / 1_000,
         cost.cpuMillis());
   }

@@ -90,7 +90,7 @@ final class SimReplayCommand implements Callable<Integer> {
       return sizes.schedule(seedOf(what));
     }
     if (sizes.saysNodes() || sizes.saysOperations()) {
-      throw usage("a scenario has its own nodes and events: no --ops, no --nodes");
+      throw usage("--ops and --nodes cannot be used with a scenario");
     }
     Scenario scenario = NamedScenario.read(what);
     return seed == null ? scenario : scenario.withSeed(seed);
@@ -100,7 +100,7 @@ final class SimReplayCommand implements Callable<Integer> {
     try {
       return Long.parseLong(digits);
     } catch (NumberFormatException e) {
-      throw new Failure(Exit.USAGE, "a seed must fit into 64 bits, unlike " + digits, HELP, e);
+      throw new Failure(Exit.USAGE, "the seed must fit into 64 bits, but was " + digits, HELP, e);
     }
   }
 

@@ -91,7 +91,7 @@ final class SimRunCommand implements Callable<Integer> {
       description = "a name from sim list, or a file with statements")
   private String name;
 
-  @Option(names = "--random", description = "schedules drawn from seeds")
+  @Option(names = "--random", description = "run random schedules generated from the seeds")
   private boolean random;
 
   @Option(
@@ -142,10 +142,10 @@ final class SimRunCommand implements Callable<Integer> {
   public Integer call() throws InterruptedException {
     if (random == (name != null)) {
       throw random
-          ? usage("--random and a scenario exclude each other")
+          ? usage("--random cannot be used with a scenario")
           : new Failure(
               Exit.USAGE,
-              "a scenario, a file or --random is missing",
+              "specify a scenario, a file or --random",
               "echofield sim list shows the scenarios");
     }
     check();
@@ -176,28 +176,28 @@ final class SimRunCommand implements Callable<Integer> {
     boolean cells = CELLS.equals(name);
     sizes.check();
     if (jobs != null && jobs < 1) {
-      throw usage("--jobs must be 1 or more");
+      throw usage("--jobs must be at least 1");
     }
     if (!random && sizes.saysOperations()) {
-      throw usage("--ops is for --random alone");
+      throw usage("--ops requires --random");
     }
     if (!REMOVALS.equals(name) && (members != null || removals != null)) {
-      throw usage("--members and --removals are for removals alone");
+      throw usage("--members and --removals apply only to sim run removals");
     }
     if (!random && !cells && !REMOVALS.equals(name) && !NEARBY.equals(name) && sizes.saysNodes()) {
-      throw usage("a scenario has its own nodes: no --nodes");
+      throw usage("--nodes cannot be used with a scenario");
     }
     if (!cells && (shape != null || cellNodes != null || tasks != null)) {
-      throw usage("--shape, --cell and --tasks are for cells alone");
+      throw usage("--shape, --cell and --tasks apply only to sim run cells");
     }
     if (cellNodes != null && cellNodes < CellsRun.CELL_NODES_MIN) {
-      throw usage("--cell must be " + CellsRun.CELL_NODES_MIN + " or more");
+      throw usage("--cell must be at least " + CellsRun.CELL_NODES_MIN);
     }
     if (tasks != null && tasks < 1) {
-      throw usage("--tasks must be 1 or more");
+      throw usage("--tasks must be at least 1");
     }
     if (cells && jobs != null) {
-      throw usage("cells run on one thread: no --jobs");
+      throw usage("sim run cells is single-threaded and does not support --jobs");
     }
     report().ifPresent(ReportFile::check);
   }
@@ -253,7 +253,7 @@ final class SimRunCommand implements Callable<Integer> {
   private int story(String actions, LongFunction<ScenarioCampaign.Result> story)
       throws InterruptedException {
     if (report != null) {
-      throw usage(name + " has no report");
+      throw usage(name + " does not support --report");
     }
     NumberRange span = NumberRange.of("--seeds", Optional.ofNullable(seeds).orElse("1..20"), HELP);
     try (CampaignProgress progress = CampaignProgress.begin(globals, span.count())) {
@@ -286,7 +286,7 @@ final class SimRunCommand implements Callable<Integer> {
     NumberRange span = span(Optional.empty());
     boolean several = sizes.saysNodes() && sizes.nodes().min() != sizes.nodes().max();
     if (several || !span.isOne() || jobs != null || report != null) {
-      throw usage("removals take one seed and one number of nodes, and no --jobs or --report");
+      throw usage("sim run removals does not support ranges, --jobs or --report");
     }
     RemovalsRun.Options options;
     try {
@@ -307,10 +307,10 @@ final class SimRunCommand implements Callable<Integer> {
   private CellsRun.Options options() {
     NumberRange span = span(Optional.empty());
     if (!span.isOne()) {
-      throw usage("cells run with one seed: --seeds N");
+      throw usage("sim run cells requires a single seed: --seeds N");
     }
     if (sizes.saysNodes() && sizes.nodes().min() != sizes.nodes().max()) {
-      throw usage("cells have one number of nodes: --nodes N");
+      throw usage("sim run cells requires a single node count: --nodes N");
     }
     return new CellsRun.Options(
         sizes.saysNodes() ? sizes.nodes().min() : CELLS_NODES,

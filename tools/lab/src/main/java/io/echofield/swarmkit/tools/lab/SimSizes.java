@@ -32,7 +32,7 @@ final class SimSizes {
    */
   void check() {
     if (operations != null && operations < 1) {
-      throw usage("--ops must be 1 or more");
+      throw usage("--ops must be at least 1");
     }
     nodes();
   }
@@ -57,7 +57,7 @@ final class SimSizes {
     }
     NumberRange span = NumberRange.of("--nodes", nodes, "see echofield sim run --help");
     if (span.first() < NODES_MIN || span.last() > NODES_MAX) {
-      throw usage("--nodes must be " + NODES_MIN + " to " + NODES_MAX);
+      throw usage("--nodes must be between " + NODES_MIN + " and " + NODES_MAX);
     }
     return new Schedule.Nodes((int) span.first(), (int) span.last());
   }

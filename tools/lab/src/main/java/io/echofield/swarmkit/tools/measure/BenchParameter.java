@@ -33,7 +33,7 @@ public record BenchParameter(String name, String what, long byDefault, long min,
   private static long checked(String name, long value, long min, long max) {
     if (value < min || value > max) {
       throw new IllegalArgumentException(
-          Texts.format("--%s must be %d to %d but was %d", name, min, max, value));
+          Texts.format("--%s must be between %d and %d, but was %d", name, min, max, value));
     }
     return value;
   }

@@ -92,7 +92,7 @@ public final class Rounds {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (Exception e) {
-      progress.accept("cannot end a helper: " + reason(e));
+      progress.accept("cannot stop a helper process: " + reason(e));
     }
   }
 

@@ -22,7 +22,7 @@ public final class Values {
     List<String> known = parameters.stream().map(BenchParameter::name).toList();
     for (String name : chosen.keySet()) {
       if (!known.contains(name)) {
-        throw new IllegalArgumentException("--" + name + " means nothing to this benchmark");
+        throw new IllegalArgumentException("--" + name + " is not an option of this benchmark");
       }
     }
   }

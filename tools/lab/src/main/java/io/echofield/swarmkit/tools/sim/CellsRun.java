@@ -26,8 +26,8 @@ public final class CellsRun {
   private static final long LONGEST_MILLIS = 7_200_000;
   private static final long LOOK_MILLIS = 50;
   private static final String ABOUT =
-      "Time, frames and bytes count from when the tasks were written; what the nodes said to each"
-          + " other before is not in them.";
+      "Time, frames and bytes are measured from the creation of the tasks; earlier traffic"
+          + " is excluded.";
 
   /** A cell needs a second node to communicate with. */
   public static final int CELL_NODES_MIN = 2;
@@ -55,7 +55,8 @@ public final class CellsRun {
   public record Options(int nodes, int cellNodes, Shape shape, int tasks, long seed) {
     public Options {
       if (nodes < CELL_NODES_MIN || cellNodes < CELL_NODES_MIN || tasks < 1) {
-        throw new IllegalArgumentException("at least 2 nodes, 2 in a cell, and 1 task");
+        throw new IllegalArgumentException(
+            "at least 2 nodes, 2 nodes per cell and 1 task are required");
       }
     }
   }

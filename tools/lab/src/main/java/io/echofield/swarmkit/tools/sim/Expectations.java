@@ -45,7 +45,7 @@ final class Expectations {
       case "reachable" -> reachable(s);
       case "finished" -> finished(s);
       case "air" -> air(s);
-      default -> throw new ScenarioException("what is expected?");
+      default -> throw new ScenarioException("unknown expectation");
     }
   }
 
@@ -171,7 +171,7 @@ final class Expectations {
   private void air(Statement s) {
     AirUse use =
         Simulation.airUse(simulation.cell(s.word(2)))
-            .orElseThrow(() -> new ScenarioException(s.word(2) + " is no Meshtastic channel"));
+            .orElseThrow(() -> new ScenarioException(s.word(2) + " is not a Meshtastic channel"));
     hold(use.overDutyCycle() == 0, s, "a radio reached its duty cycle");
     hold(
         use.minutePercent() < Numbers.number(s.word(4)),

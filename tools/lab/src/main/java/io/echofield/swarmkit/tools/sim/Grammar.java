@@ -120,7 +120,7 @@ final class Grammar {
     List<String> meant = FORMS.stream().filter(form -> begins(statement, form)).toList();
     return Optional.of(
         meant.isEmpty()
-            ? "no statement begins like this" + nearest(statement)
+            ? "unknown statement" + nearest(statement)
             : "expected: " + String.join(", or: ", meant) + meanings(meant));
   }
 

@@ -73,7 +73,7 @@ final class NetworkStatements {
   private VirtualCell meshtastic(String name, Statement s) {
     int frameBytes = s.after("frame").map(Numbers::positive).orElse(RADIO_FRAME_BYTES);
     if (frameBytes > Modem.FRAME_BYTES_MAX) {
-      throw new ScenarioException("a packet has room for " + Modem.FRAME_BYTES_MAX + " bytes");
+      throw new ScenarioException("a packet holds at most " + Modem.FRAME_BYTES_MAX + " bytes");
     }
     int spreadFactor = SPREAD_FACTORS.get(s.after("preset").orElse("LongFast"));
     AirtimeThrottle pace =
@@ -128,7 +128,8 @@ final class NetworkStatements {
       case "lie" -> simulation.hostile().lie(cell);
       case "usurp" -> simulation.hostile().usurp(cell);
       case "will" -> simulation.hostile().will(cell);
-      default -> throw new ScenarioException("junk, replay, forge, foreign, lie, usurp or will?");
+      default ->
+          throw new ScenarioException("expected junk, replay, forge, foreign, lie, usurp or will");
     }
   }
 
@@ -142,12 +143,12 @@ final class NetworkStatements {
         long delayMin = Times.millis(s.word(7));
         long delayMax = Times.millis(s.word(8));
         if (delayMin > delayMax) {
-          throw new ScenarioException("the longer delay comes second");
+          throw new ScenarioException("the first delay must not exceed the second");
         }
         cell.quality =
             new LinkQuality(Numbers.share(s.word(3)), Numbers.share(s.word(5)), delayMin, delayMax);
       }
-      default -> throw new ScenarioException("good, bad, or loss P dup P delay TIME TIME?");
+      default -> throw new ScenarioException("expected good, bad, or loss P dup P delay TIME TIME");
     }
   }
 }

@@ -73,7 +73,7 @@ final class NodeStatements {
   private VirtualCell[] cellsAfterOn(Statement s) {
     List<String> names = s.words().subList(s.words().indexOf("on") + 1, s.size());
     if (!s.has("on") || names.isEmpty()) {
-      throw new ScenarioException("on which cell?");
+      throw new ScenarioException("expected: on CELL");
     }
     return names.stream().map(simulation::cell).toArray(VirtualCell[]::new);
   }
@@ -93,7 +93,9 @@ final class NodeStatements {
       node.crashes.add(
           CrashPoint.of(point)
               .orElseThrow(
-                  () -> new ScenarioException("before or after commit, before keep, at start?")));
+                  () ->
+                      new ScenarioException(
+                          "expected before commit, after commit, before keep or at start")));
     } else if (node.running()) {
       node.crash();
     }
@@ -146,7 +148,7 @@ final class NodeStatements {
       default -> {
         boolean back = to.startsWith("-");
         if (!back && !to.startsWith("+")) {
-          throw new ScenarioException("a clock is true, 1970, 2099, +TIME or -TIME");
+          throw new ScenarioException("the clock must be true, 1970, 2099, +TIME or -TIME");
         }
         node.clock.skewMillis += (back ? -1 : 1) * Times.millis(to.substring(1));
       }
@@ -156,7 +158,7 @@ final class NodeStatements {
   /** Starts a duplicate node on a copy of the node's folder. */
   private void twin(Statement s) {
     VirtualNode original = simulation.node(s.word(1));
-    String name = s.after("as").orElseThrow(() -> new ScenarioException("as whom?"));
+    String name = s.after("as").orElseThrow(() -> new ScenarioException("expected: as NAME"));
     if (simulation.nodes().containsKey(name)) {
       return;
     }
@@ -174,7 +176,7 @@ final class NodeStatements {
     VirtualNode operator = swarm.node(0);
     Author member = simulation.node(s.word(1)).author();
     if (member.equals(operator.author())) {
-      throw new ScenarioException("the first node is the operator, and stays");
+      throw new ScenarioException("the first node is the operator and cannot be removed");
     } else if (!awake(operator) || operator.core().roster().member(member).isEmpty()) {
       return;
     }

@@ -8,14 +8,14 @@ final class Numbers {
     try {
       return Long.parseLong(word);
     } catch (NumberFormatException e) {
-      throw new ScenarioException("\"" + word + "\" is no number");
+      throw new ScenarioException("\"" + word + "\" is not a number");
     }
   }
 
   static int positive(String word) {
     long number = number(word);
     if (number < 1 || number > Integer.MAX_VALUE) {
-      throw new ScenarioException("\"" + word + "\" must be 1 to 2147483647");
+      throw new ScenarioException("\"" + word + "\" must be between 1 and 2147483647");
     }
     return (int) number;
   }

@@ -36,7 +36,7 @@ public final class RemovalsRun {
   public record Options(int members, int nodes, int removals, long seed) {
     public Options {
       if (removals < 1) {
-        throw new IllegalArgumentException("--removals must be 1 or more");
+        throw new IllegalArgumentException("--removals must be at least 1");
       } else if (members > MEMBERS_MAX || members < (long) nodes + removals) {
         throw new IllegalArgumentException(
             "--members must be at least --nodes plus --removals, and at most " + MEMBERS_MAX);

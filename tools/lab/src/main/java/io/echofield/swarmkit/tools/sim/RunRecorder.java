@@ -7,8 +7,8 @@ import java.util.List;
 public final class RunRecorder implements SimRun.Onlooker {
   private static final long EVERY_MILLIS = 1_000;
   private static final String ABOUT =
-      "Time and bytes count from the beginning to the end of what the scenario says; the time that"
-          + " checkers let pass afterwards is not in them.";
+      "Time and bytes cover the scenario from start to end; the checks that run afterwards"
+          + " are excluded.";
 
   private Sampler sampler;
   private Sampler.Seen seen;

@@ -60,7 +60,7 @@ public record Scenario(
       }
     }
     if (acts.isEmpty()) {
-      throw new ScenarioException(name + " has no statement: nothing would happen");
+      throw new ScenarioException(name + " has no statements");
     }
     return new Scenario(name, seed, List.of(), acts, List.of(), places);
   }
@@ -71,7 +71,7 @@ public record Scenario(
    */
   private static Optional<String> saidBefore(Statement statement, Set<String> once) {
     if (statement.word(0).equals(SEED)) {
-      return once.add(SEED) ? Optional.empty() : Optional.of("the seed is set above");
+      return once.add(SEED) ? Optional.empty() : Optional.of("the seed is already set");
     }
     if (!statement.has("adds")) {
       return Optional.empty();

@@ -84,7 +84,7 @@ final class ScenarioInterpreter {
       case "cancels" -> govern(s, VirtualNode::cancel);
       case "reopens" -> govern(s, VirtualNode::reopen);
       case "retries" -> govern(s, VirtualNode::retry);
-      default -> throw new ScenarioException("no statement begins like this");
+      default -> throw new ScenarioException("unknown statement");
     }
   }
 

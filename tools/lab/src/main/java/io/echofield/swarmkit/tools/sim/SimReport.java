@@ -37,9 +37,9 @@ public final class SimReport {
     page.append("</style></head><body>\n<h1>").append(escaped(title)).append("</h1>\n<p>");
     page.append(escaped(about)).append("</p>\n");
     List<Sampler.Sample> samples = seen.samples();
-    String ledgers = "Different ledgers among the nodes that run";
+    String ledgers = "Different ledgers among running nodes";
     page.append(chart(ledgers, samples, Sampler.Sample::ledgers, "#c9600f"));
-    String missing = "Entries that nodes miss, all nodes together";
+    String missing = "Missing entries, summed over all nodes";
     page.append(chart(missing, samples, Sampler.Sample::missing, "#3a7fcc"));
     String bytes = "Bytes carried, all cells together";
     page.append(chart(bytes, samples, Sampler.Sample::bytes, "#35924b"));
@@ -47,7 +47,7 @@ public final class SimReport {
     seen.bytes().forEach((cell, carried) -> page.append(row("td", cell.text(), carried)));
     long all = seen.bytes().values().stream().mapToLong(Long::longValue).sum();
     page.append(row("th", "all cells", all));
-    page.append("</table>\n<h2>What came of it</h2>\n<pre>");
+    page.append("</table>\n<h2>Result</h2>\n<pre>");
     text.forEach(line -> page.append(escaped(line)).append('\n'));
     return page.append("</pre>\n</body></html>\n").toString();
   }

@@ -204,7 +204,7 @@ public final class Simulation {
   /** Refuses a name that is in use. */
   static void checkFree(String name, Map<String, ?> used) {
     if (used.containsKey(name)) {
-      throw new ScenarioException("\"" + name + "\" is there already");
+      throw new ScenarioException("\"" + name + "\" already exists");
     }
   }
 

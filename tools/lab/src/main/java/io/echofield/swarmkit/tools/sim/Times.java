@@ -21,7 +21,8 @@ final class Times {
    */
   static long millis(String text) {
     if (!LEGAL.matcher(text).matches()) {
-      throw new ScenarioException("\"" + text + "\" is no time like 500ms, 30s, 5m, 2h, 90d");
+      throw new ScenarioException(
+          "\"" + text + "\" is not a duration such as 500ms, 30s, 5m, 2h, 90d");
     }
     return TimeSpan.millis(text).orElseThrow();
   }

@@ -113,6 +113,6 @@ class TaskLoadTest {
     StateSize.requireWhole(bundle, entries);
     bundle[bundle.length / 2] ^= 1;
     assertThatThrownBy(() -> StateSize.requireWhole(bundle, entries))
-        .hasMessageContaining("does not give back");
+        .hasMessageContaining("differs from the entries written to it");
   }
 }

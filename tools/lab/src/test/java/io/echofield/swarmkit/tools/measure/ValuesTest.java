@@ -20,9 +20,9 @@ class ValuesTest {
   @Test
   void aValueOutOfRangeAndAnUnknownNameAreRefused() {
     assertThatThrownBy(() -> new Values(List.of(ENTRIES), Map.of("entries", 0L)))
-        .hasMessage("--entries must be 1 to 1000 but was 0");
+        .hasMessage("--entries must be between 1 and 1000, but was 0");
     assertThatThrownBy(() -> new Values(List.of(ENTRIES), Map.of("writers", 1L)))
-        .hasMessageContaining("--writers means nothing");
+        .hasMessageContaining("--writers is not an option of this benchmark");
     assertThatThrownBy(() -> new BenchParameter("No", "x", 1, 1, 1)).hasMessageContaining("\"No\"");
   }
 }

@@ -40,7 +40,7 @@ class RunRecorderTest {
     SimRun.Result result = runner.run(DAY);
     assertThat(RunRecorder.of(DAY, runner, "The only one"))
         .contains("<title>Scenario day, seed 1</title>", "every invariant held")
-        .contains("<p>The only one. Time and bytes count")
+        .contains("<p>The only one. Time and bytes cover")
         .contains(result.line(), "65.000 s of virtual time")
         .contains(">60 s</text>")
         .doesNotContain(" min</text>")
@@ -81,9 +81,9 @@ class RunRecorderTest {
     assertThat(result.bytesPerNode()).isEqualTo(unseen.bytesPerNode());
     assertThat(result.convergedMillis()).isEqualTo(unseen.convergedMillis());
     assertThat(run.page(result))
-        .contains("count from when the tasks were written")
+        .contains("are measured from the creation of the tasks")
         .contains(all(Math.round(result.bytesPerNode() * options.nodes())))
-        .contains("Entries that nodes miss, all nodes together: 0 at first, ")
+        .contains("Missing entries, summed over all nodes: 0 at first, ")
         .contains("most, 0 in the end");
   }
 

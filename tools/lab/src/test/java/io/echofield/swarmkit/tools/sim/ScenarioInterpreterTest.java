@@ -67,7 +67,7 @@ class ScenarioInterpreterTest {
     says("cell c", "cell d", "node a on c", "bridge b c d");
     assertThatThrownBy(() -> says(statement))
         .isInstanceOf(ScenarioException.class)
-        .hasMessageEndingWith("is there already");
+        .hasMessageEndingWith("already exists");
   }
 
   @Test

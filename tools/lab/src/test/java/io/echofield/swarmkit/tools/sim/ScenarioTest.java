@@ -31,7 +31,7 @@ class ScenarioTest {
   void aSecondSeedOrDuplicateTaskNameIsRefused() {
     assertThatThrownBy(() -> Scenario.of("day.sim", "seed 1\ncell c\nseed 2\n"))
         .isInstanceOf(ScenarioException.class)
-        .hasMessage("day.sim:3: \"seed 2\": the seed is set above");
+        .hasMessage("day.sim:3: \"seed 2\": the seed is already set");
     String tasks = "a adds noop for a as t\na adds noop for a\nat 5s a adds noop for a as t\n";
     assertThatThrownBy(() -> Scenario.of("day.sim", tasks))
         .isInstanceOf(ScenarioException.class)
@@ -42,7 +42,7 @@ class ScenarioTest {
   void aTextWithoutAnyStatementIsRefused() {
     assertThatThrownBy(() -> Scenario.of("day.sim", "# nothing\n\nseed 3\n"))
         .isInstanceOf(ScenarioException.class)
-        .hasMessage("day.sim has no statement: nothing would happen");
+        .hasMessage("day.sim has no statements");
   }
 
   @ParameterizedTest(name = "{0}")
@@ -68,9 +68,9 @@ class ScenarioTest {
           wait 20parsecs;                    expected: wait|leap TIME (TIME: like 500ms, 30s, 5m, 2h or 90d)
           clock a +5;                        (SHIFT: like +5m or -2h)
           link c loss 2 dup 0 delay 1s 2s;   TIME: like 500ms, 30s, 5m, 2h or 90d; SHARE: from 0 to 1
-          explode a;                         no statement begins like this
-          wiat 20s;                          no statement begins like this, did you mean "wait"?
-          a ads noop for b;                  no statement begins like this, did you mean "adds"?
+          explode a;                         unknown statement
+          wiat 20s;                          unknown statement, did you mean "wait"?
+          a ads noop for b;                  unknown statement, did you mean "adds"?
           """)
   void aMisspeltWordIsRefusedWithItsPositionAndTheExpectedForm(String line, String why) {
     assertThatThrownBy(() -> Scenario.of("day.sim", "cell c\n\n" + line + "\n"))
