@@ -236,9 +236,11 @@ class AlertSettingsTest {
         "to: {webhook: http://h, method: DELETE} | notices.to.method: must be one of GET, POST",
         "to: {webhook: http://h, headers: {Host: x}} | notices.to.headers: `Host` is not an"
             + " allowed header",
-        "to: {webhook: http://h, template: '{\"a\": {text}}'} | notices.to.template: is no valid JSON",
-        "to: {webhook: http://h, template: '{tetx}'} | notices.to.template: has an unknown place",
-        "to: 'http://h/{place}' | notices.to: has an unknown place",
+        "to: {webhook: http://h, template: '{\"a\": {text}}'} | notices.to.template: is not"
+            + " valid JSON",
+        "to: {webhook: http://h, template: '{tetx}'} | notices.to.template: has an unknown"
+            + " placeholder",
+        "to: 'http://h/{place}' | notices.to: has an unknown placeholder",
         "alive: ntfy://h/hidden | notices.alive: must begin with https://, http:// or file:/; write",
         "silent_after: 9s | notices.silent_after: must be 10s to 7d, not `9s`; write 10s",
         "to: smtp://u:hidden@h/?from=a@b.c&to=a@b.c,hidden | unknown key `notices.hidden`; a value with a comma"

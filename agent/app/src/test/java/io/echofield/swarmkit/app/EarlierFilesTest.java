@@ -77,9 +77,9 @@ class EarlierFilesTest {
           {webhook: 'https://h/', template: 'on {{text}}'}        | another tool  | webhook at h
           {webhook: 'https://h/', template: '$MESSAGE'}           | another tool  | webhook at h
           {webhook: 'https://h/', template: 'alert %s'}           | another tool  | webhook at h
-          {webhook: 'https://h/', template: 'on {Text}'}          | unknown place | webhook at h
+          {webhook: 'https://h/', template: 'on {Text}'}          | unknown placeholder | webhook at h
           {webhook: 'https://h/', headers: {Title: '%HOST%'}}     | another tool  | webhook at h
-          {webhook: 'https://h/?a={ALERT.MESSAGE}'}               | unknown place | webhook at h
+          {webhook: 'https://h/?a={ALERT.MESSAGE}'}               | unknown placeholder | webhook at h
           'https://h/?a=$MESSAGE'                                 | another tool  | webhook at h
           'https://h/${TOKEN}'                                    | a variable    | webhook at h
           'https://h/a,https://i/b'                               | one address   | webhook at h

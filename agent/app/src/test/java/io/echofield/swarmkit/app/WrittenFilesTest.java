@@ -123,7 +123,7 @@ class WrittenFilesTest {
         .filteredOn(line -> line.contains(to + ":"))
         .singleElement()
         .asString()
-        .endsWith(to + ":3: not text; save the file in the encoding UTF-8");
+        .endsWith(to + ":3: not text; save the file as UTF-8");
 
     Path password = Files.writeString(folder.resolve("pw"), "grün", ISO_8859_1);
     assertThatThrownBy(() -> PasswordFile.read(password))

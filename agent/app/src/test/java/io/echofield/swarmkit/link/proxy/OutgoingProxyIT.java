@@ -216,7 +216,7 @@ class OutgoingProxyIT {
 
       assertThat(refused(ways(always("http://me@" + at, "wrong"), keys), "https://hq.test:8443/"))
           .isEqualTo(
-              "no way to webhook at hq.test: the proxy "
+              "cannot reach webhook at hq.test: the proxy "
                   + at
                   + " does not accept this node's user name and password; correct the user in"
                   + " `proxy`, or the proxy_password_file");

@@ -79,7 +79,7 @@ final class DiskCheck implements DetailedCheck {
       if (e instanceof NoSuchFileException && !isOwn) {
         return down("no such folder");
       }
-      String why = e instanceof AccessDeniedException ? ": this user may not see it" : "";
+      String why = e instanceof AccessDeniedException ? ": permission denied" : "";
       throw new CheckException("cannot read the free space of " + folder + why, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -136,7 +136,7 @@ final class DiskCheck implements DetailedCheck {
       inodesLow = files.state() != HealthState.OK;
       (inodesLow ? readings : details).add(files);
       if (inodesLow) {
-        reasons.put(files.name(), "too many files, however small");
+        reasons.put(files.name(), "too many files (low on inodes)");
       }
     }
     return new Findings(readings, details, reasons);

@@ -91,7 +91,7 @@ final class HttpProbe {
     Matcher status = STATUS.matcher(line);
     if (!status.lookingAt()) {
       throw new IOException(
-          line.length() == 0 ? "connection closed without an answer" : "answers, but not in HTTP");
+          line.length() == 0 ? "connection closed without an answer" : "the response is not HTTP");
     }
     return Integer.parseInt(status.group(1));
   }

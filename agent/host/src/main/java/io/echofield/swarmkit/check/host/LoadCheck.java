@@ -33,7 +33,7 @@ final class LoadCheck implements HealthCheck {
         KernelFiles.text(file).orElseThrow(() -> new CheckException("cannot read " + file));
     Matcher first = FIRST.matcher(text);
     if (!first.find()) {
-      throw new CheckException(file + " does not begin with a load");
+      throw new CheckException(file + " does not begin with a load average");
     }
     double load = Double.parseDouble(first.group(1));
     return List.of(reading(load, Processors.online(sys), perProcessor));

@@ -40,7 +40,7 @@ final class MemoryCheck implements DetailedCheck {
       available = sum(text, "MemFree", "Buffers", "Cached");
     }
     if (totalBytes.isEmpty() || totalBytes.getAsLong() < 1 || available.isEmpty()) {
-      throw new CheckException(file + " does not tell how much memory there is");
+      throw new CheckException(file + " does not contain the total and available memory");
     }
     long total = totalBytes.getAsLong();
     long free = available.getAsLong();

@@ -23,7 +23,7 @@ record PluginCheck(String name, List<String> command) implements DetailedCheck {
     Program.Ended ended = ended(deadlineNanos);
     if (ended.late()) {
       throw new CheckException(
-          "the plugin did not end in "
+          "the plugin timed out after "
               + ReadingMath.span(deadlineNanos - begun)
               + "; give it a longer timeout, up to 15s: health.checks.plugin."
               + name
@@ -38,7 +38,7 @@ record PluginCheck(String name, List<String> command) implements DetailedCheck {
           case 2 -> new Reading(name + "_up", 0, HealthState.CRITICAL);
           default ->
               throw new CheckException(
-                  "cannot look: " + (line.isEmpty() ? "exit code " + ended.exit() : line));
+                  "cannot check: " + (line.isEmpty() ? "exit code " + ended.exit() : line));
         };
     PluginNumbers numbers = output.numbers(name);
     SortedMap<String, String> reasons = numbers.reasons();
@@ -50,7 +50,7 @@ record PluginCheck(String name, List<String> command) implements DetailedCheck {
   /** Says what became no reading; empty if nothing was lost. */
   private static String lost(Program.Ended ended, PluginNumbers numbers) {
     return ended.output().getBytes(StandardCharsets.UTF_8).length >= Program.OUTPUT_BYTES_MAX
-        ? "the output is too long, so its middle is left out"
+        ? "the output is too long; its middle was dropped"
         : numbers.leftOut().orElse("");
   }
 
@@ -58,7 +58,7 @@ record PluginCheck(String name, List<String> command) implements DetailedCheck {
     try {
       return Program.runApart(command, deadlineNanos);
     } catch (IOException e) {
-      throw new CheckException("cannot look: " + e.getMessage(), e);
+      throw new CheckException("cannot check: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CheckException("was interrupted", e);

@@ -134,7 +134,7 @@ final class PluginNumbers {
           Texts.format("a plugin has at most %d numbers: %s", NUMBERS_MAX, firstOf(surplus)));
     }
     if (!unreadable.isEmpty()) {
-      causes.add("no number, or too large: " + firstOf(unreadable));
+      causes.add("not a number, or too large: " + firstOf(unreadable));
     }
     long count = (long) unreadable.size() + surplus.size();
     Reading reading = add(otherName("left_out"), count * 1_000);

@@ -135,7 +135,8 @@ final class Prober {
       throw new IOException(NO_ECHO);
     } else if (ended.exit() >= NOT_STARTED || NO_RIGHT.matcher(ended.output()).find()) {
       throw new BlindException(
-          "this user may not send an echo; type: sysctl -w net.ipv4.ping_group_range='0 2147483647'");
+          "this user is not permitted to ping; run: sysctl -w net.ipv4.ping_group_range='0"
+              + " 2147483647'");
     } else if (ended.exit() != 0) {
       throw new IOException(NO_ECHO);
     }

@@ -20,7 +20,7 @@ public record QuietHours(LocalTime from, LocalTime until) {
     Matcher span = SPAN.matcher(text.strip());
     return span.matches()
         ? new Decoded.Accepted<>(new QuietHours(time(span, 1), time(span, 3)))
-        : new Decoded.Rejected<>("must be a time of day from-until; write it like 02:00-03:30");
+        : new Decoded.Rejected<>("must be a time range; write it like 02:00-03:30");
   }
 
   private static LocalTime time(Matcher span, int group) {

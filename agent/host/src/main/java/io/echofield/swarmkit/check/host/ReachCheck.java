@@ -61,7 +61,7 @@ final class ReachCheck implements DetailedCheck {
       threads.forEach(Thread::interrupt);
     }
     if (blind || (faults.isEmpty() && !unasked.isEmpty())) {
-      throw new CheckException("cannot look: " + reason(unasked));
+      throw new CheckException("cannot check: " + reason(unasked));
     }
     unasked.forEach(faults::putIfAbsent);
     for (Prober asker : askers) {

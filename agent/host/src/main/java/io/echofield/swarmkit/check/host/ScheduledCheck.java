@@ -55,7 +55,7 @@ final class ScheduledCheck implements DetailedCheck {
     try {
       long left = Math.max(0, deadlineNanos - System.nanoTime());
       if (!looking.tryLock(left, TimeUnit.NANOSECONDS)) {
-        throw new CheckException("the look before has not ended yet");
+        throw new CheckException("the previous run has not finished yet");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

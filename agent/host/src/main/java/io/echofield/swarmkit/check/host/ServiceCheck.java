@@ -65,12 +65,12 @@ final class ServiceCheck implements DetailedCheck {
       }
       if (wanted.proof() instanceof ServiceProbe.Running) {
         String none = "no service " + wanted.service() + " here: no unit, init script or container";
-        throw new CheckException("cannot look: " + service.map(Service::reason).orElse(none));
+        throw new CheckException("cannot check: " + service.map(Service::reason).orElse(none));
       }
       // Its process is unknown, but its work can be checked.
       return confirmed(up(proof.look(Long.MAX_VALUE, begun, probeDeadline)), probeDeadline);
     } catch (IOException e) {
-      throw new CheckException("cannot look: " + e.getMessage(), e);
+      throw new CheckException("cannot check: " + e.getMessage(), e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new CheckException("was interrupted", e);

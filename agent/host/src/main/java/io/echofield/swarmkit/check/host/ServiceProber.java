@@ -102,7 +102,7 @@ final class ServiceProber {
         throw new IOException(missing.get().reason() + "; " + missing.get().next());
       }
     } catch (TimeoutException e) {
-      throw new IOException("the disk of the log does not answer", e);
+      throw new IOException("the disk that holds the log is not responding", e);
     }
   }
 
@@ -115,9 +115,9 @@ final class ServiceProber {
     try {
       silence = patience.call(() -> lastWrite.orElseThrow().look(usualMillis), deadlineNanos);
     } catch (AccessDeniedException e) {
-      throw new IOException("this user may not see " + file, e);
+      throw new IOException("permission denied: " + file, e);
     } catch (TimeoutException e) {
-      throw new IOException("the disk of " + file + " does not answer", e);
+      throw new IOException("the disk that holds " + file + " is not responding", e);
     }
     if (silence.filter(seen -> seen.millis() <= usualMillis).isPresent()) {
       disk.orElseThrow().use();

@@ -75,7 +75,7 @@ final class UsageCheck implements DetailedCheck {
     Path file = proc.resolve("stat");
     Matcher times = TIMES.matcher(read(file));
     if (!times.lookingAt()) {
-      throw new CheckException(file + " does not begin with the times of the CPUs");
+      throw new CheckException(file + " does not begin with CPU times");
     }
     long all = 0;
     for (int field = 1; field <= times.groupCount(); field++) {

@@ -31,13 +31,13 @@ public final class AddressFile {
     public Optional<String> fault(Path file) {
       return text.indexOf(FileText.UNREADABLE) < 0 && text.indexOf('\0') < 0
           ? Optional.empty()
-          : Optional.of(file + ":" + line + ": not text; save the file in the encoding UTF-8");
+          : Optional.of(file + ":" + line + ": not text; save the file as UTF-8");
     }
   }
 
   /** Returns what to do about a file that {@link #read} refused for its size. */
   public static String tooLong(Path file) {
-    return file + " is larger than 1 MiB; name a file with one address in each line";
+    return file + " is larger than 1 MiB; use a file with one address per line";
   }
 
   /**
@@ -103,7 +103,7 @@ public final class AddressFile {
   private static Matcher matched(String address) {
     Matcher form = FORM.matcher(address);
     if (!form.matches()) {
-      throw new IllegalArgumentException("no file: " + address);
+      throw new IllegalArgumentException("not a file reference: " + address);
     }
     return form;
   }

@@ -56,7 +56,7 @@ final class AlertMail extends MimeMessage {
       mail.writeTo(bytes, new String[] {"Message-ID"});
       return bytes.toString(StandardCharsets.UTF_8).replace("\r\n", "\n");
     } catch (MessagingException | IOException e) {
-      throw new IllegalStateException("a clean text fits into a mail", e);
+      throw new IllegalStateException("cannot format the alert as an email", e);
     }
   }
 

@@ -37,7 +37,7 @@ final class CallDeadline {
       if (e.getCause() instanceof DeliveryException known) {
         throw known;
       }
-      throw new IllegalStateException("a call of " + name + " failed", e.getCause());
+      throw new IllegalStateException("a call to " + name + " failed", e.getCause());
     }
   }
 }

@@ -212,7 +212,7 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
     } else if (message.contains("STARTTLS is required")) {
       return new DeliveryException(
           to.name()
-              + " offers no encryption, so it gets no password; write smtps://, or ask its"
+              + " offers no encryption, so no password is sent; use smtps://, or ask its"
               + " operator",
           true,
           e);
@@ -220,7 +220,7 @@ record MailSender(Tls tls, String receiver) implements DeliveryService {
       return new DeliveryException(to.name() + " has a user without a password; add it", true, e);
     } else if (message.contains("No authentication mechanisms")) {
       return new DeliveryException(
-          to.name() + " offers no login with a password; ask its operator", true, e);
+          to.name() + " does not support password authentication; ask its operator", true, e);
     }
     return new DeliveryException(ServerProbe.reason(e, to), e);
   }

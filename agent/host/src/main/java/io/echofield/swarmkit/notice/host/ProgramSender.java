@@ -33,16 +33,16 @@ record ProgramSender(String name, String command, Function<Alert, String> input)
     try {
       ended = Program.tell(line.words(), input.apply(alert), now + Math.min(left, RUN_NANOS_MAX));
     } catch (IOException e) {
-      throw new DeliveryException(name + " does not run: " + e.getMessage(), true, e);
+      throw new DeliveryException(name + " could not be started: " + e.getMessage(), true, e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw DeliveryException.unknown(name + " was interrupted", e);
     }
     if (ended.late()) {
-      throw DeliveryException.unknown(name + " did not end in time", null);
+      throw DeliveryException.unknown(name + " timed out", null);
     } else if (ended.exit() != 0) {
-      throw new DeliveryException(name + " ended with exit code " + ended.exit(), null);
+      throw new DeliveryException(name + " exited with code " + ended.exit(), null);
     }
-    return "took it";
+    return "accepted";
   }
 }

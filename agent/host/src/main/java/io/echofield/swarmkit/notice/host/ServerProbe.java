@@ -61,7 +61,7 @@ final class ServerProbe {
   static String reason(Throwable e, Address service) {
     for (Throwable cause = e; cause != null; cause = cause.getCause()) {
       if (cause instanceof UnknownHostException || cause instanceof UnresolvedAddressException) {
-        return "the network does not know the host of " + service.name();
+        return "cannot resolve the host name of " + service.name();
       } else if (cause instanceof SocketTimeoutException) {
         return service.name() + " did not answer in time";
       } else if (cause instanceof NoRouteToHostException) {

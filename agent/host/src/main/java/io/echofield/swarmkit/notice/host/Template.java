@@ -113,7 +113,7 @@ public final class Template {
                 isUsable(template, contentType)
                     ? Optional.empty()
                     : Optional.of(
-                        "is no valid JSON; check quotes and commas, and write places within"
+                        "is not valid JSON; check quotes and commas, and put placeholders in"
                             + " quotes: \"{text}\""));
   }
 
@@ -161,9 +161,9 @@ public final class Template {
         .findFirst()
         .map(
             name ->
-                "has an unknown place {"
+                "has an unknown placeholder {"
                     + name
-                    + "}; there are {"
+                    + "}; use one of {"
                     + String.join("}, {", NAMES)
                     + "}");
   }

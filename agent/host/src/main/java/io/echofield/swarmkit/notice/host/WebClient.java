@@ -80,13 +80,14 @@ final class WebClient {
       request = builder.build();
     } catch (IllegalArgumentException e) {
       // The exception shows the URL or the header.
-      throw new DeliveryException("the address of " + name + " is none", true, null);
+      throw new DeliveryException("the address of " + name + " is invalid", true, null);
     }
     HttpResponse<String> answer;
     try {
       answer = send(request);
     } catch (ProxyException e) {
-      throw new DeliveryException("no way to " + name + ": " + e.getMessage() + "; " + e.next(), e);
+      throw new DeliveryException(
+          "cannot reach " + name + ": " + e.getMessage() + "; " + e.next(), e);
     } catch (IOException e) {
       throw failed(e, service);
     } catch (InterruptedException e) {
@@ -111,7 +112,7 @@ final class WebClient {
           name
               + " redirects to "
               + host(answer)
-              + "; no redirect is followed, so write the new address",
+              + "; redirects are not followed, so use the new address",
           true,
           null);
     }

@@ -46,7 +46,8 @@ record WebhookSender(WebClient web, Destination form) implements DeliveryService
       return Template.uri(to.url(), alert);
     } catch (IllegalArgumentException e) {
       // The exception shows the URL.
-      throw new DeliveryException("the address of the " + to.name() + " is no URL", true, null);
+      throw new DeliveryException(
+          "the address of the " + to.name() + " is not a valid URL", true, null);
     }
   }
 

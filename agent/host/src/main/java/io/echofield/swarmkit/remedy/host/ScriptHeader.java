@@ -72,7 +72,9 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
       header = ((Decoded.Accepted<ScriptHeader>) next).value();
       if (header.asRoot && header.timeoutMillis > TIMEOUT_MILLIS_MAX) {
         return new Decoded.Rejected<>(
-            "line " + (i + 1) + ": a script of root needs a timeout; let it start a service");
+            "line "
+                + (i + 1)
+                + ": a script that runs as root needs a timeout; let it start a service");
       }
     }
     return new Decoded.Accepted<>(header);
@@ -84,7 +86,7 @@ record ScriptHeader(String help, boolean asRoot, long timeoutMillis) {
     if (!setting.matches()) {
       String remark = OneLine.of(line.replaceFirst("^#+", "").strip(), HELP_BYTES_MAX).strip();
       return SLIP.matcher(line).matches()
-          ? new Decoded.Rejected<>("is no setting; write `# as: root` or `# timeout: 30m`")
+          ? new Decoded.Rejected<>("invalid setting; write `# as: root` or `# timeout: 30m`")
           : new Decoded.Accepted<>(
               new ScriptHeader(help.isEmpty() ? remark : help, asRoot, timeoutMillis));
     }

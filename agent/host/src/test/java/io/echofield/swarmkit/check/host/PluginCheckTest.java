@@ -37,7 +37,7 @@ class PluginCheckTest {
   void aPluginThatCannotCheckGivesAnErrorAndNoState(String command) {
     assertThatThrownBy(() -> look(command))
         .isInstanceOf(CheckException.class)
-        .hasMessageStartingWith("cannot look: ");
+        .hasMessageStartingWith("cannot check: ");
   }
 
   @Test
@@ -51,7 +51,7 @@ class PluginCheckTest {
     assertThatThrownBy(() -> check.look(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(300)))
         .isInstanceOf(CheckException.class)
         .hasMessage(
-            "the plugin did not end in 0.3 s; give it a longer timeout, up to 15s:"
+            "the plugin timed out after 0.3 s; give it a longer timeout, up to 15s:"
                 + " health.checks.plugin.clock.timeout");
   }
 

@@ -80,7 +80,7 @@ class ReachCheckTest {
   @Test
   void aServerWithAnotherProtocolIsNotAWebServer() throws Exception {
     answer("SSH-2.0-x\r\n");
-    assertThat(look(address("http")).reasons()).containsEntry("wan_up", "answers, but not in HTTP");
+    assertThat(look(address("http")).reasons()).containsEntry("wan_up", "the response is not HTTP");
   }
 
   @Test

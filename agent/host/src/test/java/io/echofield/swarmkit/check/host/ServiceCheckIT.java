@@ -206,7 +206,7 @@ class ServiceCheckIT {
                 + " let start write /run/ef-web.pid, and stop remove it");
     assertThatThrownBy(() -> look(check(new ServiceProbe.Running(), 0)))
         .isInstanceOf(CheckException.class)
-        .hasMessageStartingWith("cannot look: its script has no status and no pid file");
+        .hasMessageStartingWith("cannot check: its script has no status and no pid file");
   }
 
   @Test
@@ -244,7 +244,7 @@ class ServiceCheckIT {
     Files.setPosixFilePermissions(machine.pidFile(), PosixFilePermissions.fromString("rw-rw-rw-"));
     assertThatThrownBy(() -> look(check(new ServiceProbe.Running(), 0)))
         .isInstanceOf(CheckException.class)
-        .hasMessageStartingWith("cannot look: cannot tell whether process " + other.pid());
+        .hasMessageStartingWith("cannot check: cannot tell whether process " + other.pid());
     assertThat(look(check(url("/"), 0)).readings()).containsExactly(DOWN);
   }
 
@@ -282,7 +282,7 @@ class ServiceCheckIT {
     LocalService runs = new LocalService("app", new ServiceProbe.Running(), 0);
     assertThatThrownBy(() -> look(new ServiceCheck("web", runs, services)))
         .isInstanceOf(CheckException.class)
-        .hasMessage("cannot look: no service app here: no unit, init script or container");
+        .hasMessage("cannot check: no service app here: no unit, init script or container");
   }
 
   /** Starts a server that runs this line of Python with its listening socket {@code s}. */

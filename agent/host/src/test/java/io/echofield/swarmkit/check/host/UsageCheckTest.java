@@ -67,6 +67,6 @@ class UsageCheckTest {
   void anUnknownFileIsNamed() {
     assertThatThrownBy(() -> after(check(ResourceUsage.Resource.CPU, null), "stat", "cpu 1 2\n"))
         .isInstanceOf(CheckException.class)
-        .hasMessageContaining("stat does not begin with the times of the CPUs");
+        .hasMessageContaining("stat does not begin with CPU times");
   }
 }

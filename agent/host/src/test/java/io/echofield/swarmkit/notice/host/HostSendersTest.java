@@ -391,7 +391,7 @@ class HostSendersTest {
     assertThat(
             catchThrowableOfType(
                 DeliveryException.class, () -> send(Destination.of(Kind.PROGRAM, command + "3"))))
-        .hasMessage("program " + program + " ended with exit code 3");
+        .hasMessage("program " + program + " exited with code 3");
   }
 
   @Test

@@ -142,7 +142,7 @@ class MailSenderIT {
     DeliveryException e = refused("smtp://" + LOGIN + at(plain) + "&tls=yes");
     assertThat(e)
         .hasMessage(
-            "mail by 127.0.0.1 offers no encryption, so it gets no password; write smtps://, or ask"
+            "mail by 127.0.0.1 offers no encryption, so no password is sent; use smtps://, or ask"
                 + " its operator");
     assertThat(e.isLasting()).isTrue();
   }

@@ -111,13 +111,13 @@ class TemplateTest {
         "[\"{text}\", 1] | `` | ``",
         "{text} | `` | ``",
         "[base] {text} | `` | ``",
-        "{\"text\": {text}} | `` | is no valid JSON",
-        "{text: \"{text}\"} | `` | is no valid JSON",
-        "{\"text\": \"{text}\"}} | `` | is no valid JSON",
-        "{\"a\": 1} {\"b\": 2} | `` | is no valid JSON",
-        "a={text} | application/json | is no valid JSON",
+        "{\"text\": {text}} | `` | is not valid JSON",
+        "{text: \"{text}\"} | `` | is not valid JSON",
+        "{\"text\": \"{text}\"}} | `` | is not valid JSON",
+        "{\"a\": 1} {\"b\": 2} | `` | is not valid JSON",
+        "a={text} | application/json | is not valid JSON",
         "{text | application/x-www-form-urlencoded | ``",
-        "{message} | `` | has an unknown place {message}; there are {text}, {node}"
+        "{message} | `` | has an unknown placeholder {message}; use one of {text}, {node}"
       })
   void aMistakeInATemplateIsFound(String template, String type, String fault) {
     assertThat(Template.fault(template, type).orElse("")).startsWith(fault);

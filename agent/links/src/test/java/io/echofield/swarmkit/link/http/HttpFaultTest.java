@@ -73,7 +73,7 @@ class HttpFaultTest {
         .isEqualTo("open http://hq:8480 in a browser");
     assertThat(HttpFault.ofStatus(302, page, HUB).reason())
         .as("only the server itself answers over TLS")
-        .contains("leads elsewhere");
+        .contains("redirects");
     IOException foreign = new SSLHandshakeException("no");
     Throwable unused = foreign.initCause(new CertificateException("No name matching hq found"));
     assertThat(HttpFault.ofCall(foreign, HUB, "").next()).contains("asks for a login");

@@ -146,7 +146,7 @@ class ConfigCheckIT extends InLab {
     assertThat(with)
         .contains("When mem_pct has been above 1 for 3 checks (3 s)", "True now: mem_pct is ")
         .contains("Not true now: disk_free_pct is ", " above the limit.")
-        .contains("Not known now: the check ghost failed: cannot look: no service ghost here")
+        .contains("Not known now: the check ghost failed: cannot check: no service ghost here")
         .containsPattern("Based on the readings of van, \\d+ s ago\\.")
         .doesNotContain("previous version");
     AnswerFields json = lab.run("config", "check", file.toString(), "-o", "json").json();
