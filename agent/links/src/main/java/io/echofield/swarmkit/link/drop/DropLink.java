@@ -255,9 +255,7 @@ public final class DropLink extends RecordingLink {
         log.warn("link={} state=down reason=\"{}\"", name(), reason);
       }
       recorder.enter(
-          State.DOWN,
-          reason,
-          "see whether the server or disk behind it works; the link then recovers automatically");
+          State.DOWN, reason, "check its server or disk; the link then recovers automatically");
       if (up) {
         up = false;
         events.down(reason);

@@ -15,12 +15,12 @@ record FolderFault(String reason, String next) {
     if (e instanceof AccessDeniedException denied) {
       return new FolderFault(
           "no permission for " + denied.getFile(),
-          "give the user of this agent the right to read and write there");
+          "give the agent's user read and write permission there");
     }
     return new FolderFault(
         e instanceof NoSuchFileException
             ? "the folder " + folder + " is gone"
             : "cannot use the folder " + folder + ": " + e.getMessage(),
-        "mount or make " + folder + " again; the link then recovers automatically");
+        "mount or create " + folder + " again; the link then recovers automatically");
   }
 }

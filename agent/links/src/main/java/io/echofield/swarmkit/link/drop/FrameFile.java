@@ -92,7 +92,7 @@ public final class FrameFile {
       case DELTA, PULSE -> 1;
       case SYNC -> 2;
       case BEACON, HEAD, TAIL, HEALTH, FEED ->
-          throw new IllegalArgumentException(channel + " does not belong into such a file");
+          throw new IllegalArgumentException(channel + " cannot be stored in a frame file");
     };
   }
 

@@ -295,7 +295,7 @@ final class PeerFolder {
       present.add(name);
       return attributes;
     }
-    refuse(name, present, legal ? "is not a plain file" : "is not a name of the swarm");
+    refuse(name, present, legal ? "is not a regular file" : "has an unrecognised name");
     return Optional.empty();
   }
 

@@ -156,10 +156,10 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
           "start the other node with http.links, or correct the address");
     }
     return passing(
-        "the call to " + place + " broke off: " + said(e),
+        "the call to " + place + " was interrupted: " + said(e),
         address.startsWith("http:")
-            ? "see whether the node there runs; this port may want https://"
-            : "see whether the node there runs");
+            ? "check that the other node is running; this port may require https://"
+            : "check that the other node is running");
   }
 
   /** A web server or proxy answered, but not the hub. */
@@ -175,31 +175,31 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
       case 301, 302, 303, 307, 308 ->
           lasting(
               address
-                  + " leads elsewhere"
+                  + " redirects"
                   + location.map(to -> ": " + LoginPage.printable(to)).orElse(""),
               "give the link that address");
       case 400 ->
           lasting(
               says,
-              "see the log of the server there; it may want a client certificate: give the link"
+              "see the log of the server there; it may require a client certificate: give the link"
                   + " client_cert and client_key");
       case 401 ->
           lasting(
-              address + " wants a user name and a password",
+              address + " requires a user name and a password",
               "check username and password_file of this link");
       case 407 ->
           lasting(
-              "the proxy on the way to " + address + " wants a password",
+              "the proxy on the way to " + address + " requires a password",
               "write it into the variable that names the proxy: http://USER:PASSWORD@PROXY:PORT");
       case 403, 404, 405 -> lasting(says, CHECK_ADDRESS);
       case TOO_LARGE ->
           passing(
-              address + " accepts no call of this size",
+              address + " rejects requests of this size",
               "let the proxy there accept bodies of 64 kB or more");
       case 502, 503, 504 ->
           passing(
-              says + ": the proxy there does not reach the node",
-              "see whether the node behind it runs");
+              says + ": the proxy cannot reach the node",
+              "check that the node behind it is running");
       default -> passing(says, "see the log of the server there");
     };
   }
@@ -209,12 +209,12 @@ record HttpFault(String reason, String next, boolean slow, Optional<String> deni
     return switch (code) {
       case STRANGER ->
           new HttpFault(
-              "the node at " + address + " does not know this one as a member of its swarm",
+              "the node at " + address + " does not know this node as a member of its swarm",
               "check that both belong to one swarm: echofield swarm members",
               true,
               Optional.of(""));
       case UNKNOWN -> passing("the node at " + address + " restarted", "");
-      case FULL -> passing("the node at " + address + " serves too many others", "");
+      case FULL -> passing("the node at " + address + " has too many connections", "");
       case MALFORMED ->
           lasting(
               "the node at " + address + " has another version of this link",

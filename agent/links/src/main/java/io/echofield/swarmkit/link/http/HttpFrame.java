@@ -70,7 +70,7 @@ record HttpFrame(Channel channel, int slot, boolean kept, Optional<NodeId> write
     Optional<NodeId> writer = writer(in);
     byte[] payload = in.readNBytes(length);
     if (payload.length < length) {
-      throw new EOFException("a frame is cut short");
+      throw new EOFException("truncated frame");
     }
     return Optional.of(new HttpFrame(channel, slot, kept, writer, Bytes.copyOf(payload)));
   }
@@ -80,7 +80,7 @@ record HttpFrame(Channel channel, int slot, boolean kept, Optional<NodeId> write
     try {
       return name.isEmpty() ? Optional.empty() : Optional.of(new NodeId(name));
     } catch (IllegalArgumentException e) {
-      throw new MalformedException("a writer that is no node");
+      throw new MalformedException("invalid node name");
     }
   }
 
@@ -92,7 +92,8 @@ record HttpFrame(Channel channel, int slot, boolean kept, Optional<NodeId> write
       case HEAD -> 4;
       case TAIL -> 5;
       case FEED -> 6;
-      case HEALTH -> throw new IllegalArgumentException("health is for people, not for this link");
+      case HEALTH ->
+          throw new IllegalArgumentException("HTTP links do not carry the health channel");
     };
   }
 

@@ -240,7 +240,7 @@ public final class HttpHub extends RecordingLink {
       return Optional.of(server);
     } catch (IOException | RuntimeException e) {
       String reason = "cannot listen on " + settings.host() + ":" + port + ": " + e.getMessage();
-      if (recorder.down(reason, "end what uses the port, or change http.links")) {
+      if (recorder.down(reason, "stop the program that uses the port, or change http.links")) {
         log.warn("link={} state=down reason=\"{}\"", name(), reason);
       }
       return Optional.empty();

@@ -129,7 +129,7 @@ final class HttpWire {
       try {
         return new Opening(challenge, process, new NodeId(node), link, cell, fixed(in, KEY_BYTES));
       } catch (IllegalArgumentException e) {
-        throw new MalformedException("a caller that is no node");
+        throw new MalformedException("invalid node name");
       }
     }
   }
@@ -210,7 +210,7 @@ final class HttpWire {
     try {
       return new DataInputStream(new ByteArrayInputStream(Base64.getUrlDecoder().decode(value)));
     } catch (IllegalArgumentException e) {
-      throw new MalformedException("a header that is not Base64");
+      throw new MalformedException("the header is not valid Base64");
     }
   }
 
@@ -247,7 +247,7 @@ final class HttpWire {
   static Bytes fixed(DataInputStream in, int length) throws IOException {
     byte[] bytes = in.readNBytes(length);
     if (bytes.length < length) {
-      throw new EOFException("a message is cut short");
+      throw new EOFException("truncated message");
     }
     return Bytes.copyOf(bytes);
   }
@@ -267,7 +267,7 @@ final class HttpWire {
     try {
       content.write(new DataOutputStream(all));
     } catch (IOException e) {
-      throw new UncheckedIOException("memory takes everything", e);
+      throw new UncheckedIOException("cannot write to a byte array", e);
     }
     return Bytes.copyOf(all.toByteArray());
   }

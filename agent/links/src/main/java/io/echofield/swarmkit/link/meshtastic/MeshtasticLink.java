@@ -128,7 +128,7 @@ public final class MeshtasticLink extends RecordingLink {
       if (setup.isEmpty()) {
         return;
       } else if (!setup.equals(session.map(up -> up.watch.setup))) {
-        leave("the radio has other settings");
+        leave("the radio's settings changed");
         RadioWatch watch =
             new RadioWatch(setup.get(), settings, radio.get().load(), LinkThread.monoMillis());
         session = Optional.of(new RadioSession(client, watch, recorder, events));

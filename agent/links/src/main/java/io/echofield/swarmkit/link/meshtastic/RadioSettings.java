@@ -73,7 +73,7 @@ final class RadioSettings {
     } else if (lora().getRegion() == 0) {
       throw new RadioFault(
           "the radio may not send: no region is set",
-          "set that of your country, in Europe: " + command + " --set lora.region EU_868");
+          "set your country's region, in Europe: " + command + " --set lora.region EU_868");
     } else if (!lora().getSends()) {
       throw new RadioFault(
           "the radio may not send: sending is switched off",

@@ -87,7 +87,7 @@ final class SerialPort {
       throw new RadioFault(
           user + " may not open " + device,
           group.equals("root") || !file.permissions().contains(PosixFilePermission.GROUP_WRITE)
-              ? "give a group of " + user + " the right to it, by a rule for udev"
+              ? "add a udev rule that gives a group of " + user + " access"
               : "sudo usermod -aG "
                   + group
                   + " "
@@ -99,7 +99,7 @@ final class SerialPort {
   private static RadioFault fault(Path device, int exit) {
     return switch (exit) {
       case LOCKED ->
-          new RadioFault("another program uses the radio at " + device, "end that program");
+          new RadioFault("another program uses the radio at " + device, "stop that program");
       case NO_TERMINAL ->
           new RadioFault(device + " is not a serial port", "name one like /dev/ttyACM0");
       case NO_PROGRAM ->
@@ -107,7 +107,7 @@ final class SerialPort {
       default ->
           new RadioFault(
               device + " cannot be opened",
-              "end other programs that use it, or plug the radio in again");
+              "stop other programs that use it, or plug the radio in again");
     };
   }
 

@@ -63,7 +63,7 @@ record SwarmChannel(
             .orElseThrow(
                 () ->
                     new RadioFault(
-                        "the radio has no free place for the channel " + NAME,
+                        "the radio has no free slot for the channel " + NAME,
                         "delete one of its channels, or name one by `channel:`"));
     return Place.newBuilder()
         .setIndex(place.getIndex())

@@ -235,12 +235,11 @@ public final class BrokerProbe {
           Verdict.BAD,
           "allow "
               + topics.own("#")
-              + " for writing and reading; if the broker wants other levels before it, name them as"
-              + " topic_prefix");
+              + " for writing and reading; if the broker requires a prefix, set topic_prefix");
       return;
     }
     usable = true;
-    String speed = (millisSince(begin) - pausedMillis) / places.size() + " ms a message";
+    String speed = (millisSince(begin) - pausedMillis) / places.size() + " ms per message";
     int row = findings.size();
     add("exchange", "the topics of tasks work, " + speed, Verdict.GOOD, "");
     testRetained(topics.topic(Channel.TAIL, 0, self));

@@ -298,7 +298,7 @@ final class DialledSocket extends Socket {
         clientSpoke.await();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new IOException("interrupted while waiting for the client to speak", e);
+        throw new IOException("interrupted while waiting for the client to send CONNECT", e);
       }
       int count = in.read(target, offset, length);
       liveness.heard();

@@ -46,7 +46,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
       passing("the connection was lost before the broker answered", "");
   static final MqttFault TOO_LARGE =
       passing("the broker accepts only smaller messages; the node now sends those", "");
-  static final MqttFault SUSPENDED = passing("this node hangs", "look at its disk");
+  static final MqttFault SUSPENDED = passing("this node hangs", "check its disk");
 
   MqttFault(String reason, String next, boolean slow) {
     this(reason, next, slow, Optional.empty());
@@ -180,7 +180,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
       // Behind a proxy, a slow line looks like a silent server. The next attempt waits longer.
       return new MqttFault(
           address + " does not answer with TLS",
-          "check the address and the port; this port may want mqtt://"
+          "check the address and the port; this port may require mqtt://"
               + (client.flatMap(TlsClient::alpn).isPresent() ? " or another alpn" : ""),
           !Dialler.isTimeout(e));
     }
@@ -228,7 +228,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
                     parties.broker()
                         + " does not answer"
                         + (code == NO_ANSWER ? "" : ": " + e.getMessage()),
-                    "that broker may hang: look at its log, or restart it"));
+                    "the broker may be hung: check its log, or restart it"));
   }
 
   /**
@@ -288,10 +288,10 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
   /** Returns what the port may want instead; empty if that is unlikely. */
   private static String otherWay(Parties parties) {
     if (!parties.tls()) {
-      return "; this port may want mqtts://";
+      return "; this port may require mqtts://";
     }
     return parties.address().endsWith(":443")
-        ? "; this port may want wss://, or an alpn that the provider documents"
+        ? "; this port may require wss://, or an alpn that the provider documents"
         : "";
   }
 
@@ -300,7 +300,7 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
     int bytesNeeded =
         LinkLimits.FRAME_BYTES_MIN + ConnectionLimits.ENVELOPE_BYTES + topics.bytesMax();
     return lasting(
-        parties.broker() + " accepts no packets of " + bytesNeeded + " bytes",
+        parties.broker() + " does not accept packets of " + bytesNeeded + " bytes",
         "raise its maximum packet size");
   }
 
@@ -372,12 +372,13 @@ record MqttFault(String reason, String next, boolean slow, Optional<String> deni
     }
     return switch (parties.login()) {
       case MEMBER ->
-          "check on the broker's node that this one is still a member: echofield swarm members; if so,"
+          "check on the broker's node that this node is still a member: echofield swarm"
+              + " members; if so,"
               + " check that the broker belongs to this swarm; if not, invite it again there";
       case USER -> "check the user name and the password file of this link";
       case USER_WITH_BLANKS ->
-          "the password in this link's file begins or ends with a blank: remove that if it is not"
-              + " meant, else check the user name";
+          "the password in this link's file begins or ends with a space: remove it if"
+              + " unintended, otherwise check the user name";
       case NOBODY ->
           "give the link a user name and a password file, or, if the broker belongs to your swarm,"
               + " add swarm=true to the link";

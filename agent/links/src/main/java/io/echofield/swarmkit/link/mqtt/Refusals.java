@@ -23,7 +23,7 @@ final class Refusals {
           case 2, 133 ->
               lasting(
                   broker + " does not accept the client id " + parties.clientId(),
-                  "allow it there, or give the link the one that the broker wants as client_id");
+                  "allow it there, or set the link's client_id to one that the broker accepts");
           case 4, 5, 134, 135 ->
               new MqttFault(
                   broker + " does not let " + parties.user() + " in",
@@ -37,18 +37,18 @@ final class Refusals {
               passing(
                   broker + " does not understand this node's CONNECT (code " + code + ")",
                   LOG + "; a newer version of it may help");
-          case 131 -> lasting(broker + " refuses the connection by a rule of its own", LOG);
+          case 131 ->
+              lasting(
+                  broker + " refuses the connection for an implementation-specific reason", LOG);
           case 1, 132 -> lasting(broker + " speaks neither MQTT 5 nor MQTT 3.1.1", "update it");
-          case 138 -> lasting(broker + " has banned this node", "ask who runs the broker");
+          case 138 -> lasting(broker + " has banned this node", "ask the broker's administrator");
           case 140 ->
               lasting(
-                  broker + " wants another way to log in than a user name and a password",
-                  "allow these there");
+                  broker + " does not accept password authentication", "enable it on the broker");
           case 144 ->
               lasting(
                   broker + " does not accept this swarm's topics",
-                  "allow them there, or give the link the levels that must stand before them as"
-                      + " topic_prefix");
+                  "allow them there, or set the link's topic_prefix");
           case 149 ->
               lasting(
                   broker + " refuses this node's CONNECT as too large",
@@ -67,7 +67,8 @@ final class Refusals {
 
   private static MqttFault elsewhere(String broker, String other) {
     return other.isEmpty()
-        ? lasting(broker + " serves this node no longer", "ask who runs it for the new address")
+        ? lasting(
+            broker + " no longer serves this node", "ask its administrator for the new address")
         : lasting(broker + " sends this node to " + other, "give the link that address");
   }
 

@@ -262,7 +262,7 @@ public final class SideConnection implements AutoCloseable {
     @Override
     public void arrived(String topic, byte[] payload, boolean retained) {
       if (!arrived.offer(new Arrived(topic, Bytes.copyOf(payload)))) {
-        ended = "more than " + ARRIVED_MAX + " messages wait";
+        ended = "more than " + ARRIVED_MAX + " messages are waiting";
       }
     }
 

@@ -107,7 +107,7 @@ record WebSocketStreams(InputStream input, OutputStream output) {
       throw refused(first, answer, resource);
     }
     if (header(answer, "sec-websocket-accept").filter(proof(key)::equals).isEmpty()) {
-      throw new NoWebSocketException("its answer does not fit the question");
+      throw new NoWebSocketException("invalid Sec-WebSocket-Accept header");
     }
     Output frames = new Output(output);
     return new WebSocketStreams(new Input(input, frames), frames);
@@ -251,7 +251,7 @@ record WebSocketStreams(InputStream input, OutputStream output) {
             default -> 2;
           };
       if ((collected[1] & MASKED) != 0 || (collected[0] & 0x70) != 0) {
-        throw new IOException("a frame that no WebSocket server sends");
+        throw new IOException("invalid WebSocket frame");
       }
       if (!collect(headerBytes)) {
         return false;
@@ -262,7 +262,7 @@ record WebSocketStreams(InputStream input, OutputStream output) {
         return true;
       }
       if (kind < CLOSE || shortLength > CONTROL_BYTES_MAX) {
-        throw new IOException("a WebSocket frame that is not binary, as MQTT's are");
+        throw new IOException("MQTT requires binary WebSocket frames");
       }
       if (!collect(headerBytes + shortLength)) {
         return false;
@@ -290,7 +290,7 @@ record WebSocketStreams(InputStream input, OutputStream output) {
             default -> header.getLong(2);
           };
       if (length < 0) {
-        throw new IOException("a WebSocket frame without a length");
+        throw new IOException("invalid WebSocket frame length");
       }
       return length;
     }

@@ -170,7 +170,7 @@ class DropLinkIT {
     await(SOON).until(() -> b.link.status().state() == State.DOWN);
     await(SOON).until(() -> a.link.status().state() == State.DOWN);
     assertThat(b.link.status().reason()).isEqualTo("the folder " + folder + " is gone");
-    assertThat(b.link.status().next()).contains("mount or make");
+    assertThat(b.link.status().next()).contains("mount or create");
     await(SOON).until(() -> b.events.states().size() == 2);
     assertThat(b.link.offer(new Outgoing(Channel.DELTA, 0, bytes("lost")))).isFalse();
     assertThat(b.link.offer(new Outgoing(Channel.HEAD, 0, bytes("head of b")))).isTrue();
@@ -205,7 +205,7 @@ class DropLinkIT {
     }
     assertThat(link.status().state()).isEqualTo(State.DOWN);
     assertThat(link.status().reason()).startsWith(folder + " has not answered for 3");
-    assertThat(link.status().next()).contains("see whether the server or disk");
+    assertThat(link.status().next()).contains("check its server or disk");
     assertThat(events.states()).hasSize(2).last().asString().contains("has not answered");
     assertThat(link.offer(new Outgoing(Channel.DELTA, 0, bytes("lost")))).isFalse();
     link.suspend();
@@ -286,8 +286,7 @@ class DropLinkIT {
     await(SOON).until(() -> b.texts(Channel.DELTA).contains("delta"));
     await(SOON).until(() -> !b.link.status().reason().isEmpty());
     assertThat(b.link.status().reason())
-        .isEqualTo(
-            "1 entry in the folder refused, last node-a/notes.txt is not a name of the swarm");
+        .isEqualTo("1 entry in the folder refused, last node-a/notes.txt has an unrecognised name");
     assertThat(b.link.status().refusedFrames()).isEqualTo(1);
     assertThat(b.link.status().state()).isEqualTo(State.UP);
     Files.delete(junk);

@@ -182,15 +182,15 @@ class PeerFoldersTest {
     assertThat(texts()).containsExactlyInAnyOrder("BEACON good", "DELTA good");
     assertThat(refused)
         .containsExactlyInAnyOrder(
-            "node-b/passwd is not a name of the swarm",
-            "node-b/tail-16 is not a name of the swarm",
-            "node-b/head is not a plain file",
+            "node-b/passwd has an unrecognised name",
+            "node-b/tail-16 has an unrecognised name",
+            "node-b/head is not a regular file",
             "node-b/tail-1 is larger than 65536 bytes",
-            "node-b/out/readme.txt is not a name of the swarm",
+            "node-b/out/readme.txt has an unrecognised name",
             "node-b/out/1-1.frames is larger than 1048576 bytes",
             "node-b/out/1-2.frames not a file of frames",
-            "node-b/tail-2 is not a plain file",
-            "node-b/out/1-3.frames is not a plain file",
+            "node-b/tail-2 is not a regular file",
+            "node-b/out/1-3.frames is not a regular file",
             "stray is not the folder of a node",
             "Upper Case is not the folder of a node",
             "node-z is not the folder of a node");

@@ -133,7 +133,7 @@ class HttpLinkIT extends HttpEnds {
     End stranger = new End("x", hub.link.port(), "another swarm");
     await(SOON).until(() -> stranger.link.status().state() == State.DOWN);
     LinkStatus status = stranger.link.status();
-    assertThat(status.reason()).contains("does not know this one as a member of its swarm");
+    assertThat(status.reason()).contains("does not know this node as a member of its swarm");
     assertThat(status.next()).contains("echofield swarm members");
     assertThat(stranger.events.received()).isEmpty();
     assertThat(stranger.events.states()).isEmpty();

@@ -105,7 +105,7 @@ class BrokersAsTheyAreIT {
     try (Mosquitto broker = Mosquitto.start(folder, OPEN, "max_packet_size 250")) {
       End a = new End("node-a", settings(broker.port()));
       await(SOON).until(() -> a.link.status().state() == State.DOWN);
-      assertThat(a.link.status().reason()).endsWith("accepts no packets of 287 bytes");
+      assertThat(a.link.status().reason()).endsWith("does not accept packets of 287 bytes");
       assertThat(a.link.status().next()).isEqualTo("raise its maximum packet size");
     }
   }

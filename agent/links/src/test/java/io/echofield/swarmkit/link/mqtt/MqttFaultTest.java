@@ -60,7 +60,7 @@ class MqttFaultTest {
     MqttFault fault =
         MqttFault.ofConnect(new BrokerConnection.ConnectException(134, "no", null), member);
     assertThat(fault.next())
-        .startsWith("check on the broker's node that this one is still a member: echofield swarm");
+        .startsWith("check on the broker's node that this node is still a member: echofield swarm");
   }
 
   @ParameterizedTest
@@ -77,10 +77,10 @@ class MqttFaultTest {
     BrokerConnection.ConnectException silence =
         new BrokerConnection.ConnectException(32_000, "timed out", null);
     assertThat(MqttFault.ofConnect(32_000, silence, Optional.empty(), NAMED).next())
-        .contains("this port may want mqtts://");
+        .contains("this port may require mqtts://");
     assertThat(MqttFault.ofReturn(32_000, silence, Optional.empty(), NAMED).text())
         .isEqualTo(
-            "the broker at mast:1883 does not answer; that broker may hang: look at its log, or"
+            "the broker at mast:1883 does not answer; the broker may be hung: check its log, or"
                 + " restart it");
   }
 

@@ -111,11 +111,11 @@ class MqttTlsIT {
     try (Mosquitto broker = Mosquitto.start(folder)) {
       LinkStatus status = fault(start("127.0.0.1", broker.port(), Tls.pinned(keys.pin())));
       assertThat(status.reason()).endsWith("does not answer with TLS");
-      assertThat(status.next()).contains("this port may want mqtt://");
+      assertThat(status.next()).contains("this port may require mqtt://");
     }
     try (Mosquitto broker = Mosquitto.start(folder, keys.mosquitto())) {
       LinkStatus status = fault(start(settings("127.0.0.1", broker.port())));
-      assertThat(status.next()).contains("this port may want mqtts://");
+      assertThat(status.next()).contains("this port may require mqtts://");
     }
   }
 

@@ -279,7 +279,7 @@ class MeshtasticLinkIT {
                 Map.of("managed", true),
                 "DOWN the radio refuses the channel echofield: it is managed",
                 "`channel:`"),
-            new Row(Map.of("channels", full), "DOWN the radio has no free place .*", "`channel:`"),
+            new Row(Map.of("channels", full), "DOWN the radio has no free slot .*", "`channel:`"),
             new Row(
                 Map.of("role", "ROUTER"),
                 "DOWN the radio hides packets of other programs",
