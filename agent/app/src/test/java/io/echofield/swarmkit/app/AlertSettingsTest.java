@@ -222,7 +222,7 @@ class AlertSettingsTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "to: slack://hidden | notices.to: must begin with the kind of a service; write ntfy://",
+        "to: slack://hidden | notices.to: must begin with a supported scheme; write ntfy://",
         "to: file:/a#2 | notices.to: must be a path without #; rename the file",
         "to: ntfy://h | notices.to: has no topic; write ntfy://h/TOPIC",
         "to: {topic: swarm/x} | notices.to: the topic must not be below swarm/, where the nodes",

@@ -86,8 +86,8 @@ class EarlierFilesTest {
           'ntfy://u:$MY_WORD@h/pumps'                             | a variable    | ntfy at h
           'ntfy://h:80/pumps'                                     | plain HTTP    | ntfy at h
           'ntfy://h/pumps?token='                                 | valid token   | ntfy at h
-          'ntfy://h/pumps?token=a&token=b'                        | option twice  | ntfy at h
-          'smtp://h/?from=a@b&from=c@d&to=e@f'                    | option twice  | mail by h
+          'ntfy://h/pumps?token=a&token=b'                        | duplicate option  | ntfy at h
+          'smtp://h/?from=a@b&from=c@d&to=e@f'                    | duplicate option  | mail by h
           'smtp://a@b@h/?to=e@f'                                  | both user and | mail by h
           'telegram://1:A/2?server=https://u:p@h'                 | a login       | Telegram at h
           """)

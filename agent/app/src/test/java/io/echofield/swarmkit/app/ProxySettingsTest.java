@@ -75,7 +75,7 @@ class ProxySettingsTest {
     assertThat(loaded.notices())
         .singleElement()
         .asString()
-        .startsWith("$all_proxy must be a proxy of the kind http:// or socks5://, not socks4://");
+        .startsWith("$all_proxy must be an http:// or socks5:// proxy, not socks4://");
   }
 
   @ParameterizedTest
@@ -85,7 +85,7 @@ class ProxySettingsTest {
           """
           proxy: http://me:hidden@web:1                 | must not hold a password; write it into a file
           proxy: web.example                            | must have the port of the proxy; write it like
-          proxy: https://web:443                        | must be a proxy of the kind http:// or socks5://
+          proxy: https://web:443                        | must be an http:// or socks5:// proxy
           proxy: http://me:hidden@                      | must be the address of a proxy; write it like
           proxy: true                                   | must have the port of the proxy
           no_proxy: 10.0.0.0/33                         | must be a host, an address or a network, not

@@ -215,7 +215,7 @@ class RunningAgentsTest {
         .hasMessageContaining(stranger.getName());
     Path link = Files.createSymbolicLink(folder.resolve("link"), a.tokenFile());
     assertThatThrownBy(() -> ApiToken.read(link, ThisUser.principal()))
-        .hasMessageContaining("no file");
+        .hasMessageContaining("not a regular file");
     assertThat(ApiToken.read(a.tokenFile(), ThisUser.principal())).isNotNull();
   }
 

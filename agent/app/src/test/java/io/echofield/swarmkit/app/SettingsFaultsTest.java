@@ -64,8 +64,8 @@ class SettingsFaultsTest {
             "1:10: node_id: must be 1 to 32 characters of a-z, 0-9 and - (not first), not "
                 + "`Rover_7`; write for example `rover-7`",
             "2:13: topic_root: must be 1 to 8 characters of a-z, 0-9 and -, not `toolongname`; "
-                + "choose such a name",
-            "3:7: cell: must be 1 to 32 characters of a-z, 0-9 and -, not `A`; choose such a name"),
+                + "choose another name",
+            "3:7: cell: must be 1 to 32 characters of a-z, 0-9 and -, not `A`; choose another name"),
         bad(
             "labels",
             "labels: {Site: x, y: ''}",
@@ -106,7 +106,7 @@ class SettingsFaultsTest {
             "1:30: broker.bind: must be an address of this machine, not `mast`; "
                 + "write 127.0.0.1, or 0.0.0.0 to let other machines in",
             "1:42: broker.port: must be a whole number from 0 to 65535, not `70000`; "
-                + "write a number of this range",
+                + "use a number in this range",
             "1:60: broker.anonymous: must be one of health, none, not `all`; "
                 + "write one of these words",
             "1:65: unknown key `broker.prot`; the nearest known key is `broker.port`"),
@@ -248,11 +248,11 @@ class SettingsFaultsTest {
             "2:12: links[0].mqtt: `frame_bytes`, `rate` and `airtime` are for a radio; "
                 + "write `profile: radio` too",
             "3:53: links[1].frame_bytes: must be a whole number from 180 to 4096, not `100`; "
-                + "write a number of this range",
+                + "use a number in this range",
             "3:64: links[1].rate: must be the bits per second of the channel, from 50bps to "
                 + "10000kbps, not `fast`; write it like 1200bps",
             "3:79: links[1].airtime: must be a whole number from 1 to 100, not `101`; "
-                + "write a number of this range",
+                + "use a number in this range",
             "4:33: links[2].profile: must be lan or radio, not `wifi`; write one of them",
             "4:50: links[2].client_id: must be 1 to 128 characters, not ``; write the id in full",
             "4:68: links[2].topic_prefix: must be topic levels without + and #, at most 200 "
@@ -310,7 +310,7 @@ class SettingsFaultsTest {
             "2:34: links[0].ca_file: there is no file /none/ca.pem; "
                 + "correct the name or copy the file there",
             "3:12: links[1].mqtt: ca_file: /dev/null holds no certificate; "
-                + "name a PEM file with certificates",
+                + "specify a PEM file with certificates",
             "4:30: links[2].pin: must be the 43 characters of a broker's key, not `abc`; "
                 + "copy all of them",
             "5:12: links[3].mqtt: `pin` and `ca_file` are for TLS; write mqtts://",
@@ -441,7 +441,7 @@ class SettingsFaultsTest {
             "2:14: http.bind: must be a loopback address in this version, not `192.0.2.1`; "
                 + "write 127.0.0.1",
             "2:31: http.port: must be a whole number from 0 to 65535, not `x`; "
-                + "write a number of this range",
+                + "use a number in this range",
             "3:8: links: must be a list, not a mapping; write [a, b] or lines with `-`",
             "4:10: node_id: must be a single value, not a list; write one"));
   }
@@ -539,7 +539,7 @@ class SettingsFaultsTest {
             Flag.SWARM,
             "My Swarm",
             "--swarm: must be 1 to 8 characters of a-z, 0-9 and -, not `My Swarm`; "
-                + "choose such a name"),
+                + "choose another name"),
         Arguments.of(
             Flag.LINK,
             "mast",
@@ -691,8 +691,7 @@ class SettingsFaultsTest {
     byte[] latin = "labels: {site: Köln}".getBytes(StandardCharsets.ISO_8859_1);
     Files.write(machine.work.resolve("echo_config.yaml"), latin);
     assertThat(machine.faults(AgentFlags.none()))
-        .containsExactly(
-            "echo_config.yaml:1:17: not text in UTF-8; " + "save the file in the encoding UTF-8");
+        .containsExactly("echo_config.yaml:1:17: not valid UTF-8; save the file as UTF-8");
   }
 
   @Test

@@ -127,10 +127,10 @@ class WrittenFilesTest {
 
     Path password = Files.writeString(folder.resolve("pw"), "grün", ISO_8859_1);
     assertThatThrownBy(() -> PasswordFile.read(password))
-        .hasMessageContainingAll(password.toString(), "save the file in the encoding UTF-8");
+        .hasMessageContainingAll(password.toString(), "save the file as UTF-8");
     machine.file("links: [{mqtt: \"mqtt://me@hq\", password_file: \"%s\"}]".formatted(password));
     assertThat(machine.loaded(AgentFlags.none()).obstacles())
-        .anyMatch(line -> line.contains(password + ": not text in UTF-8"));
+        .anyMatch(line -> line.contains(password + ": not valid UTF-8"));
   }
 
   @Test

@@ -24,13 +24,14 @@ public final class ToolRules {
   public static void require(String root, String name, List<String> read, List<String> write) {
     if (!NAME.matcher(name).matches()) {
       throw new IllegalArgumentException(
-          "an account's name has 1 to 32 letters, digits, dots, dashes or underscores and begins"
-              + " with a letter or digit, unlike \""
+          "an account name must have 1 to 32 letters, digits, dots, dashes or underscores"
+              + " and begin with a letter or digit, not \""
               + name
               + "\"");
     }
     if (read.isEmpty() && write.isEmpty()) {
-      throw new IllegalArgumentException("account " + name + " may neither read nor write");
+      throw new IllegalArgumentException(
+          "account " + name + " needs a topic filter to read or write");
     }
     if (read.size() > FILTERS_MAX || write.size() > FILTERS_MAX) {
       throw new IllegalArgumentException(
@@ -45,7 +46,8 @@ public final class ToolRules {
     String first = filter.split("/", 2)[0];
     if (first.equals(root) || first.equals("+") || first.equals("#")) {
       throw new IllegalArgumentException(
-          "\"%s\" includes topics below %s/, where only nodes may write; name others, such as home/#"
+          ("\"%s\" includes topics below %s/, where only nodes may write; use other topics,"
+                  + " such as home/#")
               .formatted(filter, root));
     }
   }
@@ -53,14 +55,18 @@ public final class ToolRules {
   private static void requireFilter(String filter) {
     if (filter.isEmpty() || filter.length() > FILTER_CHARACTERS_MAX) {
       throw new IllegalArgumentException(
-          "a topic filter has 1 to " + FILTER_CHARACTERS_MAX + " characters: \"" + filter + "\"");
+          "a topic filter must have 1 to "
+              + FILTER_CHARACTERS_MAX
+              + " characters: \""
+              + filter
+              + "\"");
     }
     if (filter.startsWith("$")) {
       throw new IllegalArgumentException(
-          "\"" + filter + "\" begins with $, which the broker keeps for itself");
+          "\"" + filter + "\" begins with $, which is reserved for the broker");
     }
     if (filter.chars().anyMatch(Character::isISOControl)) {
-      throw new IllegalArgumentException("a topic filter has no control characters");
+      throw new IllegalArgumentException("a topic filter must not contain control characters");
     }
     String[] levels = filter.split("/", -1);
     for (int i = 0; i < levels.length; i++) {

@@ -176,7 +176,7 @@ final class StoreGuard {
    */
   CoreReset tooLarge(long bytes, long bytesMax, long nowMono) throws StoreException {
     String what =
-        Texts.format("%d bytes at once are too many for the store: at most %d", bytes, bytesMax);
+        Texts.format("a write of %d bytes is too large for the store: at most %d", bytes, bytesMax);
     LOG.warn("event=refused reason=\"{}\"", what);
     return undone(new StoreException(Reason.TOO_LARGE, what), nowMono);
   }

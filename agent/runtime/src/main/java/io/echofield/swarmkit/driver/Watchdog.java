@@ -65,7 +65,7 @@ final class Watchdog {
       hangs = true;
       LOG.error(
           "thread={} state=hangs after_ms={} action=suspend-links at=\"{}\""
-              + " next=\"see whether the disk answers\"",
+              + " next=\"check that the disk responds\"",
           watched.getName(),
           silentMillis,
           place());

@@ -23,7 +23,7 @@ public record Tariff(long monthBytesMax) {
 
   public Tariff {
     if (monthBytesMax < 0) {
-      throw new IllegalArgumentException("a budget is of 0 bytes or more, not " + monthBytesMax);
+      throw new IllegalArgumentException("a budget must be at least 0 bytes, not " + monthBytesMax);
     }
   }
 

@@ -41,7 +41,7 @@ public record CommandLine(List<String> words) {
           "must be one line of at most " + CHARACTERS_MAX + " characters; put it into a script");
     }
     if (!WORD.matcher(text).replaceAll("").isBlank()) {
-      return new Decoded.Rejected<>("has a quote without its end; close it");
+      return new Decoded.Rejected<>("has an unclosed quote; close it");
     }
     List<String> raw = WORD.matcher(text).results().map(MatchResult::group).toList();
     if (raw.isEmpty() || !unquoted(raw.get(0)).matches("/[^{}]*[^{}/]")) {
@@ -51,7 +51,7 @@ public record CommandLine(List<String> words) {
     for (String word : raw) {
       if (OF_SHELLS.contains(word)) {
         return new Decoded.Rejected<>(
-            "has " + word + ", but there is no shell; write a script, or quotes around it");
+            "has " + word + ", but there is no shell; use a script, or quote it");
       }
     }
     return new Decoded.Accepted<>(

@@ -114,14 +114,13 @@ public final class FileText {
     boolean isBad = charset.newDecoder().decode(ByteBuffer.wrap(bytes), out, true).isError();
     String text = out.flip().toString();
     if (isBad) {
-      throw new NoTextException(
-          text, "not text in " + charset + "; save the file in the encoding UTF-8");
+      throw new NoTextException(text, "not valid " + charset + "; save the file as UTF-8");
     }
     int zero = text.indexOf('\0');
     if (zero >= 0) {
       throw new NoTextException(
           text.substring(0, zero),
-          "a zero byte, as a power cut leaves them; part of the file may be lost, write it again");
+          "a zero byte, possibly from a power cut; part of the file may be lost, write it again");
     }
     return text.startsWith("\uFEFF") ? text.substring(1) : text;
   }

@@ -123,14 +123,14 @@ public record Address(
     String word = scheme.matches() ? scheme.group(1).toLowerCase(Locale.ROOT) : "";
     Service service = SCHEMES.get(word);
     if (service == null) {
-      return refused("must begin with the kind of a service; " + FORMS);
+      return refused("must begin with a supported scheme; " + FORMS);
     }
     if (text.chars().anyMatch(c -> c <= ' ' || c == 0x7f)) {
-      return refused("must not have blanks; write a blank within a password as %20");
+      return refused("must not contain spaces; write a space in a password as %20");
     } else if (strict && SEVERAL.matcher(text).matches()) {
-      return refused("must be one address; write several as a list, or in a file one in each line");
+      return refused("must be one address; write several as a list, or one per line in a file");
     } else if (strict && VARIABLE.matcher(text).find()) {
-      return refused("has a variable, which nothing replaces; write its value, and a $ as %24");
+      return refused("has a variable, which is not expanded; write its value, and a $ as %24");
     }
     try {
       return service == Service.TELEGRAM
@@ -152,7 +152,7 @@ public record Address(
     }
     String host = form.group(2) == null ? form.group(3) : form.group(2);
     if (service != Service.MAIL && host.contains("_")) {
-      return refused("must not have _ in the host, as no web address may; use another name of it");
+      return refused("must not have _ in the host name; use another name for that host");
     } else if (form.group(2) != null && !isIpv6(host)) {
       return refused("must have an IPv6 address in the brackets; correct it");
     }
@@ -228,7 +228,7 @@ public record Address(
     for (String key : List.of("from", "to")) {
       if (!all.containsKey(key)) {
         return refused(
-            "has no `" + key + "`; add it behind the ?, like " + key + "=ops@example.org");
+            "has no `" + key + "`; add it after the ?, like " + key + "=ops@example.org");
       }
     }
     List<String> receivers = List.of(all.get("to").split(",", -1));
@@ -236,8 +236,8 @@ public record Address(
         || receivers.size() > RECEIVERS_MAX
         || !receivers.stream().allMatch(one -> MAIL_ADDRESS.matcher(one).matches())) {
       return refused(
-          "must have mail addresses as `from` and `to`, like ops@example.org; separate several"
-              + " receivers by commas");
+          "must have mail addresses as `from` and `to`, like ops@example.org; separate"
+              + " recipients with commas");
     }
     if (!List.of("yes", "no").contains(all.getOrDefault("tls", "yes"))) {
       return refused("tls: must be yes or no; write one of these words");

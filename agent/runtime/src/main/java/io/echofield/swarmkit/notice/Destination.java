@@ -57,7 +57,7 @@ public record Destination(
               address.startsWith(FILE)
                   ? "the address in " + address.substring(FILE.length())
                   : Address.parseTolerant(address)
-                      .fold(Address::name, reason -> "an address that is none");
+                      .fold(Address::name, reason -> "an invalid address");
         };
     return name.length() > CHARACTERS_MAX ? name.substring(0, CHARACTERS_MAX - 3) + "..." : name;
   }

@@ -37,7 +37,7 @@ public final class UrlOptions {
         if (name.equals("to")) {
           options.put(name, before + "," + value);
         } else if (strict) {
-          return new Decoded.Rejected<>("has an option twice behind the ?; remove one");
+          return new Decoded.Rejected<>("has a duplicate option after the ?; remove one");
         }
       }
     }
@@ -46,9 +46,7 @@ public final class UrlOptions {
 
   /** Returns the reason to refuse an option that is none of these. */
   static String unknown(List<String> known) {
-    return "has an unknown option behind the ?; there "
-        + (known.size() == 1 ? "is " : "are ")
-        + String.join(", ", known);
+    return "has an unknown option after the ?; valid options: " + String.join(", ", known);
   }
 
   /** Per cent signs only: a plus is a plus. */

@@ -21,7 +21,7 @@ public final class AlertTopic {
         : Optional.of(
             "must be an MQTT topic like alarms/pump: 1 to "
                 + CHARACTERS_MAX
-                + " characters without +, # and a $ at the beginning");
+                + " characters without +, # or a leading $");
   }
 
   /**

@@ -62,7 +62,8 @@ public final class RuleText {
   /** Reads a condition. */
   public static Decoded<List<Term>> parse(String condition) {
     if (condition.length() > CHARACTERS_MAX) {
-      return new Decoded.Rejected<>("a condition has at most " + CHARACTERS_MAX + " characters");
+      return new Decoded.Rejected<>(
+          "a condition must have at most " + CHARACTERS_MAX + " characters");
     }
     try {
       return new Decoded.Accepted<>(new RuleText(condition).terms());

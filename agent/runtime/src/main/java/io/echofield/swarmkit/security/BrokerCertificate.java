@@ -85,7 +85,7 @@ public final class BrokerCertificate {
     Optional<Bytes> stored = PrivateFiles.read(store, FILE_BYTES_MAX);
     try {
       if (stored.isPresent()) {
-        String missing = passwordFile + " is missing; put it back from a backup";
+        String missing = passwordFile + " is missing; restore it from a backup";
         return load(store, stored.get(), password.orElseThrow(() -> new KeyException(missing)));
       }
       String chosen = password.orElseGet(BrokerCertificate::newPassword);
@@ -276,10 +276,10 @@ public final class BrokerCertificate {
         return new BrokerCertificate(
             store, password, key, pem(key), HostNames.usable(ServerKey.hostsIn(certificate)));
       }
-      throw new KeyException(store + " holds no key of a broker");
+      throw new KeyException(store + " does not contain a broker key");
     } catch (GeneralSecurityException | IOException e) {
       throw new KeyException(
-          "cannot read " + store + " (" + e.getMessage() + "); put it back from a backup", e);
+          "cannot read " + store + " (" + e.getMessage() + "); restore it from a backup", e);
     }
   }
 

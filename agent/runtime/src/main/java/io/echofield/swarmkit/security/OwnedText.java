@@ -53,7 +53,7 @@ public record OwnedText(String text, UserPrincipal owner) {
             .getFileAttributeView(name, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
             .readAttributes();
     if (!attributes.isRegularFile()) {
-      throw new FileSystemException(file.toString(), null, "it is no file");
+      throw new FileSystemException(file.toString(), null, "not a regular file");
     }
     try (InputStream stream = Channels.newInputStream(folder.newByteChannel(name, READ))) {
       return new OwnedText(PrivateText.read(stream, file, bytesMax), attributes.owner());

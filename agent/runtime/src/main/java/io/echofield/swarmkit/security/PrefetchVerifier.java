@@ -96,7 +96,7 @@ public final class PrefetchVerifier implements Verifier {
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt(); // check it here
       } catch (ExecutionException e) {
-        throw new IllegalStateException("a check of a signature failed", e.getCause());
+        throw new IllegalStateException("cannot verify a signature", e.getCause());
       }
     }
     return now(expected);

@@ -54,7 +54,7 @@ public final class PrivateFiles {
       long size = Files.size(file);
       if (size > bytesMax) {
         throw new KeyException(
-            file + " has " + size + " bytes, more than the " + bytesMax + " it may have");
+            file + " has " + size + " bytes, more than the limit of " + bytesMax);
       }
       return Optional.of(Bytes.copyOf(Files.readAllBytes(file)));
     } catch (IOException e) {
@@ -94,7 +94,7 @@ public final class PrivateFiles {
                 + ThisUser.chmod(mode, path));
       }
     } catch (IOException e) {
-      throw new KeyException("cannot read the rights of " + path + ": " + why(e), e);
+      throw new KeyException("cannot read the permissions of " + path + ": " + why(e), e);
     }
   }
 

@@ -37,7 +37,7 @@ public final class X25519Keys {
    */
   public static Bytes ofEd25519(Bytes publicKey) throws InvalidKeyException {
     if (publicKey.size() != KEY_BYTES) {
-      throw new InvalidKeyException("a public key has " + KEY_BYTES + " bytes");
+      throw new InvalidKeyException("a public key must have " + KEY_BYTES + " bytes");
     }
     BigInteger y = number(publicKey); // without the sign of x
     if (y.compareTo(PRIME) >= 0 || y.equals(BigInteger.ONE)) {

@@ -69,7 +69,7 @@ public final class ValueReader {
     if (number < min || number > max) {
       return refused(
           "a whole number from " + min + " to " + max + ", not " + Wording.shown(text),
-          "write a number of this range");
+          "use a number in this range");
     }
     return new Decoded.Accepted<>(number);
   }
@@ -93,7 +93,7 @@ public final class ValueReader {
 
   public static Decoded<String> someText(String text) {
     return text.isBlank()
-        ? refused("some text, not " + Wording.shown(text), "write it or remove the key")
+        ? refused("a non-empty string, not " + Wording.shown(text), "set a value or remove the key")
         : new Decoded.Accepted<>(text);
   }
 
@@ -129,7 +129,7 @@ public final class ValueReader {
     if (text.length() > charactersMax || !LEVEL.matcher(text).matches()) {
       return refused(
           "1 to " + charactersMax + " characters of a-z, 0-9 and -, not " + Wording.shown(text),
-          "choose such a name");
+          "choose another name");
     }
     return new Decoded.Accepted<>(text);
   }

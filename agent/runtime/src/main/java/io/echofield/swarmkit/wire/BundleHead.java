@@ -14,5 +14,5 @@ import java.util.Optional;
 public record BundleHead(
     SwarmId swarm, BundleManifest manifest, Optional<Bytes> keyId, List<Bytes> wrappedKeys) {
   /** Reason to refuse a file that begins with something else. */
-  static final String NO_BUNDLE = "it is no bundle";
+  static final String NO_BUNDLE = "it is not a bundle";
 }

@@ -78,7 +78,7 @@ public record BundlePiece(
               EntryLists.readEntries(
                   RawDeflate.inflated(record.body(), "a compressed record"), codec));
       case BundleRecord.CHECKPOINT_FIELD_NUMBER -> NOTHING;
-      default -> throw new InvalidBytes("a kind of record that does not belong there");
+      default -> throw new InvalidBytes("a record has an unexpected type");
     };
   }
 

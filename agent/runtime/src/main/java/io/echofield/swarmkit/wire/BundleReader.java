@@ -73,12 +73,12 @@ public final class BundleReader {
   public End read(Visitor visitor, Function<BundleHead, Optional<Bytes>> keys) throws IOException {
     try {
       BundleHead head = records.head();
-      Limits.require(head.swarm().equals(swarm), "it is of another swarm");
+      Limits.require(head.swarm().equals(swarm), "it belongs to another swarm");
       Optional<AesSiv> cipher =
           head.keyId().flatMap(id -> keys.apply(head)).map(KeyPurpose.FILES::cipher);
       Limits.require(
           cipher.isPresent() || head.keyId().isEmpty(),
-          "it is encrypted with a key that is not here");
+          "it is encrypted with a key that this node does not have");
       visitor.manifest(head.manifest());
       while (true) {
         byte[] before = records.digest();

@@ -104,7 +104,7 @@ final class BundleRecords {
    */
   static BundleReader.Whole signature(BundleEnd end, byte[] before) throws InvalidBytes {
     Bytes signed = Limits.exactly(end.getSha256(), before.length, "digest");
-    Limits.require(signed.equals(Bytes.copyOf(before)), "its digest does not fit its content");
+    Limits.require(signed.equals(Bytes.copyOf(before)), "its digest does not match its content");
     return new BundleReader.Whole(
         signed,
         Limits.exactly(end.getSignature(), FrameEnvelope.SIGNATURE_BYTES, "signature"),
@@ -113,7 +113,7 @@ final class BundleRecords {
 
   /** Refuses anything after the last record. */
   void requireEnd() throws IOException, InvalidBytes {
-    Limits.require(in.read() < 0, "something follows its end");
+    Limits.require(in.read() < 0, "it has trailing data");
   }
 
   /** Returns the digest of all bytes so far. */

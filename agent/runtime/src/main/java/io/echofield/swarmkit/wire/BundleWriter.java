@@ -190,7 +190,7 @@ public final class BundleWriter {
     if (payload.length > BundleFormat.RECORD_BYTES_MAX) {
       throw new IllegalArgumentException(
           Texts.format(
-              "a record of a bundle has at most %d bytes but had %d",
+              "a bundle record must have at most %d bytes but had %d",
               BundleFormat.RECORD_BYTES_MAX, payload.length));
     }
     put(

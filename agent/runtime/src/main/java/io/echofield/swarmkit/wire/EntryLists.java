@@ -84,7 +84,7 @@ final class EntryLists {
   private static byte[] rests(List<Entry> entries) {
     FrameBounds.require(entries.size(), FrameBounds.ENTRIES_MAX, "entries");
     if (entries.isEmpty()) {
-      throw new IllegalArgumentException("a delta has at least one entry");
+      throw new IllegalArgumentException("a delta must have at least one entry");
     }
     Entry first = entries.get(0);
     return write(
@@ -92,7 +92,8 @@ final class EntryLists {
           for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
             if (!entry.log().equals(first.log()) || entry.seq() != first.seq() + i) {
-              throw new IllegalArgumentException("a delta has consecutive entries of one log");
+              throw new IllegalArgumentException(
+                  "a delta must have consecutive entries of one log");
             }
             out.writeByteArray(DELTA_ENTRIES_FIELD, EntryHeader.rest(entry).toArray());
           }
@@ -154,7 +155,7 @@ final class EntryLists {
       fields.writeTo(out);
       out.flush();
     } catch (IOException e) {
-      throw new IllegalStateException("an array gives no I/O failure", e);
+      throw new IllegalStateException("unexpected I/O error on a byte array", e);
     }
     return bytes.toByteArray();
   }
@@ -183,7 +184,7 @@ final class EntryLists {
         // A peer wrote the bytes: the position in them would not help.
         throw new InvalidBytes("message malformed");
       } catch (IOException e) {
-        throw new IllegalStateException("an array gives no I/O failure", e);
+        throw new IllegalStateException("unexpected I/O error on a byte array", e);
       }
       return slices;
     }

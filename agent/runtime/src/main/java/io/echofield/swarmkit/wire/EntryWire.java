@@ -26,7 +26,7 @@ public record EntryWire(SwarmHash hash) implements EntryCodec {
   @Override
   public Entry compose(Draft draft, Signer signer) {
     if (!signer.author().equals(draft.log().author())) {
-      throw new IllegalArgumentException("an entry is composed by the author of its log");
+      throw new IllegalArgumentException("an entry must be composed by the author of its log");
     }
     Bytes unsigned = EntryHeader.write(draft.log(), draft.seq()).concat(rest(draft));
     Bytes canonical = draft.body().isSkind() ? appendSignature(unsigned, signer) : unsigned;
@@ -43,7 +43,7 @@ public record EntryWire(SwarmHash hash) implements EntryCodec {
             reason -> new IllegalArgumentException("entry breaks a limit: " + reason));
     if (!entry.body().equals(draft.body())) {
       throw new IllegalArgumentException(
-          "entry does not survive its encoding: texts must be valid Unicode, attempts 1 to "
+          "entry cannot be encoded: strings must be valid Unicode, attempts 1 to "
               + BodyFromProto.ATTEMPTS_MAX);
     }
     return entry;

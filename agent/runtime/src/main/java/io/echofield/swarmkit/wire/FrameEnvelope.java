@@ -50,7 +50,7 @@ record FrameEnvelope(
       // A peer wrote the bytes: the position in them would not help.
       throw new InvalidBytes("frame malformed");
     } catch (IOException e) {
-      throw new IllegalStateException("an array gives no I/O failure", e);
+      throw new IllegalStateException("unexpected I/O error on a byte array", e);
     }
   }
 

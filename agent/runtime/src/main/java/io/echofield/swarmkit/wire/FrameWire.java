@@ -321,7 +321,7 @@ public final class FrameWire implements FrameCodec {
 
   private Bytes signed(Bytes unsigned, Signer signer) {
     if (!signer.author().equals(self)) {
-      throw new IllegalArgumentException("a frame is signed by its sender");
+      throw new IllegalArgumentException("a frame must be signed by its sender");
     }
     return unsigned
         .concat(

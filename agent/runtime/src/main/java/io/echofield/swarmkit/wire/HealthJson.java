@@ -306,7 +306,7 @@ public final class HealthJson {
       further.writeTo(json);
       json.writeEndObject();
     } catch (IOException e) {
-      throw new IllegalStateException("an array gives no I/O failure", e);
+      throw new IllegalStateException("unexpected I/O error on a byte array", e);
     }
     return Bytes.copyOf(bytes.toByteArray());
   }

@@ -202,7 +202,7 @@ record MessageToProto(boolean compressing) implements Message.Visitor<FrameBodie
   /** Returns eight bytes as a big-endian number. */
   private static long number(Bytes prefix) {
     if (prefix.size() != Long.BYTES) {
-      throw new IllegalArgumentException("an id prefix has 8 bytes but had " + prefix.size());
+      throw new IllegalArgumentException("an id prefix must have 8 bytes but had " + prefix.size());
     }
     return prefix.longAt(0);
   }

@@ -40,7 +40,8 @@ final class RangesWire {
     List<Message.Ranges.Range> ranges = message.ranges();
     FrameBounds.require(ranges.size(), FrameBounds.RANGES_MAX, "ranges");
     if (message.idBytes() != 0 && !legalIdBytes(message.idBytes())) {
-      throw new IllegalArgumentException("an id has 8 or 32 bytes but had " + message.idBytes());
+      throw new IllegalArgumentException(
+          "an id must have 8 or 32 bytes but had " + message.idBytes());
     }
     Ranges.Builder proto =
         Ranges.newBuilder()
@@ -119,7 +120,7 @@ final class RangesWire {
       items.ids().forEach(id -> ids.write(id.toArray(), 0, id.size()));
       return ITEMS;
     }
-    throw new IllegalStateException("a range has one of four contents");
+    throw new IllegalStateException("unknown range content");
   }
 
   private static int kindsBytes(int ranges) {
@@ -165,7 +166,7 @@ final class RangesWire {
         case FINGERPRINT -> fingerprint();
         case ITEMS -> items();
         case EMPTY -> new Message.Ranges.Content.Empty();
-        default -> throw new IllegalStateException("two bits are one of four");
+        default -> throw new IllegalStateException("unknown range kind");
       };
     }
 

@@ -50,7 +50,7 @@ final class RosterWire {
       return proto.setPause(
           Pause.newBuilder().setVersion(pause.version()).setPaused(pause.paused()));
     }
-    throw new IllegalStateException("a roster item has one of four kinds");
+    throw new IllegalStateException("unknown kind of roster item");
   }
 
   static Body.RosterItem fromProto(RosterItem proto) throws InvalidBytes {

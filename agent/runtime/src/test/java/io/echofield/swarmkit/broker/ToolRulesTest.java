@@ -23,7 +23,8 @@ class ToolRulesTest {
     assertThatThrownBy(() -> ToolRules.require("swarm", "home", List.of(), List.of(filter)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "\"%s\" includes topics below swarm/, where only nodes may write; name others, such as home/#",
+            "\"%s\" includes topics below swarm/, where only nodes may write; use other"
+                + " topics, such as home/#",
             filter);
   }
 
@@ -45,6 +46,6 @@ class ToolRulesTest {
   @Test
   void anAccountWithoutRightsIsRefused() {
     assertThatThrownBy(() -> ToolRules.require("swarm", "home", List.of(), List.of()))
-        .hasMessageContaining("neither read nor write");
+        .hasMessageContaining("needs a topic filter to read or write");
   }
 }

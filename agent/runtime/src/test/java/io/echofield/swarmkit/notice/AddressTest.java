@@ -95,7 +95,7 @@ class AddressTest {
         "ntfy://h/hidden?mode=cloud | has an unknown option",
         "ntfy://h/t?token= | has no valid token",
         "ntfy://h/t?auth=token | has no valid token",
-        "ntfy://h/t?token=hidden&token=b | has an option twice",
+        "ntfy://h/t?token=hidden&token=b | has a duplicate option",
         "ntfy://u:${hidden}@h/t | has a variable",
         "ntfy://u:$NTFY_PASSWORD@h/t | has a variable",
         "ntfy://u:$ecret@h/t | accepted",
@@ -104,7 +104,7 @@ class AddressTest {
         "https://a/notify?urls=json://b,json://c | accepted",
         "smtp://:hidden@h?from=a@b.c&to=a@b.c | must have both user and password",
         "smtp://hidden@h?from=a@b.c&to=a@b.c | must have both user and password",
-        "smtp://h?from=a@b.c&from=d@e.f&to=a@b.c | has an option twice",
+        "smtp://h?from=a@b.c&from=d@e.f&to=a@b.c | has a duplicate option",
         "tgram://1:hidden/1/2 | must have one chat",
         "tgram://1:hidden/1?to=2 | must have one chat",
         "telegram://1:hidden@telegram?chats=1:5,2 | must have one chat",
@@ -153,14 +153,14 @@ class AddressTest {
       value = {
         "ntfy://ntfy.example.org | has no topic; write ntfy://ntfy.example.org/TOPIC",
         "ntfy://h/a/b | must have a topic of a-z, A-Z, 0-9, _ and -; write ntfy://h/TOPIC",
-        "ntfy://h/t?tocken=x | has an unknown option behind the ?; there is token",
+        "ntfy://h/t?tocken=x | has an unknown option after the ?; valid options: token",
         "ntfy://h:99999/t | must have a port from 1 to 65535, not 99999; correct it",
-        "smtp://u:p@h/?to=a@b.c | has no `from`; add it behind the ?, like from=ops@example.org",
-        "smtp://a@b.c:p@h | has no `to`; add it behind the ?, like to=ops@example.org",
+        "smtp://u:p@h/?to=a@b.c | has no `from`; add it after the ?, like from=ops@example.org",
+        "smtp://a@b.c:p@h | has no `to`; add it after the ?, like to=ops@example.org",
         "smtp://a@b.c:p@h?to=a@b.c&tls=no | must not send a password without TLS; remove tls=no",
         "https://h/50%zz | accepted",
         "ntfy://u:50%@h/t | must not have a lone %; write it as %25",
-        "https://h/a b | must not have blanks; write a blank within a password as %20"
+        "https://h/a b | must not contain spaces; write a space in a password as %20"
       })
   void aRefusalSaysWhatToWrite(String text, String reason) {
     assertThat(refusal(text)).isEqualTo(reason);
@@ -186,7 +186,7 @@ class AddressTest {
         "ntfy://user:hidden@h.example/hidden?token=hidden | ntfy at h.example",
         "smtp://hidden:hidden@h.example/?from=hidden@x.y&to=hidden@x.y | mail by h.example",
         "telegram://1:hidden/@hidden | Telegram",
-        "https://hidden:hidden@h.example/hidden?hidden#hidden | an address that is none",
+        "https://hidden:hidden@h.example/hidden?hidden#hidden | an invalid address",
         "https://hidden:hidden@h.example/hidden?hidden | webhook at h.example",
         "file:/etc/echofield/notices#2 | the address in /etc/echofield/notices#2"
       })

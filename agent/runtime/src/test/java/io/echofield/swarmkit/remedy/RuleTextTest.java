@@ -93,7 +93,7 @@ class RuleTextTest {
   @Test
   void aLongConditionIsRefusedUnread() {
     assertThat(RuleText.parse("x".repeat(201)))
-        .isEqualTo(new Decoded.Rejected<>("a condition has at most 200 characters"));
+        .isEqualTo(new Decoded.Rejected<>("a condition must have at most 200 characters"));
   }
 
   @ParameterizedTest(name = "seed {0}")

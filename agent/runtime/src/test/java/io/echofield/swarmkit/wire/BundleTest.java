@@ -104,14 +104,15 @@ final class BundleTest {
     byte[] bundle = bundle(entries(3), List.of());
     assertThat(read(new byte[0], SWARM)).isEqualTo(new BundleReader.Broken(0, "it ends too early"));
     assertThat(read("something else altogether".getBytes(StandardCharsets.US_ASCII), SWARM))
-        .isEqualTo(new BundleReader.Broken(0, "it is no bundle"));
+        .isEqualTo(new BundleReader.Broken(0, "it is not a bundle"));
     SwarmId other = new SwarmId(Bytes.ofHex("01".repeat(16)));
-    assertThat(read(bundle, other)).isEqualTo(new BundleReader.Broken(8, "it is of another swarm"));
+    assertThat(read(bundle, other))
+        .isEqualTo(new BundleReader.Broken(8, "it belongs to another swarm"));
     byte[] longer = Arrays.copyOf(bundle, bundle.length + 1);
     assertThat(read(longer, SWARM))
         .isInstanceOfSatisfying(
             BundleReader.Broken.class,
-            b -> assertThat(b.reason()).isEqualTo("something follows its end"));
+            b -> assertThat(b.reason()).isEqualTo("it has trailing data"));
     assertThat(manifests).hasSize(1);
   }
 
@@ -196,7 +197,7 @@ final class BundleTest {
     writer.end();
     byte[] bundle = out.toByteArray();
 
-    assertThat(reason(bundle)).isEqualTo("it is encrypted with a key that is not here");
+    assertThat(reason(bundle)).isEqualTo("it is encrypted with a key that this node does not have");
     key = Optional.of(Bytes.ofHex("22".repeat(32)));
     assertThat(reason(bundle)).isEqualTo("a record cannot be decrypted");
     assertThat(entries).containsExactly(roster);

@@ -453,7 +453,7 @@ final class EntryRefusalTest {
   @Test
   void aDraftBeyondALimitIsTheCallersFault() {
     refusesDraft(new Body.Note("x".repeat(513)), "note too long");
-    refusesDraft(new Body.Note("\ud800"), "survive");
+    refusesDraft(new Body.Note("\ud800"), "cannot be encoded");
     refusesDraft(new Body.Life(0, 0, Phase.OPEN, ""), "term out of range");
     refusesDraft(new Body.Edit(new Spec(2, 4, 1L << 32, 1, new TreeMap<>())), "expiry");
     refusesDraft(new Body.Edit(new Spec(2, 4, 0, 0, new TreeMap<>())), "attempts");

@@ -119,7 +119,7 @@ class OutgoingProxyIT {
 
       LinkStatus nobody = fault(start(configured("http://" + at, "", "hq.test", 443)));
       assertThat(nobody.reason())
-          .isEqualTo("the proxy " + at + " wants a user name and a password");
+          .isEqualTo("the proxy " + at + " requires a user name and a password");
 
       LinkStatus socks = fault(start(configured("socks5://" + at, "", "hq.test", 443)));
       assertThat(socks.reason()).startsWith(at + " does not answer as a proxy: ");
@@ -132,7 +132,7 @@ class OutgoingProxyIT {
     try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
       at = "127.0.0.1:" + silent.getLocalPort();
       assertThat(fault(start(configured("http://" + at, "", "hq.test", 443))).reason())
-          .isEqualTo("the proxy " + at + " does not connect to hq.test:443 in time");
+          .isEqualTo("the proxy " + at + " did not connect to hq.test:443 in time");
     }
     assertThat(fault(start(configured("http://" + at, "", "hq.test", 443))).reason())
         .isEqualTo("nothing listens on the proxy " + at);
@@ -169,7 +169,7 @@ class OutgoingProxyIT {
           .isEqualTo(
               Texts.format(
                   "the proxy 127.0.0.1:%d does not allow connections to 127.0.0.1:%d (status 403);"
-                      + " there is no direct way either",
+                      + " a direct connection also failed",
                   proxy.port(), broker.port()));
     }
   }
@@ -223,7 +223,7 @@ class OutgoingProxyIT {
       assertThat(refused(ways(always("http://me@" + at, "secret"), keys), "https://hq.test:8443/"))
           .contains("does not allow connections to hq.test:8443 (status 403)");
       assertThat(refused(ways(always("socks5://" + at, ""), keys), "https://hq.test/"))
-          .contains("a SOCKS proxy serves only MQTT links");
+          .contains("only MQTT links support the SOCKS proxy");
     }
   }
 

@@ -243,7 +243,7 @@ class MailSenderIT {
       delimiter = '|',
       value = {
         "421 too busy | 421 too busy | TEMPORARY",
-        "554 blocked | 554 blocked | LASTING",
+        "554 blocked | 554 blocked | PERMANENT",
         "220 hi,421 try later,503 bad order | 421 try later | TEMPORARY",
         "220 hi,250 hi,451 no sender now | 451 no sender now | TEMPORARY",
         "220 hi,250 hi,250 ok,250 ok,354 go,452 disk full | 452 disk full | TEMPORARY"

@@ -51,7 +51,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ClientCertificateIT {
   private static final Duration SOON = Duration.ofSeconds(15);
   private static final String GIVE =
-      "name this node's certificate and key as client_cert and client_key";
+      "set client_cert and client_key to this node's certificate and key";
 
   @TempDir Path folder;
 
@@ -167,7 +167,7 @@ class ClientCertificateIT {
     try (Mosquitto broker = Mosquitto.start(folder)) {
       int port = alpnDoor("x-amzn-mqtt-ca", broker.port());
       LinkStatus other = fault(start(port, Tls.pinned(server.pin()).speaking("mqtt")));
-      assertThat(other.reason()).endsWith("does not know the protocol mqtt");
+      assertThat(other.reason()).endsWith("does not support the protocol mqtt");
       Tls right = Tls.pinned(server.pin()).speaking("x-amzn-mqtt-ca");
       MqttLink link = start(port, right);
       awaitUp(link);

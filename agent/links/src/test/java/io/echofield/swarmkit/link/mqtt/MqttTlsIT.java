@@ -89,7 +89,7 @@ class MqttTlsIT {
 
       LinkStatus name = fault(start("127.0.0.1", broker.port(), Tls.authorities(both)));
       assertThat(name.reason()).endsWith("is for another host name");
-      assertThat(name.next()).contains("use a name that the certificate has");
+      assertThat(name.next()).contains("use a host name listed in the certificate");
 
       LinkStatus stranger =
           fault(start("localhost", broker.port(), Tls.authorities(other.certificate())));

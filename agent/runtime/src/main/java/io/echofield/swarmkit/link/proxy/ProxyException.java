@@ -86,8 +86,8 @@ public final class ProxyException extends IOException {
     return new ProxyException(
         getMessage()
             + (unknown
-                ? "; this machine does not know that name, so there is no direct way"
-                : "; there is no direct way either"),
+                ? "; a direct connection also failed: unknown host name"
+                : "; a direct connection also failed"),
         next,
         lasting,
         onlyWay,
@@ -109,13 +109,13 @@ public final class ProxyException extends IOException {
   static ProxyException socksForHttp(ProxyServer proxy, String scheme, String host) {
     return new ProxyException(
         proxy,
-        "a SOCKS proxy serves only MQTT links, and " + proxy.place() + " names one",
+        "only MQTT links support the SOCKS proxy set by " + proxy.place(),
         (proxy.isConfigured()
-                ? "name an http:// proxy there"
-                : "name an http:// proxy in " + scheme + "_proxy")
-            + ", or write "
+                ? "set an http:// proxy there"
+                : "set an http:// proxy in " + scheme + "_proxy")
+            + ", or add "
             + host
-            + " into no_proxy if this machine reaches it directly",
+            + " to no_proxy if this machine reaches it directly",
         true,
         null);
   }
@@ -142,7 +142,7 @@ public final class ProxyException extends IOException {
     return e instanceof SocketTimeoutException
         ? new ProxyException(
             proxy,
-            "the proxy " + proxy.address() + " does not connect to " + target + " in time",
+            "the proxy " + proxy.address() + " did not connect to " + target + " in time",
             "check the proxy and that address" + otherPort(port),
             false,
             e)
@@ -167,14 +167,14 @@ public final class ProxyException extends IOException {
       if (proxy.userName().isEmpty()) {
         return new ProxyException(
             proxy,
-            name + " wants a user name and a password",
+            name + " requires a user name and a password",
             proxy.isConfigured()
-                ? "write proxy: "
+                ? "set proxy: "
                     + proxy.scheme()
                     + "://USER@"
                     + proxy.address()
                     + " and a proxy_password_file"
-                : "write them into "
+                : "add them to "
                     + proxy.place()
                     + ": "
                     + proxy.scheme()
@@ -201,13 +201,12 @@ public final class ProxyException extends IOException {
           null);
     }
     // A proxy of the environment is followed by a direct attempt.
-    String directly =
-        "if this machine reaches " + host + " directly, write that name into no_proxy";
+    String directly = "if this machine reaches " + host + " directly, add it to no_proxy";
     if (status >= SERVER_FAULT_MIN) {
       return new ProxyException(
           proxy,
           name + " cannot reach " + target + shown,
-          "check that address, and whether the other side runs"
+          "check that address, and that the server is running"
               + (proxy.isConfigured() ? "; " + directly : ""),
           false,
           null);

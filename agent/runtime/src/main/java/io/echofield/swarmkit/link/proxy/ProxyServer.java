@@ -59,7 +59,7 @@ public record ProxyServer(
       case "socks", "socks5", "socks5h" -> kind = Kind.SOCKS;
       default -> {
         return new Decoded.Rejected<>(
-            "must be a proxy of the kind http:// or socks5://, not " + scheme + "://; " + FORMS);
+            "must be an http:// or socks5:// proxy, not " + scheme + "://; " + FORMS);
       }
     }
     int port = form.group(4) == null ? PORT_DEFAULT : Integer.parseInt(form.group(4));

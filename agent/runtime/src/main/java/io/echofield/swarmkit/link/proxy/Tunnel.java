@@ -83,7 +83,7 @@ public final class Tunnel {
     }
     Matcher status = STATUS.matcher(head);
     if (!status.lookingAt()) {
-      throw new IOException("it speaks no HTTP");
+      throw new IOException("its response is not HTTP");
     }
     int code = Integer.parseInt(status.group(1));
     if (code < 200 || code > 299) {

@@ -62,7 +62,7 @@ final class ClientKey extends X509ExtendedKeyManager {
             + certificates
             + " and the key in "
             + privateKey
-            + " do not belong together; name the key that this certificate was made for");
+            + " do not belong together; use the key that matches this certificate");
   }
 
   private static Optional<ClientKey> of(List<X509Certificate> all, PemFile.Key found) {

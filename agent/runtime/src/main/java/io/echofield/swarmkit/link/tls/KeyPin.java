@@ -44,7 +44,7 @@ public final class KeyPin extends X509ExtendedTrustManager {
     final boolean repeated;
 
     WrongKeyException(boolean repeated) {
-      super("the broker has another key than expected");
+      super("the broker's key does not match the pin");
       this.repeated = repeated;
     }
   }
@@ -93,19 +93,19 @@ public final class KeyPin extends X509ExtendedTrustManager {
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
-    throw new CertificateException("trusts servers only");
+    throw new CertificateException("client certificates are not supported");
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
       throws CertificateException {
-    throw new CertificateException("trusts servers only");
+    throw new CertificateException("client certificates are not supported");
   }
 
   @Override
   public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
       throws CertificateException {
-    throw new CertificateException("trusts servers only");
+    throw new CertificateException("client certificates are not supported");
   }
 
   @Override

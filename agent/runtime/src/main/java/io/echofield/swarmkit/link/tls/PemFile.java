@@ -61,7 +61,7 @@ public final class PemFile {
       return rejected(file + " holds a damaged certificate", "copy the file again");
     }
     return found.isEmpty()
-        ? rejected(file + " holds no certificate", "name a PEM file with certificates")
+        ? rejected(file + " holds no certificate", "specify a PEM file with certificates")
         : new Decoded.Accepted<>(List.copyOf(found));
   }
 
@@ -69,7 +69,7 @@ public final class PemFile {
     Matcher begin = KEY.matcher(text);
     if (!begin.find()) {
       return rejected(
-          file + " holds no private key", "name the PEM file with the private key as client_key");
+          file + " holds no private key", "set client_key to the PEM file with the private key");
     }
     String kind = begin.group(1) == null ? "" : begin.group(1).strip();
     int end = text.indexOf("-----END ", begin.end());
@@ -77,7 +77,7 @@ public final class PemFile {
     if (kind.equals("ENCRYPTED") || body.contains("ENCRYPTED")) {
       return rejected(
           file + " is encrypted with a password",
-          "name a copy without one: openssl pkey -in " + file + " -out NEW.key");
+          "use an unencrypted copy: openssl pkey -in " + file + " -out NEW.key");
     }
     try {
       byte[] der = Base64.getMimeDecoder().decode(body);
@@ -94,7 +94,7 @@ public final class PemFile {
     try {
       return new Decoded.Accepted<>(FileText.readLenient(file, BYTES_MAX));
     } catch (FileText.TooLongException e) {
-      return rejected(file + " is larger than 1 MiB", "name a PEM file with " + content);
+      return rejected(file + " is larger than 1 MiB", "specify a PEM file with " + content);
     } catch (NoSuchFileException e) {
       return rejected("there is no file " + file, "correct the name or copy the file there");
     } catch (AccessDeniedException e) {
@@ -102,7 +102,7 @@ public final class PemFile {
           "no permission to read " + file,
           "let the user " + System.getProperty("user.name") + " read the file and its folder");
     } catch (IOException e) {
-      return rejected("cannot read " + file + ": " + e.getMessage(), "name a readable PEM file");
+      return rejected("cannot read " + file + ": " + e.getMessage(), "specify a readable PEM file");
     }
   }
 

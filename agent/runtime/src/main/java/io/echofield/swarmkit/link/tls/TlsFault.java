@@ -31,7 +31,7 @@ public record TlsFault(String reason, String next) {
   private static final Pattern ALERT = Pattern.compile(".*Received fatal alert: (\\w+)");
 
   private static final String GIVE_CERTIFICATE =
-      "name this node's certificate and key as client_cert and client_key";
+      "set client_cert and client_key to this node's certificate and key";
 
   private static final String REGISTER = "renew the certificate, or register it there";
 
@@ -74,22 +74,25 @@ public record TlsFault(String reason, String next) {
         || has(e, CertificateNotYetValidException.class)) {
       return fault(
           "the certificate of " + address + " is not valid at this machine's time",
-          "check this machine's clock, else renew the " + server + "'s certificate");
+          "check this machine's clock, or renew the " + server + "'s certificate");
     }
     if (has(e, InvalidAlgorithmParameterException.class)) {
       return fault(
-          "this machine trusts no authority, so it cannot check the " + server + " at " + address,
-          "install the package ca-certificates-java, or name the authority's file as ca_file");
+          "this machine trusts no certificate authority, so it cannot check the "
+              + server
+              + " at "
+              + address,
+          "install the package ca-certificates-java, or set ca_file to the CA certificate");
     }
     if (has(e, CertPathBuilderException.class) || has(e, CertPathValidatorException.class)) {
       return fault(
           "the certificate of " + address + " is from an authority that this link does not trust",
-          "name the authority's file as ca_file" + pinInstead);
+          "set ca_file to the CA certificate" + pinInstead);
     }
     if (e instanceof SSLException && WRONG_NAME.matcher(String.valueOf(e.getMessage())).matches()) {
       return fault(
           "the certificate of " + address + " is for another host name",
-          "use a name that the certificate has" + pinInstead);
+          "use a host name listed in the certificate" + pinInstead);
     }
     return e instanceof SSLException
         ? fault(
@@ -132,21 +135,21 @@ public record TlsFault(String reason, String next) {
       case "no_application_protocol" ->
           new TlsFault(
               server
-                  + " does not know the protocol "
+                  + " does not support the protocol "
                   + client.flatMap(TlsClient::alpn).orElse("of this link"),
               "set alpn to the name that the provider documents");
       case "handshake_failure" ->
           new TlsFault(
               server + " refuses the TLS handshake",
               bare
-                  ? "it may want a client certificate: " + GIVE_CERTIFICATE
-                  : "see its log; it may want another client certificate, or an older TLS");
+                  ? "it may require a client certificate: " + GIVE_CERTIFICATE
+                  : "see its log; it may require another client certificate, or an older TLS");
       default -> new TlsFault(server + " refuses the TLS handshake: " + alert, "see its log");
     };
   }
 
   private static TlsFault wantsCertificate(String server) {
-    return new TlsFault(server + " wants a client certificate", GIVE_CERTIFICATE);
+    return new TlsFault(server + " requires a client certificate", GIVE_CERTIFICATE);
   }
 
   /**
@@ -175,8 +178,8 @@ public record TlsFault(String reason, String next) {
   public static TlsFault ofBreak(String server, TlsClient client) {
     return client.certificate().isEmpty()
         ? new TlsFault(
-            server + " breaks off the TLS handshake",
-            "it may want a client certificate: " + GIVE_CERTIFICATE)
+            server + " aborted the TLS handshake",
+            "it may require a client certificate: " + GIVE_CERTIFICATE)
         : new TlsFault(
             server + " does not accept this link's certificate" + client.expiry(), REGISTER);
   }

@@ -83,7 +83,7 @@ record Interpreter(List<String> words, boolean converts) {
 
   private static Path path(String interpreter, String place) throws IOException {
     if (!interpreter.startsWith("/")) {
-      throw new IOException(place + "write the interpreter's absolute path, like #!/bin/sh");
+      throw new IOException(place + "the interpreter must be an absolute path, like #!/bin/sh");
     }
     String missing =
         place + "there is no interpreter " + interpreter + "; install it, or correct the line";

@@ -27,7 +27,7 @@ public final class ProgramFile {
   public static void check(String program) throws IOException {
     Path path = Path.of(program);
     if (!path.isAbsolute()) {
-      throw new IOException("\"" + program + "\" is no absolute path; write it from / on");
+      throw new IOException("\"" + program + "\" must be an absolute path");
     }
     if (!Files.isRegularFile(path)) {
       throw new IOException("there is no program " + program);

@@ -124,7 +124,7 @@ class ProxiesTest {
   void anUnusableKindIsNamedAndNotIgnored(String proxy) {
     assertThatThrownBy(() -> find(of(Map.of("all_proxy", proxy)), "mqtt://hq:1883"))
         .isInstanceOf(ProxyException.class)
-        .hasMessageStartingWith("$all_proxy must be a proxy of the kind http:// or socks5://, not ")
+        .hasMessageStartingWith("$all_proxy must be an http:// or socks5:// proxy, not ")
         .hasMessageContaining(proxy.substring(0, proxy.indexOf(':')) + "://;");
   }
 
@@ -145,9 +145,9 @@ class ProxiesTest {
   void anHttpClientCannotUseSocks() {
     ClientProxies proxies = new ClientProxies(of(Map.of("all_proxy", "socks5://any:1080")));
     assertThatThrownBy(() -> proxies.find(URI.create("https://hq")))
-        .hasMessage("a SOCKS proxy serves only MQTT links, and $all_proxy names one");
+        .hasMessage("only MQTT links support the SOCKS proxy set by $all_proxy");
     assertThat(proxies.refusal(URI.create("https://hq"), new ConnectException()).orElseThrow())
-        .hasMessageEndingWith("$all_proxy names one; there is no direct way either");
+        .hasMessageEndingWith("set by $all_proxy; a direct connection also failed");
   }
 
   private static ProxyServer server(String text) {

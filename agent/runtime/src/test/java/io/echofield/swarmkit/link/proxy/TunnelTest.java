@@ -92,7 +92,7 @@ class TunnelTest {
           """
           0500 05020001 | the proxy any:1080 does not allow connections to hq:8883
           0500 05050001 | the proxy any:1080 cannot reach hq:8883
-          05ff          | the proxy any:1080 wants a user name and a password
+          05ff          | the proxy any:1080 requires a user name and a password
           48545450      | any:1080 does not answer as a proxy: it does not speak SOCKS 5
           0500          | any:1080 does not answer as a proxy: it closed the connection
           """)

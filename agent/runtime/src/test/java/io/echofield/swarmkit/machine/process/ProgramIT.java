@@ -181,7 +181,7 @@ class ProgramIT {
   @Test
   void anUnsafeProgramIsNotRun() throws Exception {
     assertThatThrownBy(() -> Program.run(List.of("sh"), Waits.ampleDeadlineNanos()))
-        .hasMessage("\"sh\" is no absolute path; write it from / on");
+        .hasMessage("\"sh\" must be an absolute path");
     assertThatThrownBy(() -> Program.run(List.of("/no/such"), Waits.ampleDeadlineNanos()))
         .hasMessage("there is no program /no/such");
     assertThatThrownBy(() -> Program.run(List.of(folder.toString()), Waits.ampleDeadlineNanos()))

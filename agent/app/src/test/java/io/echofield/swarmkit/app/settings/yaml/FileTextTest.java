@@ -52,8 +52,7 @@ class FileTextTest {
   void anOlderCodePageIsRefusedWithItsPlace() throws IOException {
     byte[] bytes = SAMPLE.replace("# Köln", "# Koln\r").getBytes(StandardCharsets.ISO_8859_1);
     assertThat(saved(bytes).faults(AgentFlags.none()))
-        .containsExactly(
-            "echo_config.yaml:2:17: not text in UTF-8; save the file in the encoding UTF-8");
+        .containsExactly("echo_config.yaml:2:17: not valid UTF-8; save the file as UTF-8");
   }
 
   @Test
@@ -61,7 +60,7 @@ class FileTextTest {
     byte[] bytes = (SAMPLE + "\0".repeat(9)).getBytes(StandardCharsets.UTF_8);
     assertThat(saved(bytes).faults(AgentFlags.none()))
         .containsExactly(
-            "echo_config.yaml:5:1: a zero byte, as a power cut leaves them; "
+            "echo_config.yaml:5:1: a zero byte, possibly from a power cut; "
                 + "part of the file may be lost, write it again");
     assertThat(saved(new byte[4096]).faults(AgentFlags.none()))
         .singleElement()
