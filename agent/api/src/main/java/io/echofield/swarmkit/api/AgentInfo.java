@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Facts for the API that the core does not know.
+ * Information about the agent that the API needs and the core does not have.
  *
  * @param node this node's name
  * @param swarm the swarm's name
  * @param live true if an agent runs with links, checks and tasks; false for a store that a command
  *     opened
- * @param incidents when a missing machine needs a person
+ * @param incidents the settings that decide when a missing machine needs attention
  * @param broker describes the embedded broker: {@code "127.0.0.1:1883 running"}; empty if there is
  *     none
- * @param problems returns what else is wrong with this node, each with a {@code ProblemKind}. Not
- *     called on the node's thread
+ * @param problems supplies this node's problems outside the core, each with a {@code ProblemKind}.
+ *     Not called on the driver thread
  */
 public record AgentInfo(
     NodeId node,

@@ -23,7 +23,7 @@ public record ApiAnswer(int exit, Map<String, Object> document) {
   }
 
   /**
-   * Returns this answer.
+   * Returns this answer if it is not an error.
    *
    * @throws CallRefusal if it is an error
    */
@@ -34,7 +34,7 @@ public record ApiAnswer(int exit, Map<String, Object> document) {
     return this;
   }
 
-  /** Returns whether the agent may have done what was asked, although this is an error. */
+  /** Returns whether the call was sent but not answered, so that the agent may have executed it. */
   public boolean isUnanswered() {
     return document.containsKey(Documents.UNANSWERED);
   }
@@ -46,7 +46,7 @@ public record ApiAnswer(int exit, Map<String, Object> document) {
   /**
    * Returns a field as text.
    *
-   * @param path the field's name, or names from the outside in: {@code "task", "status"}
+   * @param path the field's name, or the path to a nested field: {@code "task", "status"}
    * @throws NoSuchElementException if there is no such field; its message is the answer's error if
    *     it has one
    */

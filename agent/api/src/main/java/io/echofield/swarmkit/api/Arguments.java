@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads the arguments of one call with their types. A wrong one causes an {@link
+ * Typed access to the arguments of one call. An invalid argument causes an {@link
  * IllegalArgumentException} that names it.
  */
 public record Arguments(Map<String, Object> values) {
@@ -56,7 +56,7 @@ public record Arguments(Map<String, Object> values) {
               + " but was "
               + (value instanceof String ? "the string \"" + value + "\"" : value));
     }
-    // Up, because 0 often means "no limit".
+    // Round up, because 0 often means "no limit".
     return number.doubleValue() > number.longValue() ? number.longValue() + 1 : number.longValue();
   }
 
@@ -64,7 +64,7 @@ public record Arguments(Map<String, Object> values) {
     return Boolean.TRUE.equals(values.get(name));
   }
 
-  /** Returns the texts of a list; none if the argument is missing. */
+  /** Returns a list argument as strings, or an empty list if the argument is missing. */
   public List<String> list(String name) {
     List<String> texts = new ArrayList<>();
     if (values.get(name) instanceof List<?> list) {
@@ -81,7 +81,7 @@ public record Arguments(Map<String, Object> values) {
     return texts;
   }
 
-  /** Returns whether a text can be the ID of a request, which becomes the salt of its task. */
+  /** Returns whether the string is a valid request ID. The ID becomes the salt of its task. */
   public static boolean isRequestId(String text) {
     return text.matches("[0-9a-f]{" + 2 * Body.Create.SALT_BYTES + "}");
   }

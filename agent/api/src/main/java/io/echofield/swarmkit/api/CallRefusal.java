@@ -21,7 +21,7 @@ public class CallRefusal extends RuntimeException {
     return exit;
   }
 
-  /** Returns what to do about it; may be empty. */
+  /** Returns the suggested next step for the user; may be empty. */
   public String next() {
     return next;
   }

@@ -4,8 +4,8 @@ import io.echofield.swarmkit.core.id.LinkName;
 import io.echofield.swarmkit.link.DataUse;
 import java.util.Optional;
 
-/** Port: knows what links have moved on the wire. Any thread; never blocks. */
+/** Port that provides the data usage of links. Thread-safe; never blocks. */
 public interface DataUseSource {
-  /** Returns what a link moved until now; empty if that is not counted. */
+  /** Returns the data usage of a link so far, or empty if it is not measured. */
   Optional<DataUse> use(LinkName link);
 }

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** Builds the parts that all JSON documents of the API have in common. */
 public final class Documents {
-  /** The field of an error whose call may have been carried out. */
+  /** Name of the field that marks an error after which the call may still have been executed. */
   public static final String UNANSWERED = "unanswered";
 
   private Documents() {}
@@ -23,12 +23,12 @@ public final class Documents {
     return document;
   }
 
-  /** Returns a text for a field that is left out if it is empty. */
+  /** Returns the value for an optional JSON field that is omitted if the string is empty. */
   public static Optional<String> unlessEmpty(String text) {
     return text.isEmpty() ? Optional.empty() : Optional.of(text);
   }
 
-  /** Returns {@code true} for a field that is left out if it is false. */
+  /** Returns the value for an optional JSON field that is omitted if the flag is false. */
   public static Optional<Boolean> unlessFalse(boolean flag) {
     return flag ? Optional.of(true) : Optional.empty();
   }
@@ -37,7 +37,7 @@ public final class Documents {
     return Instant.ofEpochMilli(wallMillis).toString();
   }
 
-  /** Returns a time, unless the clock was not set then. */
+  /** Formats a timestamp, or returns empty if it was taken before the clock was set. */
   public static Optional<String> knownTime(long wallMillis) {
     return WallTime.isPossible(wallMillis) ? Optional.of(time(wallMillis)) : Optional.empty();
   }

@@ -4,7 +4,7 @@ package io.echofield.swarmkit.api;
 public final class Exit {
   public static final int OK = 0;
 
-  /** Not found, a failed task, faults found. */
+  /** General failure: something was not found, a task failed, or a check found errors. */
   public static final int FAILED = 1;
 
   /** The node's own state is not ok, or ledgers of reachable peers differ. */
@@ -22,7 +22,7 @@ public final class Exit {
   /** Denied by policy or signature. */
   public static final int DENIED = 77;
 
-  /** Any fault in a configuration file. */
+  /** A configuration file contains an error. */
   public static final int CONFIG = 78;
 
   private Exit() {}

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Converts between Java records and the JSON objects of answers. Any thread.
+ * Converts between Java records and the JSON objects of answers. Thread-safe.
  *
  * <p>Each component is one field, in the same order: {@code leaseUntil} is {@code lease_until}. So
  * renaming or moving a component changes the released JSON. A component is a {@code String}, {@code
@@ -27,7 +27,7 @@ import java.util.Optional;
  *
  * <p>A component whose name would be a keyword ends with an underscore: {@code default_}.
  *
- * <p>It uses no annotations, which would slow down the start of every command.
+ * <p>This class uses no annotations, because they would slow down the start of every command.
  */
 public final class JsonRecords {
   /**
@@ -36,7 +36,10 @@ public final class JsonRecords {
    */
   public interface Inlined {}
 
-  /** {@code held}: the class of the value, without an {@code Optional} around it. */
+  /**
+   * A record component. {@code held} is the class of its value, without any enclosing {@code
+   * Optional}.
+   */
   private record Component(String name, Field field, Type type, Class<?> held) {
     boolean isInlined() {
       return Inlined.class.isAssignableFrom(held);
@@ -67,7 +70,7 @@ public final class JsonRecords {
     for (Component component : SHAPES.get(record.getClass()).components()) {
       Object value;
       try {
-        // For an accessor method, the JVM would generate and keep a class.
+        // Read the field directly: to invoke the accessor, the JVM would generate and keep a class.
         value = component.field().get(record);
       } catch (IllegalAccessException e) {
         throw new IllegalStateException("cannot read " + component.field(), e);
@@ -121,7 +124,7 @@ public final class JsonRecords {
     }
   }
 
-  /** {@code json}: null if the field is missing. */
+  /** Converts a JSON value to the given type. {@code json} is null if the field is missing. */
   private static Object value(Type type, Object json) {
     Class<?> raw = raw(type);
     Map<?, ?> fields = json instanceof Map<?, ?> map ? map : Map.of();
@@ -178,7 +181,7 @@ public final class JsonRecords {
     return constant(type, UNKNOWN);
   }
 
-  /** Returns whether a JSON value is one of that type. */
+  /** Returns whether a JSON value can be read as the given type. */
   private static boolean fits(Class<?> type, Object json) {
     if (Inlined.class.isAssignableFrom(type)) {
       for (Component component : SHAPES.get(type).components()) {
@@ -217,7 +220,7 @@ public final class JsonRecords {
     return (Class<?>) (type instanceof ParameterizedType generic ? generic.getRawType() : type);
   }
 
-  /** Returns the type of what an {@code Optional}, {@code List} or {@code Map} holds. */
+  /** Returns the element or value type of an {@code Optional}, {@code List} or {@code Map}. */
   private static Type content(Type type) {
     Type[] arguments = ((ParameterizedType) type).getActualTypeArguments();
     return arguments[arguments.length - 1];

@@ -21,14 +21,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds nodes by name or key, and tasks by the first digits of their ID. Called on the node's
+ * Finds nodes by name or key, and tasks by the first digits of their ID. Called on the driver
  * thread.
  */
 public record Lookup(SwarmNode node) {
   private static final Pattern TASK_PREFIX = Pattern.compile("[0-9a-f]{4,32}");
   private static final int KEY_DIGITS = 2 * TaskKey.BYTES;
 
-  /** Two matches prove that more digits are needed; a few more show how many match. */
+  /**
+   * Maximum number of tasks returned for an ID prefix. Two prove that the prefix is ambiguous; a
+   * few more show how many match.
+   */
   private static final int FOUND_MAX = 8;
 
   /**
@@ -84,7 +87,7 @@ public record Lookup(SwarmNode node) {
     return all.stream();
   }
 
-  /** Returns the key IDs of all nodes that have this name or key. Capitals do not matter. */
+  /** Returns the key IDs of all nodes that have this name or key, ignoring case. */
   public Set<String> keys(String name) {
     return all()
         .filter(author -> node.nameOf(author).equalsIgnoreCase(name) || isKey(author, name))
@@ -97,7 +100,7 @@ public record Lookup(SwarmNode node) {
   }
 
   /**
-   * Finds the node of this name or key. Capitals do not matter.
+   * Finds the node with this name or key, ignoring case.
    *
    * @throws IllegalArgumentException if there is none, or more than one
    */

@@ -22,10 +22,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The machines that a call names by the arguments {@code all}, {@code on} and {@code labels}.
+ * The machines that a call selects with the arguments {@code all}, {@code on} and {@code labels}.
  *
- * @param names names, keys and patterns with {@code *} or {@code ?}; {@code !} in front of one
- *     leaves its machines out
+ * @param names names, keys and patterns with {@code *} or {@code ?}; a leading {@code !} excludes
+ *     the matching machines
  * @param labels that each machine must have
  */
 public record MachineChoice(boolean all, List<String> names, SortedMap<String, String> labels) {
@@ -53,12 +53,15 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
     return SEVERAL.matcher(on).find();
   }
 
-  /** Whether it has {@code all}, a list or a pattern, however many machines these match. */
+  /**
+   * Returns whether this selection uses {@code all}, a list or a pattern, however many machines
+   * match.
+   */
   public boolean isSeveral() {
     return all || isSeveral(String.join(",", names));
   }
 
-  /** Whether it is one name and nothing else. */
+  /** Returns whether this selection consists of a single name. */
   public boolean isOne() {
     return !isSeveral() && names.size() == 1 && labels.isEmpty();
   }
@@ -68,12 +71,14 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
   }
 
   /**
-   * The machines of a choice, as they were typed; those of a pattern in the order of their names.
+   * The selected machines, in the order given by the user. The matches of a pattern are sorted by
+   * name.
    *
-   * @param unknown the names of those that are left out because they have not reported their labels
+   * @param unknown the names of the machines that are skipped because they have not reported their
+   *     labels
    */
   public record Matched(List<Author> machines, List<String> unknown) {
-    /** Returns what people should know about the machines that are left out. */
+    /** Returns a notice that lists the skipped machines, if any. */
     public Optional<String> notice() {
       return unknown.isEmpty()
           ? Optional.empty()
@@ -83,7 +88,7 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
   }
 
   /**
-   * Finds the machines. On the node's thread.
+   * Resolves this selection to machines. Must be called on the driver thread.
    *
    * @throws CallRefusal if a name or pattern, or the whole choice, matches none
    */
@@ -121,7 +126,7 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
     return chosen;
   }
 
-  /** Returns the members by their keys; in an open swarm, the nodes that were heard. */
+  /** Returns the names of the members by key; in an open swarm, those of all known nodes. */
   private static SortedMap<Author, String> known(SwarmNode node) {
     SortedMap<Author, String> known = new TreeMap<>();
     Stream<Author> others =
@@ -154,7 +159,8 @@ public record MachineChoice(boolean all, List<String> names, SortedMap<String, S
   }
 
   /**
-   * Matches as a shell does. A regular expression could take exponential time on the node's thread.
+   * Matches a name against a shell-style glob. A regular expression could take exponential time on
+   * the driver thread.
    */
   static boolean matches(String pattern, String name) {
     int at = 0;

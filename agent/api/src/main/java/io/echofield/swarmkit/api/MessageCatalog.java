@@ -20,22 +20,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Turns reasons into sentences, by the files {@code *.properties} beside this class, or by {@code
- * problems.properties} beside the class of the reason's code. Any thread.
+ * Formats reasons as messages, using the {@code *.properties} files next to this class, or {@code
+ * problems.properties} next to the class of the reason's code. Thread-safe.
  *
- * <p>A key is a code, or a code, a dot and a part such as {@code next}. In a text, <code>{name}
- * </code> is a field, <code>{name|one|many}</code> depends on its number or length, and {@code [ ]}
- * encloses words that are left out if one of their fields is missing. A field's value stays text,
- * whatever it contains; if it ends a sentence itself, no second full stop follows.
+ * <p>A key is a code, or a code, a dot and a part such as {@code next}. In a template, <code>
+ * {name} </code> is a field, <code>{name|one|many}</code> depends on its number or length, and
+ * {@code [ ]} encloses words that are left out if one of their fields is missing. A field's value
+ * is never interpreted as a template; if it ends a sentence itself, no second full stop follows.
  */
 public final class MessageCatalog {
   /**
-   * With {@code ECHOFIELD_WORDS=codes} all sentences are replaced by their keys and fields, so that
-   * tests show whether any code depends on words.
+   * Whether messages are replaced by their keys and fields ({@code ECHOFIELD_WORDS=codes}). This
+   * lets tests detect code that depends on wording.
    */
   private static final boolean SHOWS_CODES = "codes".equals(System.getenv("ECHOFIELD_WORDS"));
 
-  /** The part that people copy; it is no sentence. */
+  /** Name of the message part that holds a shell command for the user to copy. */
   public static final String COMMAND = "command";
 
   private static final int NAMES_MAX = 12;
@@ -44,7 +44,9 @@ public final class MessageCatalog {
   private static final Pattern ENDED = Pattern.compile("[.!?]\\z");
   private static final Properties TEXTS = load(MessageCatalog.class, "problems", "reasons");
 
-  /** The texts by the class of a code. Those of a feature are loaded with its first problem. */
+  /**
+   * The templates for each class of codes. Those of a feature are loaded with its first problem.
+   */
   private static final ClassValue<Properties> CATALOGS =
       new ClassValue<>() {
         @Override
@@ -55,13 +57,16 @@ public final class MessageCatalog {
 
   private MessageCatalog() {}
 
-  /** Returns what a reason says. */
+  /** Returns the main message for a reason. */
   public static String of(Reason reason) {
     return text(reason, reason.code().word(), SHOWS_CODES)
         .orElseThrow(() -> new IllegalStateException("no message for " + reason.code().word()));
   }
 
-  /** Returns a further part of a reason's words, such as {@code next}; empty if it has none. */
+  /**
+   * Returns a named part of a reason's message, such as {@code next}, or an empty string if there
+   * is none.
+   */
   public static String of(Reason reason, String part) {
     boolean asCode = SHOWS_CODES && !part.equals(COMMAND);
     return text(reason, reason.code().word() + "." + part, asCode).orElse("");
@@ -85,7 +90,10 @@ public final class MessageCatalog {
     return value instanceof Reason.Span span ? (Object) (span.millis() / 1_000) : value;
   }
 
-  /** Fills the text also if the code is shown, so that a missing field is noticed. */
+  /**
+   * Formats the message with this key. Expands the template even with {@code asCode}, so that a
+   * missing field is detected.
+   */
   private static Optional<String> text(Reason reason, String key, boolean asCode) {
     Reason.Code code = reason.code();
     boolean general = TEXTS.containsKey(code.word()) || TEXTS.containsKey(key);
@@ -123,7 +131,10 @@ public final class MessageCatalog {
         : field.group(isOne(value) ? 2 : 3);
   }
 
-  /** Words the readings in fields that come from the ledger. JSON has such fields as stored. */
+  /**
+   * Makes the readings in a field from the ledger human-readable. JSON output keeps the stored
+   * form.
+   */
   private static String worded(String field, String value) {
     return switch (field) {
       case "seen" -> RepairNote.plainSeen(value);
@@ -150,7 +161,7 @@ public final class MessageCatalog {
         : value.toString();
   }
 
-  /** Returns {@code a, b and c}; of many names the first ones and {@code and 28 more}. */
+  /** Joins names as {@code a, b and c}. A long list is cut off with {@code and 28 more}. */
   public static String names(List<String> names) {
     int last = Math.min(names.size() - 1, NAMES_MAX - 1);
     String end = names.size() > NAMES_MAX ? (names.size() - last) + " more" : names.get(last);

@@ -6,7 +6,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Waits for answers of a node. Any thread but the node's own. */
+/** Waits for results from a node. Must not be called on the driver thread. */
 public final class NodeAnswers {
   private static final long WAIT_MILLIS = 30_000;
 
@@ -21,7 +21,9 @@ public final class NodeAnswers {
     return await(future, WAIT_MILLIS);
   }
 
-  /** The same with another time limit. */
+  /**
+   * Waits up to {@code millisMax} for the result, and returns it or throws the node's exception.
+   */
   public static <T> T await(Future<T> future, long millisMax) {
     try {
       return future.get(millisMax, TimeUnit.MILLISECONDS);

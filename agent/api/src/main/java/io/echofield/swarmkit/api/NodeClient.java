@@ -19,15 +19,15 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Queries and commands the node of this process and waits for its answers. Any thread but the
- * node's own.
+ * Blocking client for the node in this process. Thread-safe, but must not be called on the driver
+ * thread.
  */
 public final class NodeClient {
   public static final String MAKE_SPACE = "free disk space, then try again";
   private static final String TRY_AGAIN =
       "check whether it was done, then try again: the node reopens its store automatically";
 
-  /** Tasks that are read in one step: a few milliseconds of the node's thread. */
+  /** Number of tasks read in one step, which occupies the driver thread for a few milliseconds. */
   public static final int SLICE_TASKS = 50;
 
   private static final int PAGE_TASKS = 1_000;
@@ -53,7 +53,7 @@ public final class NodeClient {
   /**
    * Like {@link #untilTrue}, for a step that needs all tasks to be computed.
    *
-   * @throws CallRefusal if the disk has no room for them
+   * @throws CallRefusal if there is not enough disk space for the task index
    */
   public void untilAllTasks(Function<SwarmNode, Boolean> step) {
     while (!ask(step)) {
@@ -64,12 +64,12 @@ public final class NodeClient {
     }
   }
 
-  /** Returns the answer to a question about the list of all tasks, once that is complete. */
+  /** Runs a query on the task list, after waiting until all tasks are indexed. */
   public <T> T askList(Function<SwarmNode, T> question) {
     Optional<T> answer = Optional.empty();
     while (answer.isEmpty()) {
       untilAllTasks(node -> node.ledger().index().listNext());
-      // The question itself may find a task file damaged.
+      // Check the index again afterwards: the query itself may detect a damaged task file.
       answer =
           ask(
               node -> {
@@ -84,13 +84,13 @@ public final class NodeClient {
   }
 
   /**
-   * Calls {@code read} on the node's thread with each task that has this action, a few at a time.
+   * Calls {@code read} on the driver thread with each task that has this action, a few at a time.
    */
   public void eachTask(ActionName action, BiConsumer<SwarmNode, TaskView> read) {
     eachTask(TaskFilter.of(action), read);
   }
 
-  /** The same for the tasks of any filter. */
+  /** Calls {@code read} on the driver thread with each task that matches the filter. */
   public void eachTask(TaskFilter filter, BiConsumer<SwarmNode, TaskView> read) {
     each(
         filter,
@@ -146,7 +146,7 @@ public final class NodeClient {
         });
   }
 
-  /** Returns the answer to a command, with the ID of its task. */
+  /** Runs a command and returns its answer, which includes the task ID. */
   public ApiAnswer command(Command command, String call) {
     return answer(NodeAnswers.await(driver.command(command)), call);
   }
@@ -169,7 +169,7 @@ public final class NodeClient {
     return ((Reply.Accepted) result).task();
   }
 
-  /** As {@link #command}, for many: several share one commit. */
+  /** Runs several commands in batches that can share a commit, and returns their answers. */
   public List<ApiAnswer> commands(List<Command> commands, String call) {
     List<ApiAnswer> answers = new ArrayList<>();
     for (int from = 0; from < commands.size(); from += SLICE_TASKS) {

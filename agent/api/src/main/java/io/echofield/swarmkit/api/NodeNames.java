@@ -16,8 +16,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Names nodes in answers: by name, and with the beginning of the key where several nodes have that
- * name. Called on the node's thread, for one answer.
+ * Formats node names for one answer, adding a key prefix if several nodes share a name. Confined to
+ * the driver thread.
  */
 public final class NodeNames {
   private final Author self;
@@ -30,7 +30,7 @@ public final class NodeNames {
     this(node.self(), node.board().peers().stream().map(Peer::author).toList(), node::nameOf);
   }
 
-  /** {@code nameOf}: returns the key ID of a node whose name is unknown. */
+  /** Creates an instance. {@code nameOf} must return the key ID of a node whose name is unknown. */
   public NodeNames(Author self, Collection<Author> peers, Function<Author, String> nameOf) {
     this.self = self;
     this.nameOf = nameOf;
@@ -45,7 +45,7 @@ public final class NodeNames {
         .map(member -> member.name().text());
   }
 
-  /** Returns where to type a command that needs the authority's key; empty if that is here. */
+  /** Returns the nodes that hold the authority key, joined by "or"; empty if this node holds it. */
   public static String authorities(SwarmNode node) {
     return node.roster().member(node.self()).filter(Member::hasAuthority).isPresent()
         ? ""
@@ -61,7 +61,7 @@ public final class NodeNames {
         .toList();
   }
 
-  /** Returns a node's name for a sentence. */
+  /** Returns a node's name for use in a message. */
   public String of(Author author) {
     return nameOf.apply(author).equals(author.toString())
         ? "an unknown node (key " + author.brief() + "..)"

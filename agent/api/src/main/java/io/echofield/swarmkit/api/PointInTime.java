@@ -18,12 +18,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the time at which something ends, as people write it in commands and calls: {@code monday},
- * {@code fri 18:00}, {@code 2026-12-24}, {@code 3d}.
+ * Parses an end time as users write it in commands and calls: {@code monday}, {@code fri 18:00},
+ * {@code 2026-12-24}, {@code 3d}.
  *
- * <p>A day without an hour lasts until 23:59. A weekday is the next one, but {@code fri 18:00} may
- * be today. An hour without a day is the next one too. A number needs a unit, because {@code 18}
- * could mean an hour of the day. {@link TimeSpan} reads the durations.
+ * <p>A day without a time means 23:59. A weekday means its next occurrence, but {@code fri 18:00}
+ * may be today. A time without a day also means its next occurrence. A number needs a unit, because
+ * {@code 18} could mean an hour of the day. {@link TimeSpan} parses durations.
  */
 public final class PointInTime {
   private static final String FORMS = "write monday, 18:00, \"fri 18:00\", 2026-12-24, 3d or 12h";
@@ -41,9 +41,9 @@ public final class PointInTime {
   private PointInTime() {}
 
   /**
-   * Returns the time; it may have passed.
+   * Parses a point in time, which may be in the past.
    *
-   * @param now with the zone in which people read their clocks here
+   * @param now the current time, in the user's time zone
    * @return empty if the text is not a time
    */
   public static Optional<Instant> parse(String text, ZonedDateTime now) {
@@ -64,7 +64,7 @@ public final class PointInTime {
     }
   }
 
-  /** This form also has {@code 24:00:00} and leap seconds. */
+  /** Parses an ISO 8601 instant. This format also allows {@code 24:00:00} and leap seconds. */
   private static Optional<Instant> withSeconds(String iso) {
     try {
       return Optional.of(Instant.parse(iso));
@@ -73,12 +73,12 @@ public final class PointInTime {
     }
   }
 
-  /** Returns what to write instead of a text that is not a time. */
+  /** Returns a hint on how to correct an invalid time. */
   public static String advice(String text) {
     return TimeSpan.advice(text).orElse(FORMS);
   }
 
-  /** Reads a date, a day or an hour by the clock of this machine. */
+  /** Parses a date, weekday or time of day in the local time zone. */
   private static Optional<Instant> local(String text, ZonedDateTime now) {
     String words = text.toLowerCase(Locale.ROOT);
     try {
@@ -89,7 +89,7 @@ public final class PointInTime {
       }
       return ofDay(words, now);
     } catch (DateTimeException | ArithmeticException e) {
-      return Optional.empty(); // such as 25:00 or 30 February
+      return Optional.empty(); // invalid value, such as 25:00 or 30 February
     }
   }
 
@@ -109,7 +109,7 @@ public final class PointInTime {
         : Optional.empty();
   }
 
-  /** Reads a day, an hour, or both in any order. */
+  /** Parses a day, a time of day, or both in any order. */
   private static Optional<Instant> ofDay(String text, ZonedDateTime now) {
     List<String> words = List.of(text.split(" ", -1));
     List<String> clocks = words.stream().filter(word -> CLOCK.matcher(word).matches()).toList();
@@ -136,13 +136,13 @@ public final class PointInTime {
             });
   }
 
-  /** Returns the time on the first day, or on the second one if it has passed. */
+  /** Returns {@code time} on {@code day}, or on {@code later} if that has already passed. */
   private static Instant next(LocalDate day, LocalDate later, LocalTime time, ZonedDateTime now) {
     Instant first = at(day, time, now);
     return first.isAfter(now.toInstant()) ? first : at(later, time, now);
   }
 
-  /** {@code word}: such as monday, mon or tues. */
+  /** Parses a full or abbreviated weekday, such as monday, mon or tues. */
   private static Optional<DayOfWeek> weekday(String word) {
     return List.of(DayOfWeek.values()).stream()
         .filter(day -> word.length() >= WEEKDAY_LETTERS_MIN)

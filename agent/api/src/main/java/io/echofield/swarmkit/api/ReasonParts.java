@@ -8,9 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The reason of a task or rule as programs read it. The static methods choose the words for people.
+ * The machine-readable reason for the state of a task or rule. The static methods return
+ * human-readable messages.
  *
- * @param command what to type, if anything helps
+ * @param command the suggested command, if any
  */
 public record ReasonParts(String code, Map<String, Object> fields, Optional<String> command)
     implements Inlined {
@@ -21,18 +22,18 @@ public record ReasonParts(String code, Map<String, Object> fields, Optional<Stri
         part(reason.cause("waits").orElse(reason), MessageCatalog.COMMAND));
   }
 
-  /** Returns a part of the words, such as {@code next}, if the reason has it. */
+  /** Returns a named part of the reason's message, such as {@code next}, if it has one. */
   public static Optional<String> part(Reason reason, String part) {
     return Documents.unlessEmpty(MessageCatalog.of(reason, part));
   }
 
-  /** Returns the words for lists. */
+  /** Returns the short form of the reason's message, for lists. */
   public static String brief(Reason reason) {
     String brief = MessageCatalog.of(reason, "short");
     return brief.isEmpty() ? MessageCatalog.of(reason) : brief;
   }
 
-  /** Returns what to do, first about the reasons within this one; empty if nothing. */
+  /** Returns the suggested next steps, those of nested reasons first; empty if there are none. */
   public static String next(Reason reason) {
     Stream<Reason> within =
         Stream.of("cause", "waits").flatMap(name -> reason.cause(name).stream());

@@ -14,7 +14,7 @@ public final class Row extends LinkedHashMap<String, Object> {
     return source;
   }
 
-  /** Adds the fields of a record. One that is there already keeps its place, with the new value. */
+  /** Adds the fields of a record. An existing field keeps its position and gets the new value. */
   public Row with(Record fields) {
     putAll(JsonRecords.write(fields));
     return this;
@@ -27,7 +27,7 @@ public final class Row extends LinkedHashMap<String, Object> {
     return this;
   }
 
-  /** Adds a text unless it is empty. */
+  /** Adds a string field unless the string is empty. */
   public Row withNonEmpty(String name, String text) {
     return text.isEmpty() ? this : with(name, text);
   }

@@ -38,12 +38,13 @@ public final class ApiServer implements AutoCloseable {
    */
   static final int BODY_BYTES_MAX = 2_097_152;
 
-  /** This header of an answer holds the exit code. */
+  /** Name of the response header that holds the exit code. */
   static final String EXIT_HEADER = "Echofield-Exit";
 
   /**
-   * The argument whose characters are bytes (ISO 8859-1). It travels as the body, and the other
-   * arguments in {@link #ARGUMENTS_HEADER}: Base64 in JSON would take many times its size in heap.
+   * Name of the argument that holds binary data as an ISO 8859-1 string. It is sent as the body,
+   * and the other arguments in {@link #ARGUMENTS_HEADER}: Base64 in JSON would take many times its
+   * size in heap.
    */
   public static final String RAW = "raw";
 
@@ -69,9 +70,12 @@ public final class ApiServer implements AutoCloseable {
   private final byte[] token;
   private final Map<String, Stream> streams = new ConcurrentHashMap<>();
 
-  /** Answers a call for as long as it likes, and closes the exchange itself. */
+  /** Handler of a streaming call. It may respond indefinitely, and closes the exchange itself. */
   public interface Stream {
-    /** {@code ignored}: the fields that name the call's arguments; a stream takes none. */
+    /**
+     * Streams the response. A streaming call takes no arguments; {@code ignored} holds the warning
+     * fields about any that were sent.
+     */
     void handle(HttpExchange exchange, Map<String, Object> ignored) throws IOException;
   }
 
@@ -105,12 +109,12 @@ public final class ApiServer implements AutoCloseable {
     return server.port();
   }
 
-  /** Handles requests below another path too; the handler checks access itself. */
+  /** Registers a handler for an additional path prefix. The handler must check access itself. */
   public void room(String path, HttpHandler handler) {
     server.serve(path, handler);
   }
 
-  /** Lets a handler answer a call, also by GET. */
+  /** Registers the handler of a streaming call, which also accepts GET. */
   public void stream(String call, Stream handler) {
     streams.put(call, handler);
   }
@@ -129,8 +133,8 @@ public final class ApiServer implements AutoCloseable {
    */
   @Override
   public void close() {
-    // HttpServer.stop(0) breaks off answers, and a longer delay is always waited out in full, even
-    // by an idle server. The pool knows when its threads have finished.
+    // Wait on the thread pool instead of the server: HttpServer.stop(0) aborts responses, and with
+    // a longer delay even an idle server waits for all of it.
     try {
       if (!threads.finish(ANSWERS_MILLIS_MAX)) {
         LOG.warn(

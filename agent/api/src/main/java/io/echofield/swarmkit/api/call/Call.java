@@ -13,10 +13,11 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * A call of the agent's API, and what answers it. Its arguments are checked against the signature
- * first. Nothing else lists calls.
+ * A call of the agent's API, with its handler. Its arguments are validated against the signature
+ * first. This is the only declaration that a call needs.
  *
- * @param isBrief whether it ends soon and never restarts the node, so that a restart waits for it
+ * @param isBrief whether the call is short and never restarts the node, so that a restart can wait
+ *     for it
  * @param dryRun if empty, a dry run only names what the call would change
  */
 public record Call(
@@ -24,7 +25,7 @@ public record Call(
     Function<Arguments, ApiAnswer> handler,
     boolean isBrief,
     Optional<DryRun> dryRun) {
-  /** Answers a call, on any thread but the node's. */
+  /** Handles a call. Never invoked on the driver thread. */
   public interface Handler {
     /**
      * Returns the document of the answer, which begins as {@code Documents.of(NAME)}.
@@ -40,7 +41,10 @@ public record Call(
     Record answer(Arguments arguments) throws IOException;
   }
 
-  /** Checks as much of a call as can be checked without a change, by making other calls. */
+  /**
+   * Dry run of a call: validates as much as possible through other calls, without changing
+   * anything.
+   */
   public interface DryRun {
     ApiAnswer answer(
         BiFunction<String, Map<String, Object>, ApiAnswer> calls, Map<String, Object> arguments);
@@ -81,7 +85,7 @@ public record Call(
     return new Call(signature, handler, isBrief, Optional.of(how));
   }
 
-  /** Lets the handler make the dry run, for which it gets this flag. */
+  /** Returns a copy whose dry run invokes the regular handler with this flag set. */
   public Call withDryRun(String flag) {
     return withDryRun(
         (calls, arguments) -> {

@@ -13,15 +13,21 @@ import java.util.Map;
 
 /** Reads the arguments of an HTTP request. */
 public final class CallBody {
-  /** Begins the name of an argument that was sent in the URL, which no call takes. */
+  /**
+   * Prefix for the names of arguments that were sent in the URL. No call accepts such arguments.
+   */
   static final String IN_URL = "?";
 
-  /** A small value takes many times more heap than bytes, so a body with more is refused. */
+  /**
+   * Maximum number of JSON tokens in a body. A small value takes far more heap than its encoding.
+   */
   static final int TOKENS_MAX = 20_000;
 
   private static final int DEPTH_MAX = 64;
 
-  /** The parser keeps thousands of names from one call to the next. */
+  /**
+   * Maximum length of a JSON field name, because the parser caches thousands of names across calls.
+   */
   private static final int NAME_BYTES_MAX = 1_024;
 
   private static final JSON READER =
@@ -41,7 +47,7 @@ public final class CallBody {
   /**
    * Returns the arguments in the body and the URL.
    *
-   * @throws CallRefusal if the body is no JSON object, or too large a one
+   * @throws CallRefusal if the body is not a JSON object or is too large
    */
   static Map<String, Object> arguments(byte[] body, URI uri) {
     Map<String, Object> arguments = new LinkedHashMap<>(object(body));
@@ -52,7 +58,7 @@ public final class CallBody {
     return arguments;
   }
 
-  /** Like {@link #arguments}, for the body alone. */
+  /** Parses the arguments in the body, without those in the URL. */
   public static Map<String, Object> object(byte[] body) {
     try {
       Map<String, Object> object = body.length == 0 ? null : READER.mapFrom(body);

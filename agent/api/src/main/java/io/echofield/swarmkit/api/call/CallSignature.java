@@ -9,12 +9,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a call takes, changes and answers, and who may make it.
+ * Declares a call's arguments, effect and answer, and who may make it.
  *
- * @param answer for docs/reference/http.md, with the names of the fields in backquotes; empty if
- *     other programs cannot rely on the call
- * @param change such as {@code cancel the task}; empty if the call only reads
- * @param isRepeatable whether making it twice does no more than making it once
+ * @param answer a description of the answer for docs/reference/http.md, with the names of the
+ *     fields in backquotes; empty if other programs cannot rely on the call
+ * @param change a description of the effect, such as {@code cancel the task}; empty if the call is
+ *     read-only
+ * @param isRepeatable whether the call is idempotent
  */
 public record CallSignature(
     String name,
@@ -23,11 +24,13 @@ public record CallSignature(
     String change,
     boolean isRepeatable,
     Caller caller) {
-  /** Who may make a call, beside commands and programs that have the agent's token. */
+  /** Who may make a call, in addition to commands and programs that have the agent's token. */
   public enum Caller {
-    /** Nobody else. Right for all that changes members, keys, settings or logins. */
+    /**
+     * Only holders of the token. Use this for calls that change members, keys, settings or logins.
+     */
     TOKEN_ONLY,
-    /** A browser that an operator has logged in. */
+    /** A browser in which an operator has logged in. */
     LOGIN,
     /** Anybody with the link to the dashboard. */
     READER
@@ -39,10 +42,10 @@ public record CallSignature(
     }
   }
 
-  /** The bound of an argument that has no other one. */
+  /** Default maximum length of an argument. */
   static final int USUAL_CHARACTERS_MAX = 4_096;
 
-  /** The bound of lists, objects and short files. */
+  /** Maximum length of an argument that holds a list, an object or a short file. */
   public static final int LONG_CHARACTERS_MAX = 65_536;
 
   /** The JSON type of an argument. */
@@ -80,7 +83,7 @@ public record CallSignature(
   /**
    * One argument of a call. The call itself checks the range of a number.
    *
-   * @param charactersMax longest value; a list or object counts with all that it contains
+   * @param charactersMax maximum length of the value; for a list or object, of all its contents
    * @param needs the argument without which this one has no effect, or empty
    */
   public record Argument(String name, JsonType type, String help, int charactersMax, String needs) {
@@ -108,7 +111,7 @@ public record CallSignature(
       return of(name, JsonType.TIME);
     }
 
-    /** Returns a string that holds a whole file or record. */
+    /** Returns a string argument that is large enough for an entire file or record. */
     public static Argument file(String name) {
       return text(name).upTo(ApiServer.BODY_BYTES_MAX);
     }
@@ -118,7 +121,7 @@ public record CallSignature(
       return new Argument(name, type, "", several ? LONG_CHARACTERS_MAX : USUAL_CHARACTERS_MAX, "");
     }
 
-    /** Adds the meaning, for the reference and for errors. */
+    /** Returns a copy with help text for the reference and for error messages. */
     public Argument meaning(String text) {
       return new Argument(name, type, text, charactersMax, needs);
     }
@@ -147,7 +150,7 @@ public record CallSignature(
     return new CallSignature(name, arguments, answer, what, true, caller);
   }
 
-  /** Promises the call to other programs in all later releases, with such an answer. */
+  /** Declares the call as supported in all later releases, and describes its answer. */
   public CallSignature supported(String described) {
     return new CallSignature(name, arguments, described, change, isRepeatable, caller);
   }
@@ -161,7 +164,7 @@ public record CallSignature(
     return new CallSignature(name, arguments, answer, change, isRepeatable, Caller.READER);
   }
 
-  /** Lets the dashboard make the call in a browser that an operator has logged in. */
+  /** Lets the dashboard make the call in a browser in which an operator has logged in. */
   public CallSignature forLogins() {
     return new CallSignature(name, arguments, answer, change, isRepeatable, Caller.LOGIN);
   }
@@ -184,7 +187,7 @@ public record CallSignature(
     return Documents.of("dry-run").with("would", change);
   }
 
-  /** Whether it has the arguments of {@link #forMachines}. */
+  /** Returns whether the call has the machine selection arguments of {@link #forMachines}. */
   public boolean takesMachines() {
     return argument("all").isPresent() && argument("on").isPresent();
   }
@@ -197,7 +200,9 @@ public record CallSignature(
     return arguments.stream().map(Argument::name).toList();
   }
 
-  /** Numbers and other single values are read as their text. */
+  /**
+   * Returns whether the value is a scalar, such as a number. Any scalar can be read as a string.
+   */
   private static boolean isSingle(Object value) {
     return value != null
         && !(value instanceof Map<?, ?>

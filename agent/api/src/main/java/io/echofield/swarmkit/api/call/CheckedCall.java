@@ -27,18 +27,18 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Compares the arguments of one call with its {@link CallSignature}, before anything is done.
+ * Validates the arguments of one call against its {@link CallSignature} before the call runs.
  *
- * <p>A call gets only the arguments of its form, each within its bound. The answer names all others
- * in {@code ignored_arguments}, and its {@code warning} says why.
+ * <p>A call gets only the arguments in its signature, each within its length limit. The answer
+ * names all others in {@code ignored_arguments}, and its {@code warning} says why.
  */
 public final class CheckedCall {
-  /** A call with more arguments is refused. */
+  /** Maximum number of arguments in a call. */
   static final int ARGUMENTS_MAX = 256;
 
   private static final String DRY_RUN = "dry_run";
 
-  /** An answer repeats this much of an unknown name. */
+  /** Maximum number of characters of an unknown name that an answer quotes. */
   private static final int NAME_CHARACTERS_MAX = 64;
 
   private static final Instant TIME_MIN = firstSecond(0);
@@ -46,7 +46,7 @@ public final class CheckedCall {
 
   /** Answers a call whose arguments were checked. */
   public interface Answerer {
-    /** With {@code dryRun} it must change nothing. */
+    /** Handles the call. Must not change anything if {@code dryRun} is true. */
     ApiAnswer answer(Map<String, Object> arguments, boolean dryRun);
   }
 
@@ -68,7 +68,7 @@ public final class CheckedCall {
   }
 
   /**
-   * Refuses a call, or lets {@code answerer} answer it.
+   * Validates a call and passes it to {@code answerer}, or returns an error.
    *
    * @param self the name of the node that is called
    */
@@ -96,14 +96,16 @@ public final class CheckedCall {
     return new ApiAnswer(answer.exit(), document);
   }
 
-  /** Returns the fields that name the arguments of a call that takes none. */
+  /**
+   * Returns the warning fields that report all arguments as ignored, for a call that takes none.
+   */
   public static Map<String, Object> allIgnored(String verb, Map<String, Object> arguments) {
     CheckedCall call = new CheckedCall(CallSignature.of(verb), arguments);
     call.given.keySet().stream().limit(ARGUMENTS_MAX).forEach(call::ignoreUnknown);
     return call.notes();
   }
 
-  /** Refuses a call that is none of the {@code known} ones. */
+  /** Returns the error for an unknown call, suggesting a similar name from {@code known}. */
   public static ApiAnswer unknown(String verb, Stream<CallSignature> known) {
     String shown = shown(verb);
     List<String> names = known.filter(CallSignature::isSupported).map(CallSignature::name).toList();
@@ -200,7 +202,10 @@ public final class CheckedCall {
     return LocalDate.of(year, 1, 1).atStartOfDay().toInstant(ZoneOffset.UTC);
   }
 
-  /** False for a text that is no time: the call explains the form. */
+  /**
+   * Returns whether a time is outside the supported years. False if it cannot be parsed, because
+   * the handler reports that.
+   */
   private static boolean isOutOfRange(String text) {
     return PointInTime.parse(text, ZonedDateTime.now(ZoneId.systemDefault()))
         .filter(time -> time.isBefore(TIME_MIN) || time.isAfter(TIME_MAX))
@@ -211,7 +216,7 @@ public final class CheckedCall {
     String name = argument.name();
     JsonType type = argument.type();
     if (type.fits(value) || type == JsonType.NUMBER || type == JsonType.TIME) {
-      // The call refuses a wrong number or time, and names the range.
+      // The handler itself rejects an invalid number or time, and reports the valid range.
       used.put(name, value);
     } else if (type == JsonType.FLAG && flag(value).isPresent()) {
       used.put(name, flag(value).get());
@@ -227,14 +232,19 @@ public final class CheckedCall {
     }
   }
 
-  /** Without such an argument, a call would change other machines than were meant. */
+  /**
+   * Returns whether the argument selects machines, so that ignoring it would affect the wrong ones.
+   */
   private boolean isChoice(String name, Object value) {
     boolean narrows =
         name.equals("labels") && (form.argument("any").isEmpty() || given.containsKey("all"));
     return !isEmpty(value) && (name.equals("all") || narrows);
   }
 
-  /** Any spelling applies: ignoring one would do what its sender wanted to avoid. */
+  /**
+   * Returns whether the key is any spelling of {@code dry_run}. Ignoring a variant would make the
+   * change that the caller wanted to avoid.
+   */
   private static boolean isDryRun(String key) {
     return shown(key).toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "").equals("dryrun");
   }
@@ -254,7 +264,10 @@ public final class CheckedCall {
     }
   }
 
-  /** Reads a flag as shells and forms write it; empty if it is neither true nor false. */
+  /**
+   * Parses a boolean as written by shell scripts and HTML forms; empty if it is neither true nor
+   * false.
+   */
   static Optional<Boolean> flag(Object value) {
     return switch (value.toString().strip().toLowerCase(Locale.ROOT)) {
       case "true", "yes", "on", "1", "1.0" -> Optional.of(true);
@@ -263,7 +276,10 @@ public final class CheckedCall {
     };
   }
 
-  /** Returns whether a value says nothing. Some languages write an empty object as {@code []}. */
+  /**
+   * Returns whether a value is blank or an empty collection. Some languages write an empty object
+   * as {@code []}.
+   */
   static boolean isEmpty(Object value) {
     return value.toString().isBlank()
         || (value instanceof Collection<?> list && list.isEmpty())

@@ -4,7 +4,7 @@ import io.echofield.swarmkit.api.AgentCalls;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The calls of an agent in this process, with what each one declares. */
+/** The API of an agent in this process, which also exposes the signatures of its calls. */
 public interface DeclaredCalls extends AgentCalls {
   Stream<CallSignature> signatures();
 

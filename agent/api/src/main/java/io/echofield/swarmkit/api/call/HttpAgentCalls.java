@@ -19,7 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/** Calls a running agent over loopback HTTP. Any thread. */
+/** Calls a running agent over loopback HTTP. Thread-safe. */
 public final class HttpAgentCalls implements AgentCalls {
   /** Host and port as in a URL. */
   private final String place;
@@ -28,7 +28,10 @@ public final class HttpAgentCalls implements AgentCalls {
   private final int timeoutMillis;
   private final Predicate<String> isRepeatable;
 
-  /** {@code isRepeatable} is asked about the name of a call that got no answer. */
+  /**
+   * Creates a client. {@code isRepeatable} decides by its name whether an unanswered call is safe
+   * to repeat.
+   */
   public HttpAgentCalls(
       String host, int port, String token, int timeoutMillis, Predicate<String> isRepeatable) {
     this.isRepeatable = isRepeatable;
@@ -71,10 +74,10 @@ public final class HttpAgentCalls implements AgentCalls {
 
   @Override
   public void close() {
-    // every call has its own connection
+    // Nothing to close: every call has its own connection.
   }
 
-  /** Sends a whole request: from here on the agent may carry it out. */
+  /** Sends the complete request. Once this returns, the agent may execute it. */
   private HttpURLConnection send(String call, Map<String, Object> arguments) throws IOException {
     URI uri = URI.create("http://" + place + ApiServer.PATH + call);
     HttpURLConnection connection = (HttpURLConnection) uri.toURL().openConnection();

@@ -17,7 +17,7 @@ import java.util.function.BiConsumer;
  * Finds the arguments of {@code task.add} that must not be ignored: without them the task would run
  * on another node, at another time or with other parameters than its author meant.
  *
- * @param used those of the given arguments that the call would get
+ * @param used the arguments that would be passed to the handler
  */
 record MisspeltArguments(
     CallSignature form, Map<String, Object> given, Map<String, Object> used, NodeId self) {
@@ -25,7 +25,7 @@ record MisspeltArguments(
   private static final List<String> DECISIVE =
       List.of("action", "params", "on", "labels", "expires_s", "after", "exclusive", "batch");
 
-  /** Words that people try in place of an argument's name. */
+  /** Maps common wrong argument names to the intended ones. */
   private static final Map<String, String> MEANT =
       Map.of(
           "target",
@@ -49,13 +49,17 @@ record MisspeltArguments(
           "depends_on",
           "after");
 
-  /** A shorter word is one letter away from too many others. */
+  /**
+   * Minimum length of a name for typo detection. A shorter one is one letter away from too many
+   * words.
+   */
   private static final int MISSPELT_CHARACTERS_MIN = 5;
 
   /**
    * Validates the arguments.
    *
-   * @param ignore takes an argument that earlier releases ignored too, and the reason
+   * @param ignore receives the name of each argument to ignore, as earlier releases did, and the
+   *     reason
    * @throws CallRefusal for the first mistake, unless the task is {@code unchecked}
    */
   void judge(BiConsumer<String, String> ignore) {
@@ -91,10 +95,10 @@ record MisspeltArguments(
     }
   }
 
-  /** Returns the missing argument for which an unknown one stands. */
+  /** Returns the argument that the caller probably meant by an unknown name. */
   private Optional<String> meant(String key, Object value) {
     if (key.equals("idempotent")) {
-      // Only another node's claim repeats a task that was started.
+      // A started task runs again only if another node claims it.
       boolean repeats = isAnyNode() && !isSet("exclusive");
       if (repeats && !CheckedCall.flag(value).orElse(true)) {
         return Optional.of("exclusive");
@@ -107,7 +111,10 @@ record MisspeltArguments(
         .filter(name -> isLost(name, value) && wouldChange(name, value));
   }
 
-  /** An argument that is given too applies, but further parameters would be lost. */
+  /**
+   * Returns whether ignoring the value loses information: the intended argument is absent, or the
+   * value holds further parameters.
+   */
   private boolean isLost(String name, Object value) {
     return !given.containsKey(name) || (name.equals("params") && value instanceof Map<?, ?>);
   }
@@ -119,7 +126,7 @@ record MisspeltArguments(
             && DidYouMean.distance(word, name) <= 1);
   }
 
-  /** Returns whether the task would be another one if the argument had this value. */
+  /** Returns whether passing this value for the argument would change the task. */
   private boolean wouldChange(String name, Object value) {
     JsonType type = form.argument(name).orElseThrow().type();
     if (name.equals("on")) {

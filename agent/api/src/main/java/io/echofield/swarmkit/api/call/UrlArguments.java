@@ -21,7 +21,7 @@ public final class UrlArguments {
    * Returns the arguments that are not empty, each with the type that the call declares.
    *
    * @param query {@code status=open&limit=100}; null if there is none
-   * @throws IllegalArgumentException if it is not well formed
+   * @throws IllegalArgumentException if the query is malformed
    */
   public static Map<String, Object> read(CallSignature call, String query) {
     Map<String, Object> arguments = new TreeMap<>();

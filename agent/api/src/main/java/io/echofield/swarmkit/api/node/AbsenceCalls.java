@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Declares machines away, and here again. Any thread but the node's own. */
+/** Handles {@code node.away} and {@code node.back}. Must not be called on the driver thread. */
 record AbsenceCalls(NodeClient client, AgentInfo info, AlertIndex alertIndex) {
 
   ApiAnswer away(Arguments arguments) {
@@ -36,7 +36,7 @@ record AbsenceCalls(NodeClient client, AgentInfo info, AlertIndex alertIndex) {
           ReturnTimeFormat.exact(until, ZoneId.systemDefault()) + " has passed",
           "give a later time");
     }
-    // The ledger has whole seconds.
+    // Round up, because the ledger stores whole seconds.
     long seconds = until.getEpochSecond() + (until.getNano() > 0 ? 1 : 0);
     return declare(arguments, State.AWAY, seconds * 1_000);
   }
@@ -96,9 +96,10 @@ record AbsenceCalls(NodeClient client, AgentInfo info, AlertIndex alertIndex) {
   }
 
   /**
-   * The other nodes would ignore what a plain member declares about another machine.
+   * Checks that this node may make a declaration about the machine. Peers ignore declarations that
+   * a non-operator makes about another machine.
    *
-   * @param what it would say, with {@code %s} for the machine
+   * @param what the attempted action for the error message, with {@code %s} for the machine
    */
   static void requireRight(SwarmNode node, Author machine, String what) {
     String named = node.nameOf(machine);

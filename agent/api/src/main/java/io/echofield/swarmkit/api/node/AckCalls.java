@@ -32,24 +32,28 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /**
- * Answers {@code ack}, which records that problems are {@link Acknowledgement}, and ends such
- * records about this node when their problems are over. Any thread but the node's own.
+ * Handles {@code ack}, which records an {@link Acknowledgement} for problems, and withdraws this
+ * node's acknowledgements once their problems are resolved. Must not be called on the driver
+ * thread.
  */
 final class AckCalls {
-  /** A problem that is missing at two looks this far apart is over. */
+  /**
+   * Interval between checks for resolved problems. A problem must be absent in two consecutive
+   * checks.
+   */
   private static final long LOOK_NANOS = 30_000_000_000L;
 
-  /** Runs a function with the list of problems, on the node's thread. */
+  /** Runs a function with the list of problems, on the driver thread. */
   interface Source {
     <T> T with(BiFunction<NodeSnapshot, List<Problem>, T> answer);
   }
 
-  /** The records to write, and the answer after that. */
+  /** The records to write, and the answer to return once they are written. */
   private record Plan(List<Command> records, Acknowledged answer) {}
 
-  /** One thing that is wrong with one machine. */
+  /** One condition on one machine that can be acknowledged. */
   private record Mark(Problem part, Problem.Machine machine, String about) {
-    /** Whether the word names the problem of this mark's group. */
+    /** Returns whether {@code word} names a problem of the task group that this mark belongs to. */
     boolean isOfGroup(Problem problem, String word) {
       String group = part.reason.text("group");
       return !group.isEmpty()
@@ -67,7 +71,7 @@ final class AckCalls {
   private final FleetHistory memory;
   private final Source problems;
 
-  // of the thread that calls endWhatIsOver
+  // The next two fields are confined to the thread that calls withdrawResolved.
   private long lookedNanos = System.nanoTime();
   private List<String> missed = List.of();
 
@@ -77,7 +81,10 @@ final class AckCalls {
     this.problems = problems;
   }
 
-  /** Takes back what is known about this node and over, so that its return is news. One thread. */
+  /**
+   * Withdraws the acknowledgements of this node's resolved problems, so that a recurrence is
+   * reported again. Not thread-safe.
+   */
   void endWhatIsOver() {
     if (System.nanoTime() - lookedNanos < LOOK_NANOS) {
       return;
@@ -111,7 +118,7 @@ final class AckCalls {
 
   Acknowledged ack(Arguments arguments) {
     boolean undo = arguments.flag("undo");
-    // The ledger has whole seconds.
+    // Round up, because the ledger stores whole seconds.
     long until = undo ? 0 : arguments.time("until").plusMillis(999).getEpochSecond() * 1_000;
     if (!undo && until <= System.currentTimeMillis()) {
       throw new IllegalArgumentException(
@@ -169,7 +176,10 @@ final class AckCalls {
             Problems.rows(chosen.stream().distinct().toList(), snapshot.nowMillis())));
   }
 
-  /** Returns the marks that are known; with {@code orOpen} also those that need a person. */
+  /**
+   * Returns the acknowledged conditions of a problem; with {@code orOpen} also those that need
+   * attention.
+   */
   private static List<Mark> marks(NodeSnapshot snapshot, Problem problem, boolean orOpen) {
     List<Mark> marks = new ArrayList<>();
     for (Problem part : problem.parts()) {
@@ -197,7 +207,10 @@ final class AckCalls {
     return machines.stream().map(Problem.Machine::typed).collect(Collectors.joining(","));
   }
 
-  /** A node that only the configuration names has no key to look up. */
+  /**
+   * Finds a machine by name or key, including nodes that are only named in the configuration and
+   * have no key.
+   */
   private static Problem.Machine machine(NodeSnapshot snapshot, String typed) {
     return snapshot.peers().stream()
         .filter(view -> view.author().isEmpty() && view.label().equalsIgnoreCase(typed))

@@ -55,13 +55,15 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Answers calls with the data of the node in this process. Any thread; each call waits for the
- * node's thread.
+ * Answers calls with the data of the node in this process. Thread-safe; each call waits for the
+ * driver thread.
  */
 public final class AgentApi implements DeclaredCalls {
   private static final long STREAM_ENTRIES = 32;
 
-  /** {@code status} waits for the ledger hash if that costs at most so many tasks: some 50 ms. */
+  /**
+   * Maximum number of tasks that {@code status} processes to update the ledger hash: about 50 ms.
+   */
   private static final long HASH_COST_MAX = 1_024;
 
   private static final Argument NODE = text("node");
@@ -81,7 +83,7 @@ public final class AgentApi implements DeclaredCalls {
   /**
    * Creates the API of one node.
    *
-   * @param actions which this node can run
+   * @param actions the actions that this node can run
    * @param stop starts to stop the agent and returns immediately
    */
   public AgentApi(
@@ -213,22 +215,23 @@ public final class AgentApi implements DeclaredCalls {
     }
   }
 
-  /** Returns the steps of the calls about tasks, for features that build on them. */
+  /** Returns the handlers of the task calls, for features that build on them. */
   public TaskCalls tasks() {
     return tasks;
   }
 
   @Override
   public void close() {
-    // the agent outlives its calls
+    // Nothing to close: the agent outlives its API.
   }
 
   /**
-   * Returns a step towards the ledger hash, to repeat before a call that needs it. It leaves the
-   * hash out once entries stream in, which change it faster than the steps compute it.
+   * Returns a step that computes the ledger hash incrementally; repeat it before a call that needs
+   * the hash. It skips the hash once entries stream in, because they change it faster than it is
+   * computed.
    *
-   * @param exact false: the call can do with an earlier hash and without old tasks, if these cost
-   *     much
+   * @param exact false if an earlier hash and only recent tasks suffice when the full computation
+   *     is expensive
    */
   private static Function<SwarmNode, Boolean> towardsHash(boolean exact) {
     AtomicLong first = new AtomicLong(Long.MAX_VALUE);
@@ -282,7 +285,10 @@ public final class AgentApi implements DeclaredCalls {
         node -> node.ledger().index().recentNext() && memory.alertIndex().follow(node));
   }
 
-  /** Answers with the list of problems, which on a running node depends on all tasks. */
+  /**
+   * Applies a function to the current problems. A running node first reads changed tasks, on which
+   * the problems depend.
+   */
   private <T> T problems(BiFunction<NodeSnapshot, List<Problem>, T> answer) {
     if (info.live()) {
       readTasks();
@@ -307,27 +313,30 @@ public final class AgentApi implements DeclaredCalls {
     return problemsNow((snapshot, all) -> new NodeDocuments(snapshot).status(withRemoved, all));
   }
 
-  /** Continues with what an earlier process knew about the causes of problems. */
+  /** Restores the fleet history that an earlier process saved. */
   public void recall(FleetHistory.Kept kept) {
     client.run(node -> memory.recall(kept));
     recalledLinks = kept.lastLinks();
   }
 
-  /** Returns the last link of each machine, as an earlier process knew it. */
+  /** Returns the link on which each machine was last reachable, as saved by an earlier process. */
   public Map<Author, LinkName> recalledLinks() {
     return recalledLinks;
   }
 
   /**
-   * Takes note of the states of machines and links, which costs little. One thread.
+   * Records the current states of machines and links in the fleet history. Cheap; not thread-safe.
    *
-   * @return what to keep for a later process; empty if no state changed since the last call
+   * @return the history to persist; empty if no state changed since the last call
    */
   public Optional<FleetHistory.Kept> glance() {
     return client.ask(node -> memory.glance(node, statuses(), System.currentTimeMillis()));
   }
 
-  /** Ends the records of known problems that are over. One thread, every few seconds. */
+  /**
+   * Withdraws the acknowledgements of resolved problems. Call every few seconds, from a single
+   * thread.
+   */
   public void endKnownProblems() {
     known.endWhatIsOver();
   }
@@ -337,7 +346,8 @@ public final class AgentApi implements DeclaredCalls {
   }
 
   /**
-   * Answers in Prometheus' text format. If the store is down, the answer has what is still known.
+   * Returns the metrics in the Prometheus text format. If the store is down, returns those that do
+   * not need it.
    */
   private ApiAnswer metrics() {
     int faults = driver.storeNotices().size();
@@ -355,7 +365,8 @@ public final class AgentApi implements DeclaredCalls {
    * Returns the answer of {@code overview}, without what features add; empty while the store is
    * down.
    *
-   * @param quick fold changed tasks in one step at most, so that the counts of tasks may be missing
+   * @param quick whether to process changed tasks for at most one step, so that the task counts may
+   *     be missing
    */
   public Optional<Overview> overview(boolean quick) {
     try {
@@ -384,7 +395,7 @@ public final class AgentApi implements DeclaredCalls {
         });
   }
 
-  /** Reads the newest tasks in small steps. */
+  /** Handles {@code why.health}, reading the newest tasks in small steps. */
   private ApiAnswer whyHealth() {
     client.untilTrue(node -> node.ledger().index().recentNext());
     List<TaskSortKey> newest =
@@ -442,7 +453,8 @@ public final class AgentApi implements DeclaredCalls {
   }
 
   /**
-   * Cheap for a ledger of any size, so that programs can poll it until two nodes have converged.
+   * Handles {@code ledger.heads}. Cheap for a ledger of any size, so that programs can poll it
+   * until two nodes have converged.
    */
   private static ApiAnswer ledgerHeads(SwarmNode node) {
     return Documents.of("ledger.heads")

@@ -15,10 +15,11 @@ import java.util.Optional;
 public record HealthExplanation(
     String node, String state, List<Trouble> troubles, List<String> faults, String week) {
   /**
-   * A reading that is unwell, or on which a rule is about to act.
+   * A reading that is unhealthy, or on which a rule is about to act.
    *
-   * @param rules those that watch it; missing for a reading about the repairs themselves
-   * @param elsewhere what helped other nodes
+   * @param rules the rules that watch the reading; absent for a reading about the repairs
+   *     themselves
+   * @param elsewhere the repairs that helped on other nodes
    */
   public record Trouble(
       ReadingRow reading,
@@ -37,7 +38,10 @@ public record HealthExplanation(
       Optional<String> often,
       String next) {}
 
-  /** Returns a copy that says since when readings are unwell. {@code times}: by their names. */
+  /**
+   * Returns a copy with the times at which readings became unhealthy. {@code times} is keyed by
+   * reading name.
+   */
   public HealthExplanation since(Map<String, String> times) {
     List<Trouble> dated = new ArrayList<>();
     for (Trouble one : troubles) {

@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Explains why this node is unwell, and what its rules do about it. Called on the node's thread.
+ * Explains why this node is unhealthy, and what its rules do about it. Called on the driver thread.
  */
 final class HealthReasons {
   /** Readings about the repairs themselves, with their meaning. */
@@ -45,7 +45,7 @@ final class HealthReasons {
     this.progress = new RuleReasons(node, nowMillis);
   }
 
-  /** Answers {@code why.health} for this node, which has that name and state. */
+  /** Builds the answer to {@code why.health}, given this node's name and state. */
   HealthExplanation explain(String name, String state) {
     List<Trouble> troubles = troubles().values().stream().map(this::row).toList();
     return new HealthExplanation(
@@ -63,7 +63,7 @@ final class HealthReasons {
     return all;
   }
 
-  /** Returns the unwell readings, and those on which a rule is about to act. */
+  /** Returns the unhealthy readings, and those on which a rule is about to act. */
   private SortedMap<String, Reading> troubles() {
     SortedMap<String, Reading> all = readings(node);
     all.values()

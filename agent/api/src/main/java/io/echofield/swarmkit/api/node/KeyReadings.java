@@ -8,9 +8,10 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The readings by which lists compare machines.
+ * The main readings of a machine, as shown in lists of machines.
  *
- * @param readings {@code disk_pct} is that of the fullest disk; two others count the services
+ * @param readings the values by name; {@code disk_pct} is that of the fullest disk, and {@code
+ *     services} and {@code services_down} are counts
  * @param unwell the states of all readings of the report that are not ok, by name
  */
 public record KeyReadings(Map<String, Double> readings, Map<String, String> unwell)

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Describes one link and its pending entries as JSON documents. Called on the node's thread. */
+/** Describes one link and its pending entries as JSON documents. Called on the driver thread. */
 final class LinkDocuments {
-  /** Pending entries that are listed one by one. */
+  /** Maximum number of pending entries that are listed individually. */
   private static final int ENTRIES_MAX = 20;
 
   private final SwarmNode node;
@@ -34,7 +34,9 @@ final class LinkDocuments {
     this.entries = new EntryDocuments(node, new NodeNames(node));
   }
 
-  /** Answers {@code link.show}: a link with its limits and the frames that it refused for good. */
+  /**
+   * Answers {@code link.show}: a link with its limits and the frames that it permanently rejected.
+   */
   LinkDetails show(Optional<String> name) {
     Link link = link(name);
     return new LinkDetails(

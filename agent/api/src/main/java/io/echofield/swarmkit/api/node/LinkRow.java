@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A link in an answer. One that does not run has no kind, address and activity.
+ * A link in an API answer. A link that is not running has no kind, address or activity.
  *
- * @param next what to do about the reason; may be empty
- * @param owed the released name of {@code pending}, which all versions send
+ * @param next the suggested next step; may be empty
+ * @param owed the same as {@code pending}, under the older name that all versions send
  * @param listeners the peers that are reachable on it
  */
 public record LinkRow(
@@ -36,9 +36,9 @@ public record LinkRow(
   /**
    * What a link has carried since the node started.
    *
-   * @param since when its state began
-   * @param found whether the node found it, so that no setting names it
-   * @param slow whether the link treats its line as slow
+   * @param since when the link entered its current state
+   * @param found whether the link was discovered rather than configured
+   * @param slow whether the link treats its connection as slow
    */
   public record Activity(
       String since,
@@ -57,9 +57,9 @@ public record LinkRow(
   }
 
   /**
-   * What a link moved on the wire, in bytes.
+   * The data usage of a link, in bytes.
    *
-   * @param slower by which factor the node stretches its pauses to keep to the budget
+   * @param slower the factor by which the node lengthens its intervals to stay within the budget
    */
   public record Traffic(
       long today,
@@ -74,7 +74,7 @@ public record LinkRow(
     return state.equals(UP);
   }
 
-  /** Returns its activity; no time and zeros if it does not run. */
+  /** Returns the link's activity, or zero counters and an empty time if it is not running. */
   public Activity activity() {
     return running.orElse(
         new Activity("", 0, 0, 0, 0, 0, Optional.empty(), Optional.empty(), Optional.empty()));

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** All links of a node, as rows of JSON documents. Called on the node's thread. */
+/** All links of a node, as rows of JSON documents. Called on the driver thread. */
 final class LinkRows {
   private final SwarmNode node;
   private final AgentInfo info;
@@ -35,7 +35,8 @@ final class LinkRows {
   }
 
   private OutboxList.Outbox outbox(LinkView view) {
-    // The core reports a link as up only once frames arrive on it. A mounted stick is up before.
+    // Prefer the link's own status: the core reports a link as up only once frames arrive, but a
+    // mounted USB drive is up before that.
     boolean up = status(view).map(s -> s.state() == LinkStatus.State.UP).orElse(view.up());
     Optional<Long> oldest =
         view.pending() == 0
@@ -53,7 +54,7 @@ final class LinkRows {
         oldest);
   }
 
-  /** Returns the most entries that are pending on a link of {@link #rows}. */
+  /** Returns the largest number of pending entries on any link in {@link #rows}. */
   long pending() {
     return info.live()
         ? node.pendingEntries()
@@ -72,7 +73,7 @@ final class LinkRows {
         .toList();
   }
 
-  /** Returns the row of one link, also if the core has not used it yet. */
+  /** Returns the row of one link, even if the core has not used it yet. */
   LinkRow row(LinkName link) {
     LinkView unused = new LinkView(link, false, 0, 0, false, List.of());
     return row(
@@ -80,8 +81,8 @@ final class LinkRows {
   }
 
   /**
-   * Leaves out links that were removed from a running node. If no agent runs, the store does not
-   * show which ones are still configured.
+   * Returns the links, except those removed from a running node. If no agent is running, returns
+   * all, because the store does not show which are still configured.
    */
   private List<LinkView> links() {
     return node.links().stream().filter(this::has).toList();
@@ -117,7 +118,10 @@ final class LinkRows {
             .toList());
   }
 
-  /** A peer that has not reported its health yet counts: its messages arrive. */
+  /**
+   * Returns whether a peer is reachable. That includes a peer whose messages arrive but which has
+   * not reported its health yet.
+   */
   private boolean isThere(Author peer) {
     return node.board().view(peer, nowMillis).map(view -> view.state().isThere()).orElse(true);
   }

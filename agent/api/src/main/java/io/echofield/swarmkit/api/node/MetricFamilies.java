@@ -5,7 +5,7 @@ import java.math.BigDecimal;
 /**
  * Writes metrics in the text format of Prometheus, version 0.0.4.
  *
- * <p>Begin a family once, then add its samples. One thread.
+ * <p>Begin a family once, then add its samples. Not thread-safe.
  */
 public final class MetricFamilies {
   private static final String TOTAL = "_total";
@@ -30,13 +30,13 @@ public final class MetricFamilies {
   /**
    * Adds a sample to the current family.
    *
-   * @param labels names and values in turn; a value may contain any characters
+   * @param labels alternating label names and values; a value may contain any characters
    */
   public void sample(long value, String... labels) {
     sample(BigDecimal.valueOf(value), labels);
   }
 
-  /** As {@link #sample(long, String...)}. */
+  /** Adds a decimal sample to the current family; see {@link #sample(long, String...)}. */
   void sample(BigDecimal value, String... labels) {
     text.append(name);
     for (int i = 0; i < labels.length; i += 2) {

@@ -33,10 +33,16 @@ import java.util.function.ToLongFunction;
  * other node only its state and the age of its newest report.
  */
 final class Metrics {
-  /** Nodes with their own time series, those that are not ok first. Counts include all nodes. */
+  /**
+   * Maximum number of peers with their own time series; unhealthy ones come first. Totals include
+   * all peers.
+   */
   static final int PEERS_MAX = 1_000;
 
-  /** Time series of problems: one for each machine of each, the most urgent first. */
+  /**
+   * Maximum number of problem time series. There is one per problem and machine, the most urgent
+   * first.
+   */
   static final int PROBLEMS_MAX = 1_000;
 
   /** Period in which repairs are counted. */
@@ -53,7 +59,7 @@ final class Metrics {
     this.links = links;
   }
 
-  /** Returns all metrics. Called on the node's thread. */
+  /** Returns all metrics. Called on the driver thread. */
   static String of(NodeSnapshot snapshot, List<Problem> problems, int storeFaults) {
     SwarmNode node = snapshot.node();
     Metrics metrics = new Metrics(snapshot.info(), snapshot.links());

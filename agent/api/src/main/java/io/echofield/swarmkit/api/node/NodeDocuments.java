@@ -34,19 +34,22 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A node, its peers and its health as JSON documents. Called on the node's thread. */
+/** A node, its peers and its health as JSON documents. Called on the driver thread. */
 final class NodeDocuments {
-  /** As in health reports, until the first ledger hash is computed. */
+  /** Placeholder until the first ledger hash is computed, the same as in health reports. */
   private static final String NO_HASH = "00000000";
 
-  /** The most forked logs that {@code status} lists. */
+  /** Maximum number of forked logs that {@code status} lists. */
   private static final int FORKS_MAX = 64;
 
   private static final String STARTING = "starting";
   private static final String OPEN_SWARM =
       "open swarm: any node on a link can write, so each node runs only its own tasks";
 
-  /** The released answer about a peer begins with the reason. It reads as a {@link NodeHealth}. */
+  /**
+   * The health of a peer, with the reason first as in the released JSON. Clients parse it as a
+   * {@link NodeHealth}.
+   */
   private record PeerHealth(Optional<String> reason, NodeHealth health) {}
 
   private final NodeSnapshot snapshot;
@@ -169,7 +172,7 @@ final class NodeDocuments {
     return Documents.time(report.time().wallMillis());
   }
 
-  /** Answers {@code why.health}: why this node is unwell. */
+  /** Answers {@code why.health}: why this node is unhealthy. */
   HealthExplanation why(PeerRepairCounts elsewhere) {
     return new HealthReasons(node, nowMillis, elsewhere).explain(info.node().text(), state());
   }
@@ -227,7 +230,7 @@ final class NodeDocuments {
             .of(node.self())
             .filter(spell -> !spell.state().equals(HealthState.OK.word()))
             .flatMap(spell -> Documents.knownTime(spell.sinceMillis()));
-    // The other values are in the report too, but this node knows newer ones of itself.
+    // The health report has these values too, but the node's current ones are newer.
     NodeRow.Reported reported =
         new NodeRow.Reported(
             node.report().map(HealthReport::score),
@@ -273,7 +276,10 @@ final class NodeDocuments {
         false);
   }
 
-  /** A node that does not run receives nothing, so the silence of others says nothing. */
+  /**
+   * Returns the reason for a peer's state. A stopped node receives nothing, so it draws no
+   * conclusion from a peer's silence.
+   */
   private String reason(PeerView view) {
     boolean unknown = !info.live() && view.state() == PeerState.SILENT && view.peer().isPresent();
     return unknown ? MessageCatalog.of(Phrase.NO_NEWS.reason()) : view.reason();

@@ -9,10 +9,10 @@ import java.util.Optional;
 /**
  * A machine in an answer, as this node sees it.
  *
- * @param key empty for a machine that only the configuration names
- * @param since when its state began
+ * @param key the key ID; empty for a machine that is only named in the configuration
+ * @param since when the machine entered its current state
  * @param ageS the age of its newest message
- * @param via the node that passed that report on
+ * @param via the node that relayed the machine's report
  * @param link the link on which it was reachable last
  */
 public record NodeRow(
@@ -34,8 +34,8 @@ public record NodeRow(
    * The values of a node's health report; missing until it has sent one.
    *
    * @param ledger the beginning of its ledger hash
-   * @param uptimeS since the start of the agent
-   * @param machineUptimeS since the boot
+   * @param uptimeS seconds since the agent started
+   * @param machineUptimeS seconds since the machine booted
    * @param reportAgeS the age of these values; most messages carry no report
    */
   public record Reported(
@@ -49,12 +49,12 @@ public record NodeRow(
       implements Inlined {}
 
   /**
-   * What a node says about itself that rarely changes.
+   * Rarely changing information that a node publishes about itself.
    *
    * @param page the address of its dashboard
-   * @param remediation its mode
-   * @param accepts the words of its consent; missing if it does not tell them
-   * @param needs the words that shared settings need there, and that it has not accepted
+   * @param remediation the node's remediation mode
+   * @param accepts the consent keywords that the node accepts; absent if it does not publish them
+   * @param needs the consent keywords that shared settings require and the node has not accepted
    */
   public record Profile(
       Optional<Map<String, String>> labels,

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param broker the address and state of the embedded broker
  * @param ledger the beginning of the ledger hash
- * @param outbox the most entries that are pending on a link with peers
+ * @param outbox the largest number of pending entries on any link with peers
  * @param deferred entries that were not stored immediately
  */
 public record NodeStatus(
@@ -47,13 +47,13 @@ public record NodeStatus(
   public record Continuity(
       String state, Optional<String> since, String epoch, Optional<String> detail) {}
 
-  /** A log in which so many entries share a sequence number with others. */
+  /** A forked log, with the number of entries that share a sequence number with others. */
   public record Fork(String node, String log, long entries) {}
 
   /**
-   * What an agent adds about its place in the swarm.
+   * Fields that the agent adds to the status about the node's role in the swarm.
    *
-   * @param onlyHere what the swarm would lose with this machine
+   * @param onlyHere what only this machine holds, and the swarm would lose with it
    */
   public record Standing(
       boolean closed,
@@ -61,6 +61,6 @@ public record NodeStatus(
       List<Suggestion> nextSteps,
       Optional<List<String>> onlyHere) {}
 
-  /** What the owner should do some time, although nothing is wrong, and the command to type. */
+  /** A non-urgent recommendation for the owner, and the command to run. */
   public record Suggestion(String what, String type) {}
 }

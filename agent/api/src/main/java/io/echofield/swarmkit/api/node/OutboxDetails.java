@@ -9,7 +9,7 @@ import java.util.Optional;
  * The answer of {@code outbox.show}.
  *
  * @param complete false if more entries may be pending than were counted
- * @param entries the oldest ones
+ * @param entries the oldest pending entries
  */
 public record OutboxDetails(
     String link,

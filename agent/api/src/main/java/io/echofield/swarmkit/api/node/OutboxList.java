@@ -8,7 +8,7 @@ public record OutboxList(List<Outbox> links) {
   /**
    * The pending entries of one link.
    *
-   * @param owed the released name of {@code pending}, which all versions send
+   * @param owed the same as {@code pending}, under the older name that all versions send
    */
   public record Outbox(
       String name,

@@ -11,10 +11,10 @@ import java.util.Optional;
  * The answer of {@code overview}.
  *
  * @param counts the number of machines in each state
- * @param needs the number of problems that need a person
+ * @param needs the number of problems that need attention
  * @param nodes all machines by name, this one among them
- * @param tasks missing while the node still reads its tasks
- * @param owed the released name of {@code pending}, which all versions send
+ * @param tasks the task counts; absent while the node is still reading its tasks
+ * @param owed the same as {@code pending}, under the older name that all versions send
  */
 public record Overview(
     String node,
@@ -37,15 +37,16 @@ public record Overview(
     Senders senders) {
 
   /**
-   * The conclusion, also in a short form for narrow screens.
+   * The one-line summary of the swarm's state, with a short form for narrow screens.
    *
-   * @param needs how many things need a person; empty if none does
+   * @param needs a phrase with the number of problems that need attention; empty if there are none
    */
   public record Headline(
       String code, String needs, String text, String shortNeeds, String shortText) {}
 
   /**
-   * What an agent adds from its settings: how old the data may be, and the title of a closed swarm.
+   * Fields that the agent adds from its settings: the maximum age of the data, and the title of a
+   * closed swarm.
    */
   public record Configured(long intervalS, long maxAgeS, Optional<String> title) {}
 }

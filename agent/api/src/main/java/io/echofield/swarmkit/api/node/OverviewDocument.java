@@ -23,11 +23,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Answers {@code overview}: the state of all machines as this node sees them, in one sentence; what
- * needs a person; what recovers without one; and every machine. Called on the node's thread.
+ * Builds the answer to {@code overview}: a one-line summary, the problems that need attention or
+ * resolve automatically, and every machine. Called on the driver thread.
  */
 final class OverviewDocument {
-  /** Older news are not given as the present state. */
+  /** Maximum age of peer reports that the headline presents as current. */
   private static final long FRESH_MILLIS = 90_000;
 
   private OverviewDocument() {}
@@ -60,13 +60,13 @@ final class OverviewDocument {
         needs,
         Problems.rows(problems, nowMillis),
         away.isEmpty() ? Optional.empty() : Optional.of(presence.away(away)),
-        // By name, so that each machine keeps its place.
+        // Sort by name, so that each machine keeps its position in the list.
         documents
             .nodeRows()
             .sorted(Comparator.comparing(NodeRow::node, NaturalOrder.NAMES))
             .toList(),
         documents.links().rows(),
-        // Only if the index is up to date, so that counting costs nothing.
+        // Count tasks only if the index is up to date, when counting costs nothing.
         node.ledger().index().listNext()
             ? Optional.of(TaskCounts.of(node, true, nowMillis))
             : Optional.empty(),
@@ -85,7 +85,9 @@ final class OverviewDocument {
         ReasonParts.brief(summary));
   }
 
-  /** Whether this member of a closed swarm reaches no machine that can give it orders. */
+  /**
+   * Returns whether this node is a non-operator in a closed swarm and cannot reach any operator.
+   */
   private static boolean lacksOperator(NodeSnapshot snapshot) {
     SwarmNode node = snapshot.node();
     return !node.roster().open()
@@ -96,7 +98,10 @@ final class OverviewDocument {
             .noneMatch(node.ledger()::operator);
   }
 
-  /** Returns the age of the oldest news of a peer, if this node does not hear of changes. */
+  /**
+   * Returns the age of the oldest report among the peers whose changes this node does not receive
+   * promptly, or 0.
+   */
   private static long ageMillis(NodeSnapshot snapshot) {
     return snapshot.peers().stream()
         .filter(view -> snapshot.node().reach().hearsSeldom() && !view.fed())

@@ -10,8 +10,8 @@ import java.util.Optional;
 /**
  * A reading in an answer.
  *
- * @param degraded the value at which it is degraded; this and {@code critical} are known only of
- *     some of this node's own readings
+ * @param degraded the threshold for the degraded state; this and {@code critical} are present only
+ *     for some of this node's own readings
  */
 public record ReadingRow(
     String name,
@@ -21,7 +21,7 @@ public record ReadingRow(
     Optional<BigDecimal> degraded,
     Optional<BigDecimal> critical)
     implements Inlined {
-  /** {@code reasons}: by the names of readings. */
+  /** Creates the row for a reading. {@code reasons} is keyed by reading name. */
   static ReadingRow of(Reading reading, Map<String, String> reasons) {
     return new ReadingRow(
         reading.name(),

@@ -6,11 +6,12 @@ import java.util.List;
 /**
  * The other nodes that send alerts.
  *
- * @param speakers the reachable ones
- * @param speakersUnreachable the others, which still report this node when it is missing
+ * @param speakers the reachable senders
+ * @param speakersUnreachable the unreachable senders, which still send an alert when this node is
+ *     missing
  */
 public record Senders(List<String> speakers, List<String> speakersUnreachable) implements Inlined {
-  /** Returns the reachable ones, or else the others. */
+  /** Returns the reachable senders, or the unreachable ones if none is reachable. */
   public List<String> nearest() {
     return speakers.isEmpty() ? speakersUnreachable : speakers;
   }

@@ -22,40 +22,44 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Records since when each machine, bad reading and link has its state, and on which link each
- * machine was last reachable. What is {@link Kept} lets a later process continue. On the node's
+ * Records when each machine, unhealthy reading and link entered its state, and on which link each
+ * machine was last reachable. {@link Kept} carries this across restarts. Confined to the driver
  * thread.
  */
 public final class FleetHistory {
   private static final String MISSING = "missing";
 
-  /** After this time all links and checks of a node have started. */
+  /** Time after a node's start by which all its links and checks have started. */
   private static final long START_MILLIS = 60_000;
 
-  /** A machine that is back within this time has only restarted, and its problems continue. */
+  /** Longest absence that is treated as a restart, across which the machine's problems continue. */
   private static final long RESTART_MILLIS = 600_000;
 
-  /** Smaller differences between the two clocks are drift. */
+  /**
+   * Smallest change between the wall and monotonic clocks that is treated as a clock step, not
+   * drift.
+   */
   private static final long STEP_MILLIS_MIN = 5_000;
 
   /**
    * A period in which a machine or link has one state.
    *
-   * @param watched whether this node saw it begin
+   * @param watched whether this node observed the start of the period
    */
   public record Spell(String state, long sinceMillis, boolean watched) {}
 
   /**
-   * What survives a restart.
+   * The part of the history that is persisted across restarts.
    *
-   * @param spells by {@code KEY} of a machine, {@code KEY READING} or {@code link NAME}
+   * @param spells the periods, keyed by a machine's {@code KEY}, by {@code KEY READING} or by
+   *     {@code link NAME}
    */
   public record Kept(SortedMap<String, Spell> spells, SortedMap<Author, LinkName> lastLinks) {}
 
   private final LastLinks links = new LastLinks();
   private final AlertIndex alertIndex = new AlertIndex();
 
-  /** Periods of an earlier process that nothing has contradicted yet. */
+  /** Periods restored from an earlier process that no observation has contradicted yet. */
   private final SortedMap<String, Spell> earlier = new TreeMap<>();
 
   /** The machines that were reachable at the last snapshot, as seen by this process. */
@@ -89,7 +93,10 @@ public final class FleetHistory {
     return Optional.of(new Kept(all, last));
   }
 
-  /** Records all states, and returns the other nodes, each with its true beginning. */
+  /**
+   * Records all states, and returns the peers with the start times of their states taken from this
+   * history.
+   */
   List<PeerView> look(SwarmNode node, List<LinkStatus> statuses, long nowMillis) {
     startedMillis = nowMillis - node.uptimeSeconds() * 1_000;
     boolean settled = nowMillis - startedMillis > START_MILLIS;
@@ -101,7 +108,8 @@ public final class FleetHistory {
     List<PeerView> views = new ArrayList<>();
     for (PeerView view : node.board().views(nowMillis)) {
       String key = AlertedMachine.idOf(view).toString();
-      // The stored report of a machine proves nothing, and neither does its silence after a start.
+      // Only messages received since the start are evidence; a stored report or initial silence is
+      // not.
       boolean isNews = view.peer().filter(p -> p.heardWallMillis() > startedMillis).isPresent();
       boolean isThere = view.state().isThere();
       if (isThere) {
@@ -193,13 +201,13 @@ public final class FleetHistory {
             });
   }
 
-  /** Returns the last period if its state is the same. */
+  /** Returns the previous period if the state is unchanged, otherwise {@code fresh}. */
   private Spell lasting(String key, Spell fresh) {
     Spell last = before.get(key);
     return last != null && last.state().equals(fresh.state()) ? last : fresh;
   }
 
-  /** Moves the beginnings along if the wall clock was set. */
+  /** Shifts the start times of the periods if the wall clock was stepped. */
   private void followClock(Now now) {
     long step = now.wallMillis() - now.monoMillis() - clockOffsetMillis;
     clockOffsetMillis += step;
@@ -212,7 +220,8 @@ public final class FleetHistory {
   /**
    * Stores and returns the present period.
    *
-   * @param now as this process sees it; {@code watched} applies only if the state is new
+   * @param now the period as observed by this process; {@code watched} applies only if the state is
+   *     new
    * @param isNews whether the state is certain enough to end a period of an earlier process
    */
   private Spell note(String key, Spell now, boolean isNews) {
@@ -246,7 +255,7 @@ public final class FleetHistory {
     return Optional.ofNullable(spells.get(machine + " " + reading.name()));
   }
 
-  /** Returns since when a link works, or does not. */
+  /** Returns when a link last went up or down. */
   long sinceMillis(LinkStatus link) {
     return spells.get(key(link)).sinceMillis();
   }

@@ -37,7 +37,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Finds the problems of machines that report: readings, repairs, tasks that wait, and pauses. */
+/**
+ * Finds the problems of reporting machines: unhealthy readings, repairs, stalled tasks and pauses.
+ */
 final class HealthProblems {
   private final NodeSnapshot snapshot;
   private final SwarmNode node;
@@ -49,7 +51,10 @@ final class HealthProblems {
   /** What features know about readings, by the names of machine and reading. */
   private final Map<List<String>, Reason> detailedByReading = new HashMap<>();
 
-  /** Knows nothing about tasks if their list is not up to date after one more step. */
+  /**
+   * Collects repairs and stalled tasks, unless the task index is still out of date after one more
+   * step.
+   */
   HealthProblems(NodeSnapshot snapshot, List<Reason> detailed) {
     detailed.forEach(
         reason ->
@@ -64,7 +69,7 @@ final class HealthProblems {
       stalledTasks.addAll(
           StalledTask.all(node, snapshot.nowMillis() - StalledTask.FAILED_SHOWN_MILLIS));
     }
-    // The ledger does not show that a task for any node waits here.
+    // Add any-node tasks that wait for approval on this node; the ledger does not show that.
     for (TaskKey key : node.waiting(WaitCode.WAIT_APPROVAL)) {
       if (stalledTasks.stream().noneMatch(stalled -> stalled.task().equals(key))) {
         node.ledger()
@@ -75,7 +80,7 @@ final class HealthProblems {
     }
   }
 
-  /** Returns what this node's last report shows. */
+  /** Returns the problem in this node's last health report, if any. */
   Optional<Problem> own() {
     return node.report().flatMap(report -> unwell(snapshot.self(), report, snapshot.nowMillis()));
   }
@@ -113,7 +118,10 @@ final class HealthProblems {
     return found;
   }
 
-  /** Whether silence is usual for a machine, so that its last report is all there is to go by. */
+  /**
+   * Returns whether a machine is only intermittently reachable, so that its last report is the best
+   * information available.
+   */
   private boolean isVisited(PeerView view) {
     return view.peer().filter(Peer::hasLeft).isEmpty()
         && (view.via().isPresent()
@@ -154,13 +162,13 @@ final class HealthProblems {
                         (Reading each) ->
                             snapshot.known(machine, each.name(), each.state()).isPresent())
                     .thenComparing(Reading::state, Comparator.reverseOrder())
-                    // The other readings may be those of either copy.
+                    // A duplicate node comes first: the other readings may be from either copy.
                     .thenComparing(each -> !each.equals(IncarnationDetector.DUPLICATE))
-                    // Load passes by itself, and must not hide the advice for a clock.
+                    // Then a wrong clock: temporary load must not hide its advice.
                     .thenComparing(each -> !each.name().equals(PeerClocks.READING))
-                    // Lost files also look like a failing disk.
+                    // Then lost files, which also cause the symptoms of a failing disk.
                     .thenComparing(each -> !ReadingReasons.isLoss(each))
-                    // A node that cannot write does no work at all.
+                    // Then the store: a node that cannot write does no work at all.
                     .thenComparing(each -> !each.name().startsWith("store_")))
             .toList();
     if (!bad.isEmpty()
@@ -170,9 +178,9 @@ final class HealthProblems {
                 each ->
                     each.kind() == StalledTask.For.BLOCKING
                         && each.machine().equals(machine.id()))) {
-      return Optional.empty(); // the problem of that job names the schedules
+      return Optional.empty(); // The blocking job's problem already lists the schedules.
     }
-    // Another repair does not end the worst trouble.
+    // Consider only a repair of the worst reading; other repairs do not resolve it.
     Optional<RepairInProgress> repair =
         repairs.getOrDefault(machine.id(), List.of()).stream()
             .filter(each -> bad.isEmpty() || each.reading().equals(bad.get(0).name()))
@@ -195,7 +203,7 @@ final class HealthProblems {
       problem.about(reading.name(), reading.state());
       if (!reading.equals(bad.get(0))) {
         if (failedRun(machine.id(), reading).isPresent()) {
-          continue; // its task is a problem of its own, which can be retried
+          continue; // The failed task is reported as a separate problem, which can be retried.
         }
         problem.and(reasonOf(machine, reading));
       }
@@ -242,7 +250,7 @@ final class HealthProblems {
         .filter(stalled -> refused.isEmpty() || stalled.kind() == StalledTask.For.APPROVAL)
         .ifPresentOrElse(
             stalled -> withStalledTask(problem, stalled, machine),
-            // This node adds what its rules do in more detail.
+            // Only for peers: this node describes its own rules in more detail.
             () -> {
               if (!isSelf && refused.isEmpty()) {
                 repair.map(HealthProblems::underWay).ifPresent(problem::and);
@@ -276,7 +284,10 @@ final class HealthProblems {
     }
   }
 
-  /** Every node keeps every task, so this node's count also holds for the heap of a peer. */
+  /**
+   * Adds the number of waiting tasks to a heap problem. Every node stores every task, so this
+   * node's count also applies to a peer.
+   */
   private Reason withWaitingTasks(Reason reason) {
     return reason.is(ProblemCode.HEAP_HIGH) || reason.is(ProblemCode.HEAP_FULL)
         ? ResourceLimits.tasksWorthCancelling(node.ledger())
@@ -312,7 +323,10 @@ final class HealthProblems {
         .with("rule", repair.condition());
   }
 
-  /** Returns a machine's name for a command if it takes this order from here; otherwise nothing. */
+  /**
+   * Returns the machine's name for use in a command if it accepts this order from this node,
+   * otherwise an empty string.
+   */
   private String ifTakes(Problem.Machine machine, String order) {
     boolean offered =
         node.profile(machine.id()).stream()
@@ -321,7 +335,7 @@ final class HealthProblems {
     return offered && node.ledger().operator(node.self()) ? machine.typed() : "";
   }
 
-  /** Returns how this node can make a machine delete old files, if it can. */
+  /** Returns advice to run a cleaning action on the machine, if this node may request one. */
   private Optional<Reason> cleaning(Problem.Machine machine) {
     boolean mayOrder = machine.id().equals(node.self()) || node.ledger().operator(node.self());
     return node.profile(machine.id()).stream()
@@ -339,8 +353,9 @@ final class HealthProblems {
   }
 
   /**
-   * Returns the stalled repair of a reading, which is then no problem of its own. Repairs of other
-   * readings stay apart, so that the command of a problem always belongs to it.
+   * Removes and returns the stalled repair of a reading, so that it is not reported separately.
+   * Repairs of other readings stay separate, so that a problem's suggested command always relates
+   * to it.
    */
   private Optional<StalledTask> takeStalledRepair(Author author, Optional<Reading> worst) {
     Optional<String> reading = worst.map(Reading::name);
@@ -365,7 +380,7 @@ final class HealthProblems {
         .findFirst();
   }
 
-  /** Adds the task to the problem of its schedule, in place of a problem of its own. */
+  /** Merges a failed task into the problem of its schedule instead of reporting it separately. */
   private void withFailedRun(Problem problem, StalledTask task) {
     stalledTasks.remove(task);
     Reason reason = reason(Phrase.FIRST_FAILED_RUN, task).with("cause", task.reason());
@@ -411,7 +426,7 @@ final class HealthProblems {
     return problem;
   }
 
-  /** Returns the task's creator if this node may not cancel it; otherwise nothing. */
+  /** Returns the task's creator if this node may not cancel it; otherwise an empty string. */
   private String cancelOn(StalledTask stalled) {
     return node.ledger()
         .task(stalled.task())
@@ -451,7 +466,10 @@ final class HealthProblems {
     problem.and(missing).advise(Responsible.ON_SITE, missing);
   }
 
-  /** Returns the pause that a reading of a peer stands for. One without an end may be forgotten. */
+  /**
+   * Returns the pause problem for a peer's pause reading. Pauses are reported because users may
+   * forget one that has no end.
+   */
   private Optional<Problem> pause(Problem.Machine machine, PeerView view, Reading reading) {
     return new PeerPauses(snapshot.alertIndex())
         .of(view, reading)

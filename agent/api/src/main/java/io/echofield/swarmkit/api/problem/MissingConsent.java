@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class MissingConsent {
   private MissingConsent() {}
 
-  /** Returns what to type after {@code config accept}, quoted for a shell. */
+  /** Returns the shell-quoted arguments for {@code config accept} that would allow the task. */
   public static Optional<String> of(SwarmNode node, TaskView task, String stored) {
     String reason = RepairNote.of(task).map(note -> note.outcome(stored).text()).orElse(stored);
     String service = task.spec().parameters().getOrDefault("service", "SERVICE");
@@ -46,7 +46,10 @@ public final class MissingConsent {
     };
   }
 
-  /** Returns all words that a built-in order may need, so that one visit is enough. */
+  /**
+   * Returns all consent keywords that a built-in order may need, so that the user can grant them
+   * together.
+   */
   public static String forOrder(ActionName order, Map<String, String> parameters) {
     String service = parameters.get("service");
     if (service == null || !order.text().equals(Orders.RESTART)) {
@@ -55,7 +58,7 @@ public final class MissingConsent {
     return repairs(service, "").map(word -> "orders " + word).orElse("orders");
   }
 
-  /** Whether a machine has accepted such a word since it refused a task for this reason. */
+  /** Returns whether a machine has granted this consent since it refused a task for this reason. */
   static boolean isGiven(SwarmNode node, Author machine, String word, String reason) {
     String[] wanted = word.split("=", 2);
     String all = FailureText.containsNotCovered(reason) ? "" : "*";
@@ -82,7 +85,10 @@ public final class MissingConsent {
     return Optional.of(ShellWord.of("repairs=" + service));
   }
 
-  /** Returns the words of one kind that shared settings need on a machine, quoted likewise. */
+  /**
+   * Returns the shell-quoted consent keywords of one kind that shared settings require on a
+   * machine.
+   */
   static Optional<String> needed(SwarmNode node, Author machine, String kind) {
     return node.profile(machine).orElse(NodeProfile.BLANK).needs().stream()
         .filter(word -> word.startsWith(kind))

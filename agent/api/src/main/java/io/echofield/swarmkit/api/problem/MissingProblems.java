@@ -22,14 +22,14 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * Finds machines that are missing or behind, each cause as one problem (see {@link Absences}), and
- * broken links that cut off no machine.
+ * Finds machines that are missing or out of sync, with one problem per cause (see {@link
+ * Absences}), and broken links that isolate no machine.
  */
 final class MissingProblems {
-  /** How long a machine may take to appear or return before a person is asked to look. */
+  /** How long a machine may take to appear or return before its absence needs attention. */
   private static final long PATIENCE_MILLIS = 300_000;
 
-  /** A link that has not worked for longer is broken, whatever it tries at the moment. */
+  /** Time after which a link that is still connecting is considered broken. */
   private static final long CONNECT_MILLIS = 15_000;
 
   private final NodeSnapshot snapshot;
@@ -41,13 +41,14 @@ final class MissingProblems {
   MissingProblems(NodeSnapshot snapshot) {
     this.snapshot = snapshot;
     this.presence = new Presence(snapshot.alertIndex(), snapshot.nowMillis());
-    // Neighbours come and go, and a shared address may be meant for later.
+    // Ignore discovered fallback links: nearby peers come and go, and a shared address may be meant
+    // for later use.
     this.links =
         snapshot.links().stream()
             .filter(link -> !(link.found() && OwnLinks.isFallback(link.name())))
             .toList();
     for (LinkStatus link : links) {
-      // A link that was down, also before a restart, is no better because it connects again.
+      // A link that was down, even before a restart, is still down while it tries to reconnect.
       boolean stillDown =
           link.state() == LinkStatus.State.CONNECTING
               && snapshot.nowMillis() - snapshot.memory().sinceMillis(link) > CONNECT_MILLIS;
@@ -113,7 +114,10 @@ final class MissingProblems {
     return found;
   }
 
-  /** Whether a machine that shut down has an alert, or would have one with a sender here. */
+  /**
+   * Returns whether a machine that shut down has an alert, or would have one if this node sent
+   * alerts.
+   */
   private boolean staysDown(PeerView view) {
     long downMillis = snapshot.nowMillis() - view.sinceWallMillis();
     return snapshot.alertIndex().isMissed(AlertedMachine.idOf(view))
@@ -125,14 +129,17 @@ final class MissingProblems {
         && Maintenance.endMillis(view) <= snapshot.nowMillis();
   }
 
-  /** {@code orStarted}: whether it is enough that this node is new. */
+  /**
+   * Returns whether the peer's state began within the grace period or, with {@code orStarted}, this
+   * node started within it.
+   */
   private boolean isRecent(PeerView view, boolean orStarted) {
     long since =
         Math.max(view.sinceWallMillis(), orStarted ? snapshot.memory().startedMillis() : 0);
     return snapshot.nowMillis() - since <= PATIENCE_MILLIS;
   }
 
-  /** Returns whether a machine was heard a moment ago and has not reported its health yet. */
+  /** Returns whether a machine sent a message a moment ago and has not reported its health yet. */
   private boolean hasJustStarted(PeerView view) {
     return view.state() == PeerState.SILENT
         && view.peer()
@@ -163,7 +170,9 @@ final class MissingProblems {
         .since(snapshot.memory().sinceMillis(link));
   }
 
-  /** {@code views}: a group, the first to fall silent first. */
+  /**
+   * Returns the problem for a group of silent peers, given in the order in which they fell silent.
+   */
   private Problem silent(List<PeerView> views) {
     PeerView first = views.get(0);
     if (first.peer().isEmpty()) {

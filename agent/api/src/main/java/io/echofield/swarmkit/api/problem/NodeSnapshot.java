@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A node's state at one moment, for one answer. Used on the node's thread.
+ * A node's state at one moment, for one answer. Used on the driver thread.
  *
- * @param links those that run
- * @param peers all other nodes in the order of names
+ * @param links the statuses of the running links
+ * @param peers all other nodes, sorted by name
  */
 public record NodeSnapshot(
     SwarmNode node,
@@ -76,7 +76,7 @@ public record NodeSnapshot(
     }
     String own = node.ledger().index().hash().hex().substring(0, 16);
     return peers.stream()
-        // What other nodes report about a node may be a minute old.
+        // Skip relayed reports, which may be a minute old.
         .filter(view -> view.via().isEmpty() && view.state().isThere())
         .filter(node::reportsAfterChange)
         .filter(

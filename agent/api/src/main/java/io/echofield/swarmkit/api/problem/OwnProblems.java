@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Finds the problems of this node that no reading and no missing machine shows. */
+/** Finds the problems of this node that are not covered by health readings or missing machines. */
 final class OwnProblems {
   /** How long refused frames are reported. */
   private static final long REFUSED_MILLIS = 600_000;
@@ -36,7 +36,10 @@ final class OwnProblems {
     this.node = snapshot.node();
   }
 
-  /** Returns them all. {@code outside}: those that the core does not know. */
+  /**
+   * Returns all problems of this node, including {@code outside}, which were found outside the
+   * core.
+   */
   List<Problem> all(List<Reason> outside) {
     outside.stream()
         .filter(reason -> reason.code() != ProblemCode.BROKER_MISSING || hasOnlyFallbacks())
@@ -79,14 +82,20 @@ final class OwnProblems {
     return found;
   }
 
-  /** A node needs no broker of its own while it meets the others on a link of its settings. */
+  /**
+   * Returns whether only fallback links are up. A node needs no broker of its own while a
+   * configured link is up.
+   */
   private boolean hasOnlyFallbacks() {
     List<LinkStatus> up =
         snapshot.links().stream().filter(link -> link.state() == LinkStatus.State.UP).toList();
     return !up.isEmpty() && up.stream().map(LinkStatus::name).allMatch(OwnLinks::isFallback);
   }
 
-  /** Names both machines, unless one of them reports that its own clock is the wrong one. */
+  /**
+   * Reports entries with future timestamps, naming both machines, unless one of them already
+   * reports a wrong clock.
+   */
   private void clockAhead(EntriesAhead.Found entries) {
     Problem.Machine peer = snapshot.machine(entries.last().author());
     Optional<HealthReport> theirs =
@@ -114,7 +123,8 @@ final class OwnProblems {
   }
 
   private void folder(ContinuityView view) {
-    // Once the health report has the duplicate, it is a problem like on any peer.
+    // Once the health report includes the duplicate node, it is reported from there, as for any
+    // peer.
     boolean reported =
         node.report()
             .filter(report -> report.readings().contains(IncarnationDetector.DUPLICATE))
@@ -158,7 +168,7 @@ final class OwnProblems {
         .with("type_on", NodeNames.authorities(node));
   }
 
-  /** Returns why frames are refused, with their senders since a time if these are known. */
+  /** Returns the problem for refused frames, naming the known senders since {@code sinceMillis}. */
   static Reason refused(SwarmNode node, String refusal, long sinceMillis) {
     List<Author> senders = node.rejections().senders(refusal, sinceMillis);
     List<String> members = new ArrayList<>();
@@ -184,7 +194,10 @@ final class OwnProblems {
         : ProblemCode.FRAMES_WITH_OTHER_KEY.reason().with("nodes", members);
   }
 
-  /** Machines made from one image work, because their keys differ, but people confuse them. */
+  /**
+   * Returns a problem for each name that several nodes share. Machines cloned from one image work,
+   * because their keys differ, but users confuse them.
+   */
   List<Problem> sameNames() {
     if (!snapshot.info().live()) {
       return List.of();

@@ -8,9 +8,12 @@ import io.echofield.swarmkit.core.health.Reading;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.Optional;
 
-/** Reads the pauses of peers from their reports and announcements. Called on the node's thread. */
+/** Reads the pauses of peers from their reports and announcements. Called on the driver thread. */
 public record PeerPauses(AlertIndex alertIndex) {
-  /** A report gives the end of a pause in whole minutes, by another clock. */
+  /**
+   * Tolerance for matching a reported end of a pause to an announced one. Reports use whole minutes
+   * and a different clock.
+   */
   private static final long NEAR_MILLIS = 5 * 60_000;
 
   /** Returns the pause of a whole machine, during which it starts no task. */

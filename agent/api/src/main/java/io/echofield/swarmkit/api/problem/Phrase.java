@@ -2,9 +2,9 @@ package io.echofield.swarmkit.api.problem;
 
 import io.echofield.swarmkit.core.text.Reason;
 
-/** What is said beside problems. {@code problems.properties} has the words. */
+/** Codes of the messages that accompany problems. The texts are in {@code problems.properties}. */
 public enum Phrase implements Reason.Code {
-  // details
+  // Details of a problem
   READING_CAUSE,
   REPAIR_DUE,
   REPAIR_RUNS,
@@ -23,21 +23,21 @@ public enum Phrase implements Reason.Code {
   LAST_REPORT,
   KNOWN,
 
-  // advice in place of a problem's own
+  // Advice that replaces a problem's default advice
   CLEAN,
   APPROVE,
   APPROVE_ORDER,
   APPROVE_THERE,
   GROUP_FAILED,
 
-  // absences
+  // Expected absences of machines
   AWAY_UNTIL,
   AWAY_ANNOUNCED,
   AWAY_LONG,
   AWAY_LONG_MANY,
   NO_NEWS,
 
-  // the headline
+  // Headlines of the overview
   NEEDS_YOU,
   ALONE,
   ALONE_AND_WELL,

@@ -15,18 +15,21 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 
-/** Tells which machines are expected to be away. Called on the node's thread. */
+/** Determines which machines are expected to be away. Called on the driver thread. */
 public record Presence(AlertIndex alertIndex, long nowMillis) {
-  /** A machine that is silent for longer, such as a ship at sea, is away unless it has an alert. */
+  /** Silence after which a machine without an alert, such as a ship at sea, is considered away. */
   private static final long AWAY_MILLIS = 24 * 3_600_000L;
 
-  /** More announced absences than this are only counted. */
+  /**
+   * Maximum number of announced absences that are listed by name. Beyond that, only a count is
+   * shown.
+   */
   private static final int NAMED_MAX = 3;
 
   /**
    * The part of a machine's row that says whether it is expected to be away.
    *
-   * @param lateSince when it should have been back
+   * @param lateSince when the machine should have been back
    */
   public record Absence(
       Optional<String> awayUntil, Optional<Boolean> comesAndGoes, Optional<String> lateSince)
@@ -43,8 +46,8 @@ public record Presence(AlertIndex alertIndex, long nowMillis) {
   }
 
   /**
-   * Returns since when a missing machine should be back; empty if that time has not come, or if it
-   * was there since.
+   * Returns when a missing machine was due back; empty if that is in the future, or if it has been
+   * seen since.
    */
   OptionalLong lateSince(PeerView view) {
     long heard = view.peer().map(Peer::heardWallMillis).orElse(0L);
@@ -57,7 +60,7 @@ public record Presence(AlertIndex alertIndex, long nowMillis) {
         .findFirst();
   }
 
-  /** Returns whether a machine is missing and nobody needs to look for it. */
+  /** Returns whether a machine is unreachable and its absence is expected. */
   public boolean isAway(PeerView view) {
     boolean longGone =
         view.peer().filter(peer -> !alertIndex.isMissed(peer.author())).isPresent()

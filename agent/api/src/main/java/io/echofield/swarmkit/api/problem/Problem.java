@@ -17,14 +17,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Something that is wrong with one or more machines, as data. {@link Problems} finds them all and
- * completes each with the methods here; after that nothing changes it.
+ * A problem of one or more machines. {@link Problems} creates and populates it; afterwards it is
+ * not modified.
  */
 public final class Problem {
   private static final List<String> STATES =
       List.of("critical", "silent", "offline", "degraded", "suspect", "down", "running");
 
-  /** Those that need a person first, then known ones, then the rest; each by state and age. */
+  /**
+   * Display order: problems that need attention, then acknowledged ones, then the rest; each by
+   * state and age.
+   */
   static final Comparator<Problem> ORDER =
       Comparator.comparingInt(Problem::rank)
           .thenComparingInt(each -> STATES.indexOf(each.state))
@@ -33,14 +36,17 @@ public final class Problem {
   /**
    * A machine that has a problem.
    *
-   * @param typed its name in a command
+   * @param typed the name to use in a shell command
    */
   public record Machine(Author id, String name, String typed) {}
 
   public final Reason reason;
   public final List<Machine> machines;
 
-  /** What is wrong and how badly, the worst first, in terms that are the same on all nodes. */
+  /**
+   * The marks of this problem: each affected subject, such as a reading, with its severity, the
+   * worst first. Subjects are the same on all nodes.
+   */
   public final Map<String, HealthState> marks = new LinkedHashMap<>();
 
   private final List<Reason> details = new ArrayList<>();
@@ -53,9 +59,9 @@ public final class Problem {
   private Optional<Reason> known = Optional.empty();
 
   /**
-   * Takes state and advice from the reason.
+   * Creates a problem with the default state and advice of its reason.
    *
-   * @param reason with a {@link ProblemKind}
+   * @param reason a reason whose code is a {@link ProblemKind}
    */
   Problem(Reason reason, List<Machine> machines) {
     ProblemKind code = (ProblemKind) reason.code();
@@ -67,19 +73,22 @@ public final class Problem {
     this.stuck = code.stuck();
   }
 
-  /** Adds a mark; without any, the code is the mark. */
+  /**
+   * Adds an affected subject, such as a reading. If none is added, the problem's code is the
+   * subject.
+   */
   Problem about(String subject, HealthState level) {
     marks.put(subject, level);
     return this;
   }
 
-  /** Sets the beginning, by this node's clock. */
+  /** Sets when the problem began, by this node's clock. */
   Problem since(long wallMillis) {
     sinceMillis = wallMillis;
     return this;
   }
 
-  /** Sets the word that selects the symbol in front. */
+  /** Sets the state, which selects the problem's icon. */
   Problem state(String word) {
     state = word;
     return this;
@@ -107,7 +116,10 @@ public final class Problem {
     return this;
   }
 
-  /** Takes it out of the headline. {@code by}: the name of the node where somebody said so. */
+  /**
+   * Marks the problem as acknowledged on the node named {@code by}, which removes it from the
+   * headline.
+   */
   void known(Acknowledgement said, String by) {
     known =
         Optional.of(
@@ -118,17 +130,19 @@ public final class Problem {
                 .with("note", said.note()));
   }
 
-  /** Returns one problem that stands for several that are alike, the worst first. */
+  /** Merges similar problems, given the worst first, into one. */
   static Problem joined(List<Problem> alike) {
     return joined(alike, alike.get(0).reason);
   }
 
-  /** {@code reason}: in place of that of the worst. */
+  /**
+   * Merges similar problems into one, with {@code reason} instead of the worst problem's reason.
+   */
   static Problem joined(List<Problem> alike, Reason reason) {
     Problem worst = alike.get(0);
     List<Machine> machines =
         alike.stream().flatMap(each -> each.machines.stream()).distinct().toList();
-    // A reading has another value on each machine; a task's trouble is the same on all.
+    // Name all machines only for a task problem: a reading has a different value on each machine.
     List<String> names = machines.stream().map(Machine::name).toList();
     Problem all =
         new Problem(worst.stuck.isEmpty() ? reason : reason.with("node", names), machines);
@@ -142,7 +156,7 @@ public final class Problem {
         .since(alike.stream().mapToLong(each -> each.sinceMillis).min().orElseThrow());
   }
 
-  /** Returns the problems that it stands for; usually that is itself. */
+  /** Returns the problems that were merged into this one, or just this problem. */
   public List<Problem> parts() {
     return parts.isEmpty() ? List.of(this) : parts;
   }
@@ -174,12 +188,12 @@ public final class Problem {
     return stuck;
   }
 
-  /** Returns the consent that its command gives, or nothing. */
+  /** Returns the consent that the suggested command grants, or an empty string. */
   String consent() {
     return advice.text("consent");
   }
 
-  /** Returns the first mark. */
+  /** Returns the main subject of this problem. */
   public String about() {
     return marks.keySet().iterator().next();
   }
@@ -188,12 +202,12 @@ public final class Problem {
     return machines.stream().map(Machine::name).toList();
   }
 
-  /** Returns what tells it from most other problems. */
+  /** Returns an ID for this problem, which is usually but not always unique. */
   String id() {
     return reason.code().word() + "/" + machines.get(0).typed() + "/" + about();
   }
 
-  /** Returns its row in {@code problems}. */
+  /** Returns this problem as an element of the JSON list {@code problems}. */
   ProblemRow row(String id, long nowMillis) {
     String why =
         Stream.concat(

@@ -5,9 +5,9 @@ import static io.echofield.swarmkit.api.problem.Responsible.ON_SITE;
 import static io.echofield.swarmkit.api.problem.Responsible.OPERATOR;
 import static io.echofield.swarmkit.api.problem.Responsible.YOU;
 
-/** The problems of nodes, links and tasks, with their usual state and who must act. */
+/** The problems of nodes, links and tasks, with their default state and who must act. */
 public enum ProblemCode implements ProblemKind {
-  // readings; the state is the machine's own
+  // Health readings. These problems take the state of the machine.
   DISK_LOW(ON_SITE),
   OTHER_DISK_LOW(ON_SITE),
   INODES_LOW(ON_SITE),
@@ -53,7 +53,7 @@ public enum ProblemCode implements ProblemKind {
   REPAIRING(NOBODY),
   RULE_AT_WORK(NOBODY),
 
-  // tasks and pauses
+  // Problems of tasks and pauses
   NEEDS_APPROVAL(YOU),
   TRIED_IN_VAIN(YOU),
   TASK_FAILED(YOU),
@@ -70,7 +70,7 @@ public enum ProblemCode implements ProblemKind {
   CONFIG_ERROR(YOU),
   DATA_UNPROTECTED(YOU),
 
-  // missing machines and links
+  // Missing machines and broken links
   CUT_OFF(YOU, "silent"),
   LINK_DOWN(YOU, "down"),
   SPARE_LINK_DOWN(NOBODY, "down"),
@@ -85,7 +85,7 @@ public enum ProblemCode implements ProblemKind {
   LATE(YOU, "silent"),
   LEDGER_DIFFERS(NOBODY),
 
-  // this node
+  // Problems of this node
   NOT_RUNNING(YOU, "offline"),
   REMOVED(OPERATOR, "critical"),
   KEY_MISSING(OPERATOR, "critical"),

@@ -7,17 +7,17 @@ import io.echofield.swarmkit.core.text.Reason;
  * has the messages. Programs and alerts use the codes, so a released one keeps its name.
  */
 public interface ProblemKind extends Reason.Code {
-  /** Returns who must act on it. */
+  /** Returns who must act on the problem. */
   default Responsible who() {
     return Responsible.YOU;
   }
 
-  /** Returns the state that selects the symbol in front of it, and its place in the list. */
+  /** Returns the state, which selects the problem's icon and its position in the list. */
   default String state() {
     return who() == Responsible.NOBODY ? "running" : "degraded";
   }
 
-  /** Returns what cannot continue because of it, for the JSON field {@code stuck}; or empty. */
+  /** Returns what the problem blocks, for the JSON field {@code stuck}, or an empty string. */
   default String stuck() {
     return "";
   }

@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A problem in an answer.
+ * A problem in an API answer.
  *
- * @param about what is wrong, as {@code ack} names it
- * @param state the word that selects the symbol in front
- * @param who the word of a {@link Responsible}
- * @param fields the values in its sentences
+ * @param about the subject of the problem, as passed to {@code ack}
+ * @param state the state, which selects the problem's icon
+ * @param who who must act: the code of a {@link Responsible}
+ * @param fields the values of the placeholders in the problem's messages
  * @param details the codes of the further sentences in {@code why}
- * @param typeOn where to type the command, if not on this node
- * @param byItself whether it needs no person
- * @param ack the command that marks it as known
- * @param known who marked it as known, and until when
+ * @param typeOn the node on which to run the command, if not this one
+ * @param byItself whether the problem needs no attention
+ * @param ack the command that acknowledges the problem
+ * @param known who acknowledged the problem, and until when
  */
 public record ProblemRow(
     String id,
@@ -44,8 +44,7 @@ public record ProblemRow(
   /**
    * A problem in {@code status} and {@code node.list}.
    *
-   * @param next replaces that of the problem: all that a person must do, so it ends with the
-   *     command
+   * @param next the next step followed by the command; replaces the problem's own {@code next}
    */
   public record WithCommand(ProblemRow problem, String next) implements HasCommands {
     public static WithCommand of(ProblemRow problem) {

@@ -14,11 +14,11 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Makes the one list of problems that the page, {@code status}, {@code watch}, {@code check}, the
- * metrics and Home Assistant show. Called on the node's thread.
+ * Builds the single list of problems that the dashboard, {@code status}, {@code watch}, {@code
+ * check}, the metrics and Home Assistant show. Called on the driver thread.
  */
 public final class Problems {
-  /** From this number on, problems that are alike are reported as one. */
+  /** Minimum number of similar problems that are merged into one. */
   private static final int TOGETHER_MIN = 3;
 
   private static final int APPROVALS_MAX = 5;
@@ -26,7 +26,7 @@ public final class Problems {
   private Problems() {}
 
   /**
-   * Returns all problems in their order.
+   * Returns all problems in display order.
    *
    * @param outside problems of this node that its core does not know. One with the fields {@code
    *     node} and {@code reading} only adds details to the problem of that reading.
@@ -40,7 +40,7 @@ public final class Problems {
     Optional<Problem> removed =
         found.stream().filter(each -> each.reason.is(ProblemCode.REMOVED)).findFirst();
     if (removed.isPresent()) {
-      found = List.of(removed.get()); // all others only follow from it
+      found = List.of(removed.get()); // All other problems are consequences of the removal.
     } else if (snapshot.info().live()) {
       List<PeerView> peers =
           snapshot.peers().stream().filter(view -> !snapshot.node().needsNoReport(view)).toList();
@@ -56,7 +56,7 @@ public final class Problems {
     return once;
   }
 
-  /** Returns only the names that several nodes share. */
+  /** Returns only the problems about duplicate node names. */
   public static List<Problem> sameNames(NodeSnapshot snapshot) {
     List<Problem> found = new OwnProblems(snapshot).sameNames();
     found.forEach(problem -> complete(problem, snapshot));
@@ -83,7 +83,10 @@ public final class Problems {
     }
   }
 
-  /** Returns the word that ends first, if all that is wrong with all its machines is known. */
+  /**
+   * Returns the acknowledgement that expires first, if every subject of the problem is acknowledged
+   * on all its machines.
+   */
   private static Optional<Acknowledgement> known(Problem problem, NodeSnapshot snapshot) {
     List<Optional<Acknowledgement>> words = new ArrayList<>();
     for (Problem.Machine machine : problem.machines) {
@@ -96,7 +99,7 @@ public final class Problems {
             .min(Comparator.comparingLong(Acknowledgement::untilMillis));
   }
 
-  /** Joins the failed tasks of each group, and the stop of its roll. */
+  /** Merges the failed tasks of each group, and its stopped rollout, into one problem. */
   private static List<Problem> byGroup(List<Problem> problems) {
     Map<Object, List<Problem>> groups = new LinkedHashMap<>();
     for (Problem problem : problems) {
@@ -127,8 +130,8 @@ public final class Problems {
   }
 
   /**
-   * Joins the same readings of many machines, and the same trouble of many tasks. This node's own
-   * stay apart: it knows more about them, and others must act on them.
+   * Merges equal reading problems of several machines, and equal problems of several tasks. This
+   * node's own stay separate: they have more detail, and a different person must act on them.
    */
   private static List<Problem> joined(List<Problem> problems, Problem.Machine self) {
     long approvals =
@@ -136,10 +139,10 @@ public final class Problems {
     Map<Object, List<Problem>> alike = new LinkedHashMap<>();
     for (Problem problem : problems) {
       Reason reason = problem.reason;
-      // With all its readings, so that no machine's further trouble hides behind another's.
+      // Compare all unhealthy readings, so that merging does not hide a machine's additional ones.
       String readings = reason.text("reading").isEmpty() ? "" : problem.marks.keySet().toString();
       String shared = problem.stuck().isEmpty() ? readings : reason.text("action");
-      // Each approval has a command of its own.
+      // Keep a few approvals separate, because each has its own command.
       boolean asks = reason.is(ProblemCode.NEEDS_APPROVAL) && approvals <= APPROVALS_MAX;
       Object key =
           shared.isEmpty() || asks || !(problem.needsPerson() || problem.isKnown())

@@ -7,11 +7,13 @@ import io.echofield.swarmkit.core.health.ScheduleReading;
 import io.echofield.swarmkit.core.text.Reason;
 import java.util.Optional;
 
-/** Says which problem an unwell reading or a pause is. Pure. */
+/** Maps unhealthy readings and pauses to problem reasons. Has no side effects. */
 public final class ReadingReasons {
   private ReadingReasons() {}
 
-  /** Returns the problem of a machine with this reading, rounded to two or three digits. */
+  /**
+   * Returns the problem for an unhealthy reading, with its value rounded to two or three digits.
+   */
   public static Reason of(String node, Reading reading) {
     long milli = reading.milli();
     long step = roundingStep(Math.abs(milli));

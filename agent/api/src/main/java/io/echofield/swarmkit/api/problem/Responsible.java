@@ -4,7 +4,7 @@ import io.echofield.swarmkit.core.text.Reason;
 
 /** Who must act on a problem. */
 public enum Responsible implements Reason.Code {
-  /** It ends without a person, or somebody said that it is known. */
+  /** Nobody: the problem resolves automatically, or has been acknowledged. */
   NOBODY,
   /** A person at this node. */
   YOU,

@@ -14,11 +14,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Finds the any-node tasks that wait in vain: by what the members have reported, none has both
- * their labels and their action. An absent member may still take a task. On the node's thread.
+ * Finds any-node tasks that no member can run, because none has reported both the required labels
+ * and the action. Unreachable members are still candidates. Confined to the driver thread.
  */
 final class UntakenTasks {
-  /** Tasks that are examined for each reason; further ones show once these have ended. */
+  /**
+   * Maximum number of tasks examined per wait reason. Further ones appear once these have ended.
+   */
   private static final int TASKS_MAX = 20;
 
   private final NodeSnapshot snapshot;
@@ -43,7 +45,10 @@ final class UntakenTasks {
         .toList();
   }
 
-  /** A task for an invited machine waits like one for an absent machine. */
+  /**
+   * Returns whether the task is for a machine that has not joined yet. It waits as it would for an
+   * absent machine.
+   */
   private boolean awaitsNewMember(TaskView task) {
     return NodeSettings.namedBy(task.body().labels())
         .filter(
@@ -52,7 +57,7 @@ final class UntakenTasks {
         .isPresent();
   }
 
-  /** In an open swarm there are none: each node runs only its own tasks. */
+  /** Returns the other members. An open swarm has none: each node runs only its own tasks. */
   private Stream<Author> others() {
     return node.roster().members().stream()
         .map(Member::author)

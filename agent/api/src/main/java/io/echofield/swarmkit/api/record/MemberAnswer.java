@@ -19,17 +19,20 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * What a member says about a record, in a note on its task.
+ * A member's response to a record, stored as a note on the record's task.
  *
- * @param detail for people; may be empty
+ * @param detail a human-readable explanation; may be empty
  */
 public record MemberAnswer(State state, String detail) {
-  /** Reachable members answer within some 2 s, unless the link is slow or they are too old. */
+  /**
+   * Maximum wait for answers. Reachable members answer within about 2 s, unless the link is slow or
+   * their release is too old.
+   */
   private static final long AWAITED_MILLIS_MAX = 8_000;
 
   private static final long LOOK_MILLIS = 200;
 
-  /** The first word of the note. */
+  /** What the member did with the record. Stored as the first word of the note. */
   public enum State {
     APPLIED,
     WAITING,
@@ -55,7 +58,7 @@ public record MemberAnswer(State state, String detail) {
 
   /**
    * Returns the newest answer of each member. Reads the live entries, because a task's state has
-   * only the newest 64 notes of all members together. On the node's thread.
+   * only the newest 64 notes of all members together. Confined to the driver thread.
    */
   public static Map<Author, MemberAnswer> to(TaskKey record, SwarmNode node) {
     Map<Author, MemberAnswer> answers = new TreeMap<>();
@@ -74,7 +77,7 @@ public record MemberAnswer(State state, String detail) {
         || !client.command(new Command.AddNote(record, note()), "answer").isError();
   }
 
-  /** Waits some seconds at most, while a reachable member has not answered. */
+  /** Waits for up to a few seconds while {@code isMissing} reports an outstanding answer. */
   public static void await(BooleanSupplier isMissing) {
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(AWAITED_MILLIS_MAX);
     while (System.nanoTime() - end < 0 && isMissing.getAsBoolean()) {

@@ -15,11 +15,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An operator's question whether members know a feature, and their answers. Both are in the ledger,
- * so they travel over any link and wait for absent machines. The node's thread.
+ * An operator's poll on whether members support a feature. Questions and answers are stored in the
+ * ledger, so they travel over any link and reach absent machines later. Confined to the driver
+ * thread.
  */
 public final class MemberPoll {
-  /** The newest ones. Each side of a partition may have asked. */
+  /**
+   * Maximum number of recent questions that are read. Each side of a partition may have asked its
+   * own.
+   */
   public static final int QUESTIONS_MAX = 16;
 
   private static final int ENTRIES_MAX = 32_768;
@@ -31,8 +35,8 @@ public final class MemberPoll {
   /**
    * Reads the questions; {@code TaskIndex.recentNext} must have returned true.
    *
-   * @param question the type of the records that ask
-   * @param answer the text of the notes that answer
+   * @param question the record type of the questions
+   * @param answer the text of an answering note
    */
   public MemberPoll(SwarmNode node, RecordType<?> question, String answer) {
     this.node = node;
@@ -49,8 +53,9 @@ public final class MemberPoll {
   }
 
   /**
-   * Returns this node's answer, if there is a question and no earlier answer can be verified. One
-   * in a log that ended with a restore may never be, nor one whose place a clone has used too.
+   * Returns the command that writes this node's answer, if there is a question and no earlier
+   * answer can be verified. An answer may never be verified if its log ended with a restore, or if
+   * a clone used the same sequence number.
    */
   public Optional<Command> dueAnswer() {
     LogId own = new LogId(node.self(), (int) node.epoch());
@@ -75,7 +80,10 @@ public final class MemberPoll {
         .toList();
   }
 
-  /** From the history: a task's state has only the newest notes. */
+  /**
+   * Returns the answers from the tasks' histories, because a task's state has only the newest
+   * notes.
+   */
   private Stream<Entry> answers() {
     return questions.stream()
         .flatMap(key -> node.ledger().reader().history(key, 0, ENTRIES_MAX).stream())

@@ -16,21 +16,24 @@ import java.util.function.Function;
  * Splits a text that does not fit into one entry among the parameters of several tasks, and joins
  * it again. Each part may name the next one.
  *
- * @param values the parameters of a part that have a piece of the text, in their order
- * @param characters of each piece; the text must be ASCII
+ * @param values the names of the parameters that hold the text's chunks in each part, in order
+ * @param characters the length of each chunk; the text must be ASCII
  * @param next the parameter with the key of the next part
- * @param partsMax readers follow no further
+ * @param partsMax the maximum number of parts that a reader follows
  */
 public record PartChain(List<String> values, int characters, String next, int partsMax) {
   /**
-   * What a ledger has of a chain.
+   * The result of reading a chain from the ledger.
    *
-   * @param keys also that of the first missing part
+   * @param keys the keys of the parts, including the first missing one
    * @param text empty while a part is missing or not verified
    */
   public record Found(List<TaskKey> keys, Optional<String> text) {}
 
-  /** Returns the parameters of each part: at least one, perhaps more than {@link #partsMax}. */
+  /**
+   * Splits a text and returns the parameters of each part. There is at least one part, and there
+   * may be more than {@link #partsMax}.
+   */
   public List<SortedMap<String, String>> cut(String text) {
     List<SortedMap<String, String>> parts = new ArrayList<>();
     for (int i = 0; i == 0 || i * characters < text.length(); i++) {
@@ -43,7 +46,7 @@ public record PartChain(List<String> values, int characters, String next, int pa
     return parts;
   }
 
-  /** Returns the text of parts. */
+  /** Reassembles the text from its parts. */
   public String join(List<SortedMap<String, String>> parts) {
     StringBuilder text = new StringBuilder();
     parts.forEach(part -> values.forEach(name -> text.append(part.getOrDefault(name, ""))));
@@ -69,7 +72,7 @@ public record PartChain(List<String> values, int characters, String next, int pa
         own, first.creator(), key -> key.equals(own) ? Optional.of(first) : tasks.apply(key));
   }
 
-  /** Reads a chain of an author. */
+  /** Reads the chain that begins at this key, accepting only parts written by {@code author}. */
   public Found follow(TaskKey first, Author author, Function<TaskKey, Optional<TaskView>> tasks) {
     List<TaskKey> keys = new ArrayList<>();
     List<SortedMap<String, String>> parts = new ArrayList<>();
@@ -92,14 +95,17 @@ public record PartChain(List<String> values, int characters, String next, int pa
         .map(one -> one.body().spec().parameters());
   }
 
-  /** Reads a parameter that names a part. */
+  /** Parses the hex key of a part; empty if it is malformed. */
   public static Optional<TaskKey> key(String hex) {
     return hex.matches("[0-9a-f]{16}")
         ? Optional.of(new TaskKey(Bytes.ofHex(hex)))
         : Optional.empty();
   }
 
-  /** Splits a list whose pieces stand for themselves, such as the machines of a request. */
+  /**
+   * Splits a list of independent items, such as the machines of a request, into sublists of at most
+   * {@code max}.
+   */
   public static <T> List<List<T>> slices(List<T> all, int max) {
     List<List<T>> slices = new ArrayList<>();
     for (int from = 0; from < all.size(); from += max) {

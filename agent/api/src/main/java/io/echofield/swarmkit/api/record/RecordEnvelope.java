@@ -17,14 +17,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Writes and reads the tasks of all types of {@link RecordType#of} (Z-1 to Z-3). */
+/**
+ * Encodes and decodes the tasks that store records of the types declared with {@link RecordType#of}
+ * (Z-1 to Z-3).
+ */
 final class RecordEnvelope {
   static final int VALUE_BYTES_MAX = 32_768;
   static final int SUBJECT_BYTES_MAX = 128;
 
   private static final String SUBJECT = "subject";
 
-  /** Enough for {@link #VALUE_BYTES_MAX} in base64. */
+  /** The layout of a value's parts, with room for {@link #VALUE_BYTES_MAX} in base64. */
   private static final PartChain CHAIN =
       new PartChain(List.of(InternalTasks.RECORD_VALUE), Body.TEXT_BYTES_MAX, "next", 86);
 
@@ -45,7 +48,7 @@ final class RecordEnvelope {
     return head;
   }
 
-  /** Returns the name of a head's type; empty for any other task. */
+  /** Returns the type name if the task is the head of a record, otherwise an empty string. */
   static String type(TaskView task) {
     return ofHead(task, InternalTasks.RECORD_TYPE);
   }
@@ -68,11 +71,14 @@ final class RecordEnvelope {
           ? Optional.empty()
           : Optional.of(parser.parseFrom(Base64.getUrlDecoder().decode(letters.get())));
     } catch (IllegalArgumentException | InvalidProtocolBufferException e) {
-      return Optional.empty(); // any member can write such a task
+      return Optional.empty(); // Ignore a malformed value: any member can write one.
     }
   }
 
-  /** Returns {@code TYPE SUBJECT: WORDS}; {@code words}: empty if the value cannot be read. */
+  /**
+   * Formats a record as {@code TYPE SUBJECT: DESCRIPTION}. {@code words} is empty if the value
+   * cannot be read.
+   */
   static String summary(TaskView task, Optional<String> words) {
     return type(task).isEmpty()
         ? "a part of a record"
@@ -82,13 +88,13 @@ final class RecordEnvelope {
   }
 
   /**
-   * Returns the tasks that a floor must keep. A record that this node cannot read stays until its
-   * author replaces it, since other nodes may know its type.
+   * Returns the tasks that must survive pruning by a floor. A record that this node cannot read
+   * stays until its author replaces it, since other nodes may know its type.
    *
-   * @param wanted what the known types need
+   * @param wanted the tasks that the known types retain
    */
   static Set<TaskKey> needed(NodeClient client, List<RecordType<?>> known, Set<TaskKey> wanted) {
-    // A part stays until its head is known and goes: that may still be on its way.
+    // Keep a part until its head is known and can be dropped: the head may not have arrived yet.
     Set<TaskKey> needed = new HashSet<>();
     List<StoredRecord<Head>> heads = new ArrayList<>();
     client.eachTask(

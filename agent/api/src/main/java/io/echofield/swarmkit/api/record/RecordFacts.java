@@ -23,22 +23,22 @@ public record RecordFacts(Map<String, String> all, String by, NodeNames names) {
     return new RecordFacts(task.spec().parameters(), names.of(task.creator()), names);
   }
 
-  /** Returns a value, or an empty text. */
+  /** Returns the value of a parameter, or an empty string if it is missing. */
   public String get(String name) {
     return all.getOrDefault(name, "");
   }
 
-  /** Returns words and a value; nothing if the value is missing. */
+  /** Returns a parameter's value with a prefix, or an empty string if the parameter is missing. */
   public String after(String words, String name) {
     return all.containsKey(name) ? words + all.get(name) : "";
   }
 
-  /** Returns a value with names in place of keys. */
+  /** Returns a parameter's value with node keys replaced by node names. */
   public String named(String name, String ifMissing) {
     return withNames(all.getOrDefault(name, ifMissing), names);
   }
 
-  /** Returns a text with names in place of keys. */
+  /** Replaces the node keys in a text by node names. */
   public static String withNames(String text, NodeNames names) {
     return KEY.matcher(text)
         .replaceAll(

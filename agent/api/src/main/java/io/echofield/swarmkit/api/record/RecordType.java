@@ -20,14 +20,17 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * All that a node knows about one type of record. A feature creates it with {@link #of}, and lists
- * it in {@code Feature.records}. Only the signed entry that created a record's task is read, so
- * nothing that happens to the task later changes the record.
+ * Describes one type of record. A feature creates it with {@link #of}, and lists it in {@code
+ * Feature.records}. Only the signed entry that created a record's task is read, so nothing that
+ * happens to the task later changes the record.
  *
- * @param name empty for a released type, which has an action of its own
- * @param hasNumbers whether the highest number wins; otherwise each record stands for itself
- * @param summary returns its line in {@code task list --all}
- * @param retention empty: the records in {@link Records#current} are needed
+ * @param name the type's name; empty for a type declared with {@link #released}, which has its own
+ *     action
+ * @param hasNumbers whether records are versioned and the highest number wins; otherwise they are
+ *     independent
+ * @param summary formats a record for {@code task list --all}
+ * @param retention the retention rule; if empty, the records in {@link Records#current} are
+ *     retained
  */
 public record RecordType<T>(
     ActionName action,
@@ -38,7 +41,7 @@ public record RecordType<T>(
     BiFunction<SwarmNode, TaskView, String> summary,
     Optional<Retention> retention) {
 
-  /** The parameter with {@link RecordVersion#number}. */
+  /** Name of the task parameter that holds {@link RecordVersion#number}. */
   public static final String NUMBER = "number";
 
   /** Who may write a type. Readers ignore the records of all others. */
@@ -55,9 +58,11 @@ public record RecordType<T>(
     Optional<T> read(TaskView task, Function<TaskKey, Optional<TaskView>> tasks);
   }
 
-  /** Says how long records are needed. */
+  /** Decides which records must stay in the ledger. */
   public interface Retention {
-    /** Returns the tasks that no floor may forget now. Any thread but the node's. */
+    /**
+     * Returns the tasks that a floor must not prune now. Must not be called on the driver thread.
+     */
     Collection<TaskKey> needed(NodeClient client);
   }
 
@@ -66,7 +71,7 @@ public record RecordType<T>(
    * stays in the ledger however old it is.
    *
    * @param name up to 32 letters a-z, digits and hyphens; it is stored, so it can never change
-   * @param words describes a value to people, in a few words
+   * @param words returns a short human-readable description of a value
    */
   public static <T extends MessageLite> RecordType<T> of(
       String name, Parser<T> parser, Writers writers, Function<T, String> words) {
@@ -100,7 +105,10 @@ public record RecordType<T>(
         Optional.empty());
   }
 
-  /** Declares the further parts of a released type, which reads them and says which are needed. */
+  /**
+   * Declares the continuation parts of a {@link #released} type. That type reads them and decides
+   * which to retain.
+   */
   public static RecordType<Void> part(ActionName action, String summary) {
     return RecordType.<Void>released(
             action.text(), Writers.MEMBERS, (task, tasks) -> Optional.empty(), facts -> summary)
@@ -112,7 +120,7 @@ public record RecordType<T>(
     return new RecordType<>(action, name, writers, true, reader, summary, retention);
   }
 
-  /** Returns this type with its own rule for what a floor must keep. */
+  /** Returns a copy of this type with a custom retention rule. */
   public RecordType<T> keeping(Retention rule) {
     return new RecordType<>(action, name, writers, hasNumbers, reader, summary, Optional.of(rule));
   }
@@ -124,16 +132,17 @@ public record RecordType<T>(
         : RecordEnvelope.type(task).equals(name);
   }
 
-  /** Whether an author may write this type, or might when it was removed. */
+  /** Returns whether an author may write this type, or was allowed to when it was removed. */
   public boolean isWriter(SwarmNode node, Author author) {
     return writers == Writers.MEMBERS || node.ledger().operator(author);
   }
 
-  /** Returns the record in a task, if it is valid and complete. On the node's thread. */
+  /** Returns the record in a task, if it is valid and complete. Confined to the driver thread. */
   public Optional<StoredRecord<T>> read(SwarmNode node, TaskView task) {
     Author author = task.creator();
     long number = hasNumbers ? number(task) : 0;
-    // A stolen key must leave a higher number to the operators that remain.
+    // Ignore the maximum number from a removed author: a stolen key must not prevent the remaining
+    // operators from writing a higher one.
     boolean isLast = number == RecordVersion.NUMBER_MAX && !node.ledger().mayWrite(author);
     if (!has(task)
         || !task.counts()
@@ -164,7 +173,7 @@ public record RecordType<T>(
 
   /**
    * Returns the records among the latest tasks with this type's action, the winner first. On the
-   * node's thread, after {@code TaskIndex.recentNext}.
+   * driver thread, after {@code TaskIndex.recentNext}.
    */
   public List<StoredRecord<T>> recent(SwarmNode node, int tasksMax) {
     TaskFilter filter = TaskFilter.of(action);

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The types that the features of a node declare. */
+/** The record types that the features of a node declare. */
 public record RecordTypes(List<RecordType<?>> all) {
   /** Throws {@link IllegalStateException} if a type is declared twice. */
   public RecordTypes {
@@ -22,7 +22,7 @@ public record RecordTypes(List<RecordType<?>> all) {
     }
   }
 
-  /** Returns what an internal task says to people. On the node's thread. */
+  /** Returns a human-readable summary of an internal task. Must be called on the driver thread. */
   public String summary(SwarmNode node, TaskView task) {
     return all.stream()
         .filter(type -> type.has(task))
@@ -31,7 +31,10 @@ public record RecordTypes(List<RecordType<?>> all) {
         .orElseGet(() -> RecordEnvelope.summary(task, Optional.empty()));
   }
 
-  /** Returns the finished tasks that no floor may forget. Any thread but the node's. */
+  /**
+   * Returns the finished tasks that a floor must not prune. Must not be called on the driver
+   * thread.
+   */
   public Set<TaskKey> needed(NodeClient client) {
     Set<TaskKey> needed = new HashSet<>();
     for (RecordType<?> type : all) {

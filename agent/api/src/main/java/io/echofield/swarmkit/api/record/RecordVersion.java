@@ -5,23 +5,29 @@ import io.echofield.swarmkit.core.time.HybridTime;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** What decides between two records about one subject. */
+/** The version of a record, which decides which of two records about one subject wins. */
 public interface RecordVersion {
   long NUMBER_MAX = 999_999_999;
 
-  /** The same on all nodes, also if two authors chose one number (S-2). */
+  /**
+   * Orders records newest first, identically on all nodes, even if two authors chose the same
+   * number (S-2).
+   */
   Comparator<RecordVersion> NEWEST_FIRST =
       Comparator.comparingLong(RecordVersion::number)
           .thenComparing(RecordVersion::time)
           .thenComparing(RecordVersion::key)
           .reversed();
 
-  /** Returns one more than the number of the record that it replaces; a clock may be wrong. */
+  /**
+   * Returns the version number: one more than that of the replaced record. Time alone is not used,
+   * because clocks may be wrong.
+   */
   long number();
 
   HybridTime time();
 
-  /** Returns the key of its task. */
+  /** Returns the key of the task that stores the record. */
   TaskKey key();
 
   /** Returns the number for the successor of the newest record. */

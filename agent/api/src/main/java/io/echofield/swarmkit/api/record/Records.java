@@ -20,7 +20,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Reads and writes the records of this node's ledger. Any thread but the node's own. */
+/**
+ * Reads and writes the records of this node's ledger. Thread-safe, but must not be called on the
+ * driver thread.
+ */
 public record Records(NodeClient client) {
   /**
    * Returns the newest record of each subject; if each member has its own, the newest of each
@@ -50,7 +53,8 @@ public record Records(NodeClient client) {
         current.add(one);
       }
     }
-    // So the cost of the next call does not grow with the past.
+    // Mark replaced records as outdated, so that the cost of the next call does not grow with
+    // history.
     client.inSlices(replaced, (node, slice) -> slice.forEach(node.ledger().index()::outdate));
     current.sort(
         Comparator.<StoredRecord<T>, String>comparing(StoredRecord::subject)
@@ -63,7 +67,7 @@ public record Records(NodeClient client) {
    * are away now.
    *
    * @param subject up to 128 bytes; may be empty
-   * @param value up to 32 kB
+   * @param value the value to store, at most 32 kB
    * @throws CallRefusal if this node may not write the type, or cannot write
    */
   public <T extends MessageLite> void write(RecordType<T> type, String subject, T value) {

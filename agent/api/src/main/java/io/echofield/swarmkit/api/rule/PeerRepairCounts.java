@@ -13,11 +13,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Counts which actions fixed the same problem on other nodes, from the tasks of their rules. One
- * thread.
+ * Counts which actions fixed the same problem on other nodes, from the tasks of their rules. Not
+ * thread-safe.
  */
 public final class PeerRepairCounts {
-  /** The newest tasks are read, up to this number. */
+  /** Maximum number of recent tasks that are examined. */
   public static final int TASKS_MAX = 300;
 
   private static final int LINES_MAX = 5;

@@ -2,16 +2,19 @@ package io.echofield.swarmkit.api.rule;
 
 import io.echofield.swarmkit.core.text.Reason;
 
-/** What a rule does or did. The words and fields of each are in {@code reasons.properties}. */
+/**
+ * Codes for what a rule is doing or has done. Their messages and fields are in {@code
+ * reasons.properties}.
+ */
 public enum RuleCode implements Reason.Code {
-  // it has not fired
+  // The rule has not fired.
   RULE_FLAPS,
   RULE_CALM,
   RULE_COUNTS_TIME,
   RULE_COUNTS_CHECKS,
   RULE_LACKS_TERM,
   RULE_YIELDS,
-  // it has a task
+  // The rule has fired and created a task.
   RULE_FIRED,
   RULE_ASKS,
   RULE_SHARED_TROUBLE,
@@ -22,7 +25,7 @@ public enum RuleCode implements Reason.Code {
   RULE_VERIFIES,
   RULE_REHEARSED,
   RULE_RESTS,
-  // earlier repairs
+  // Statistics of earlier repairs
   RULE_REPAIRS_OFTEN,
   ACTION_HELPED,
   ACTION_HELPED_ONCE,

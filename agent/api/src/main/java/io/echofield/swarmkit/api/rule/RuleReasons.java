@@ -23,11 +23,14 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds what this node's rules do, wait for and did. Called on the node's thread. */
+/**
+ * Explains what this node's rules are doing, waiting for, and have done. Called on the driver
+ * thread.
+ */
 public final class RuleReasons {
   private static final long WEEK_MILLIS = 7 * 86_400_000L;
 
-  /** From this number of successful repairs a week, the cause is probably still there. */
+  /** Number of successful repairs per week that suggests that the root cause persists. */
   private static final int CURES_MANY = 3;
 
   private final SwarmNode node;
@@ -84,8 +87,9 @@ public final class RuleReasons {
   }
 
   /**
-   * Returns a reason for each rule that acts, waits, rehearses or repairs often. Rules that wait
-   * for an approval have none, and those that wait for the same trouble of most nodes share one.
+   * Returns a reason for each rule that is acting, waiting, in a dry run, or repairing often. Rules
+   * that wait for approval are omitted, and those that wait because most nodes have the same
+   * problem share one reason.
    */
   public List<Reason> summary() {
     List<Reason> all = new ArrayList<>(common().stream().toList());
@@ -129,7 +133,9 @@ public final class RuleReasons {
         .orElseGet(RuleCode.RULE_YIELDS::reason);
   }
 
-  /** {@code here}: why this node does not start the rule's task. */
+  /**
+   * Explains why a rule is waiting. {@code here} is why this node does not start the rule's task.
+   */
   private Reason waits(Episode episode, Reason here) {
     if (here.is(WaitCode.WAIT_APPROVAL)) {
       return RuleCode.RULE_ASKS.reason();
@@ -143,7 +149,8 @@ public final class RuleReasons {
     if (instead.isPresent()) {
       return RuleCode.RULE_WAITS.reason().with("here", why).with("action", instead.get().text());
     }
-    // A service asks root, who keeps the limit for tasks that people add too.
+    // An unprivileged service acts through the root helper, which also applies the rate limit to
+    // tasks that users add.
     RuleCode limit = ThisUser.isRoot() ? RuleCode.RULE_AT_LIMIT : RuleCode.RULE_AT_ROOTS_LIMIT;
     Reason waits =
         (why.is(WaitCode.WAIT_LIMIT) ? limit : RuleCode.RULE_WAITS).reason().with("here", why);
@@ -165,7 +172,7 @@ public final class RuleReasons {
         : Optional.empty();
   }
 
-  /** Returns a reason if the rule repaired its trouble many times in the last week. */
+  /** Returns a reason if the rule repaired its problem many times in the last week. */
   public Optional<Reason> often(Episode episode) {
     int cures = healer.cures(episode, state.run());
     Reason often = RuleCode.RULE_REPAIRS_OFTEN.reason().with("times", cures);

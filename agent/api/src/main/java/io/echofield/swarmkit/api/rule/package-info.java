@@ -1,2 +1,2 @@
-/** Finds out why a rule fires or waits. */
+/** Explains why a rule fires or waits. */
 package io.echofield.swarmkit.api.rule;

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 
 /**
  * Answers {@code task.actions}: what a node can do, with an example to copy for each action. Called
- * on the node's thread.
+ * on the driver thread.
  */
 record ActionDocuments(SwarmNode node, KnownActions own, OrderCommands commands) {
   /** Text that needs no quotes in a shell. */

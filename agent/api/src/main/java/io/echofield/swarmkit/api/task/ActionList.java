@@ -6,12 +6,12 @@ import java.util.Optional;
 /**
  * The answer of {@code task.actions}.
  *
- * @param remediation the node's mode, if it has reported one
+ * @param remediation the node's remediation mode, if it has reported one
  * @param complete false if the node has further actions
  */
 public record ActionList(
     String node, Optional<String> remediation, boolean complete, List<ActionRow> actions) {
-  /** {@code operators}: whether only they may order it. */
+  /** An action that the node offers. {@code operators} is true if only operators may request it. */
   public record ActionRow(
       String action,
       String help,
@@ -20,7 +20,7 @@ public record ActionList(
       List<ParameterRow> parameters,
       String example) {}
 
-  /** {@code allowed}: its values, in words. */
+  /** A parameter of an action. {@code allowed} describes its valid values. */
   public record ParameterRow(
       String name, String allowed, boolean needed, Optional<String> default_, String help) {}
 }

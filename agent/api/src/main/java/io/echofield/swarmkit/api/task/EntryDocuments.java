@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Entries of the ledger as JSON documents. Called on the node's thread. */
+/** Entries of the ledger as JSON documents. Called on the driver thread. */
 public record EntryDocuments(SwarmNode node, NodeNames names) {
 
   /** Answers {@code task.history} with a page of at most {@code limit} entries. */
@@ -54,7 +54,10 @@ public record EntryDocuments(SwarmNode node, NodeNames names) {
         : node.ledger().log(entry.log()).provenSeq() >= entry.seq();
   }
 
-  /** {@code plain}: the text for people, without numbers of the protocol. */
+  /**
+   * The description of an entry. {@code plain} is the human-readable text, without protocol
+   * numbers.
+   */
   private record Said(String kind, String text, String plain) {
     Said(String kind, String text) {
       this(kind, text, text);

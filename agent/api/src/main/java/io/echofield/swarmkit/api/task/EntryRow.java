@@ -8,7 +8,8 @@ import java.util.Optional;
  *
  * @param entry the first digits of its ID
  * @param proven whether its signature is verified
- * @param sentence what happened; only in a history, and not from agents of earlier versions
+ * @param sentence a description of what happened; present only in a history, and not sent by
+ *     earlier releases
  */
 public record EntryRow(
     Remark remark, long seq, String entry, boolean proven, Optional<String> sentence)

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A part of a list of tasks.
+ * One page of a task list.
  *
- * @param next where to continue; empty if nothing is left
+ * @param next the cursor for the next page; empty on the last page
  */
 public record ListPage<T>(List<T> tasks, Optional<String> next) {}

@@ -18,15 +18,16 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Answers the calls that name a task or group by its ID. Any thread but the node's own.
+ * Answers the calls that name a task or group by its ID. Thread-safe, but must not be called on the
+ * driver thread.
  *
- * <p>A task that the swarm has forgotten comes from the archive and cannot be changed; any other
+ * <p>A task that was pruned from the ledger comes from the archive and cannot be changed; any other
  * comes from the ledger. In both, the head of a group stands for the whole group, except in its
  * history.
  */
 record NamedTasks(
     NodeClient client, TaskSources sources, Function<SwarmNode, TaskDocuments> documents) {
-  /** {@code archived}: the task's entries, if the archive has it. */
+  /** A reference to a task. {@code archived} holds its entries if it is in the archive. */
   private record Found(String id, Optional<List<StoredEntry>> archived) {
     TaskView task(SwarmNode node) {
       return archived.flatMap(node.ledger()::taskOf).orElseGet(() -> new Lookup(node).task(id));
@@ -78,7 +79,10 @@ record NamedTasks(
             });
   }
 
-  /** Changes a group in its own way, or a single task by a command. */
+  /**
+   * Applies {@code ofGroup} if the ID names a group, otherwise runs {@code command} on the single
+   * task.
+   */
   TaskChanged change(
       Arguments arguments,
       Function<Group, TaskChanged> ofGroup,
@@ -115,7 +119,7 @@ record NamedTasks(
     try {
       return answer.apply(found);
     } catch (CallRefusal e) {
-      // The task may have moved to the archive since the look there.
+      // Retry, because the task may have been archived since the first lookup.
       Found moved = found.archived().isPresent() ? found : find(found.id());
       if (moved.equals(found)) {
         throw e;

@@ -15,13 +15,13 @@ import io.echofield.swarmkit.remedy.UpgradeConsent;
 import java.util.List;
 import java.util.Optional;
 
-/** Says what to do on which machine if a new task is an order that its node does not offer. */
+/** Suggests a fix when a new task requests an order that its target node does not offer. */
 final class OrderAdvice {
   private static final String SERVICE = "service";
 
   private OrderAdvice() {}
 
-  /** Advises on a task for this node; empty if orders are not what it lacks. */
+  /** Returns advice for a task on this node; empty unless a missing order is the problem. */
   static Optional<Found> ofOwn(Command.AddTask task, String name, KnownActions known) {
     if (known.catalog().action(task.action()).isPresent()) {
       return Optional.empty();
@@ -35,11 +35,11 @@ final class OrderAdvice {
   }
 
   /**
-   * Advises on a task for another node; empty if orders are not what it lacks.
+   * Returns advice for a task on another node; empty unless a missing order is the problem.
    *
-   * @param mayWait whether that node is away and may get the order before it returns. Then only
-   *     what looks like a slip is refused.
-   * @param needs the consent that shared settings lack there
+   * @param mayWait whether the target is unreachable and may gain the order before it returns. If
+   *     so, only likely typos are refused.
+   * @param needs the consent that shared settings still require on the target
    */
   static Optional<Found> of(
       Command.AddTask task, String name, KnownActions known, boolean mayWait, List<String> needs) {
@@ -59,7 +59,9 @@ final class OrderAdvice {
     List<String> names = known.catalog().actions().stream().map(one -> one.name().text()).toList();
     Optional<String> near = DidYouMean.of(action, names);
     if (!task.spec().parameters().isEmpty() || (near.isPresent() && !mayWait)) {
-      return Optional.empty(); // scripts take no parameters
+      // This cannot be a missing script: scripts take no parameters, and a similar name suggests a
+      // typo.
+      return Optional.empty();
     } else if (near.isPresent()) {
       return Optional.of(
           Found.wrong(
@@ -146,7 +148,7 @@ final class OrderAdvice {
                     Found.wrong(name + " restarts only " + allowed, "for another one, " + next)));
   }
 
-  /** Whether the service is all that is wrong. */
+  /** Returns whether the service name is the only invalid part of a restart task. */
   private static boolean lacks(Action restart, Command.AddTask task) {
     return task.spec().parameters().size() == 1
         && restart.variable().size() == 1

@@ -4,13 +4,13 @@ import io.echofield.swarmkit.api.JsonRecords.Inlined;
 import java.util.Optional;
 
 /**
- * Who wrote an entry of the ledger and when, and what it says in a few words.
+ * A short description of a ledger entry, with its author and time.
  *
- * @param plain the text without numbers of the protocol, if that differs
+ * @param plain the text without protocol numbers, if that differs from {@code text}
  */
 public record Remark(String time, String author, String kind, String text, Optional<String> plain)
     implements Inlined {
-  /** Returns the text for people. */
+  /** Returns the human-readable text. */
   public String plainText() {
     return plain.orElse(text);
   }

@@ -23,12 +23,12 @@ import java.util.TreeMap;
 
 /**
  * Describes a task of a rule: why the rule fired, each attempt with its outcome, and the next step.
- * Called on the node's thread.
+ * Called on the driver thread.
  */
 record RepairTimeline(SwarmNode node, TaskView task, RepairNote note, Optional<Episode> episode) {
   private static final int ENTRIES_MAX = 1_100;
 
-  /** Returns empty if no rule created the task. */
+  /** Returns the timeline of a task, or empty if no rule created it. */
   static Optional<RepairTimeline> of(SwarmNode node, TaskView task) {
     return task.counts()
         ? RepairNote.of(task)
@@ -36,19 +36,19 @@ record RepairTimeline(SwarmNode node, TaskView task, RepairNote note, Optional<E
         : Optional.empty();
   }
 
-  /** Returns the rule and the attempts. {@code reason}: that of the task. */
+  /** Returns the rule and its attempts. {@code reason} is the reason for the task's status. */
   TaskWhy.Repair repair(Reason reason) {
     return new TaskWhy.Repair(
         note.condition() + " -> " + String.join(", ", note.steps()), note.seen(), attempts(reason));
   }
 
-  /** Says why the rule fired. */
+  /** Returns a message that explains why the rule fired. */
   String fired() {
     Reason fired = RuleCode.RULE_FIRED.reason().with("node", node.nameOf(task.creator()));
     return MessageCatalog.of(fired.with("when", note.condition()).with("seen", note.seen()));
   }
 
-  /** Returns the state of the rule, while it still attends to the task. */
+  /** Returns the state of the rule, if it is still handling the task. */
   Optional<Reason> ruleState(long nowMillis) {
     if (task.status() == TaskStatus.DONE || task.status() == TaskStatus.CANCELLED) {
       return Optional.empty();
@@ -56,7 +56,7 @@ record RepairTimeline(SwarmNode node, TaskView task, RepairNote note, Optional<E
     return episode.map(open -> new RuleReasons(node, nowMillis).of(open));
   }
 
-  /** What the entries of one attempt say. */
+  /** The details of one attempt, collected from its entries. */
   private static final class Said {
     final String time;
     Optional<String> action = Optional.empty();

@@ -10,7 +10,7 @@ import io.echofield.swarmkit.remedy.UpgradeConsent;
 
 /** Why an attempt failed: the codes that select the advice for a stored {@link FailureText}. */
 enum StoredFailure implements Reason.Code {
-  // Another attempt cannot succeed.
+  // Permanent failures: another attempt cannot succeed.
   FAILED_PARAMETER_MISSING,
   FAILED_PARAMETER_INVALID,
   FAILED_PARAMETER_UNKNOWN,
@@ -20,13 +20,13 @@ enum StoredFailure implements Reason.Code {
   FAILED_OPEN_SWARM,
   FAILED_STALE_EPOCH,
   FAILED_NO_MEMBER,
-  // It can, perhaps after a change of the configuration.
+  // Retryable failures: another attempt can succeed, perhaps after a configuration change.
   FAILED_UNSUPPORTED,
   /** The unsupported action is the order {@code upgrade}. */
   FAILED_NO_UPGRADES,
   /** The unsupported action runs a command. */
   FAILED_NO_COMMANDS,
-  /** The text of an expired task, although its creator's clock says otherwise. */
+  /** The target considered the task expired, although it is not by its creator's clock. */
   FAILED_CLOCK_AHEAD,
   FAILED_BY_SETTING,
   FAILED_NO_ORDERS,
@@ -41,7 +41,7 @@ enum StoredFailure implements Reason.Code {
   FAILED_NO_OPERATOR,
   FAILED_OTHERWISE;
 
-  /** Like {@link #read(String, boolean)}, and more exact for some actions. */
+  /** Classifies a stored failure text, with more specific codes for commands and upgrades. */
   static Reason read(ActionName action, String stored, boolean isOver) {
     Reason kind = read(stored, isOver);
     if (action.equals(RemoteCommands.ACTION)) {
@@ -58,7 +58,10 @@ enum StoredFailure implements Reason.Code {
         : kind;
   }
 
-  /** {@code isOver}: whether the task's latest start time has passed. */
+  /**
+   * Classifies a stored failure text. {@code isOver} is true if the task's latest start time has
+   * passed.
+   */
   static Reason read(String stored, boolean isOver) {
     FailureText text = FailureText.read(stored);
     StoredFailure code = code(text.kind(), stored);

@@ -4,19 +4,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The answer of {@code task.add} and {@code task.check}. That for several machines is {@link
- * OfGroup}.
+ * The answer of {@code task.add} and {@code task.check}. For several machines, see {@link OfGroup}.
  *
- * @param addedBefore whether an earlier call with the same request added it; empty without a
- *     request
+ * @param addedBefore whether an earlier call with the same request ID added the task; empty without
+ *     a request ID
  */
 public record TaskAdded(
     Optional<String> id, Optional<String> notice, Optional<Boolean> addedBefore) {
   /**
-   * The answer for several machines.
+   * The answer when a task is added for several machines.
    *
-   * @param nodes in the order in which they get their tasks
-   * @param batch how many of them at a time; empty if all
+   * @param nodes the machines, in the order in which they get their tasks
+   * @param batch how many machines run the task at a time; empty if all do
    */
   public record OfGroup(
       List<String> nodes,

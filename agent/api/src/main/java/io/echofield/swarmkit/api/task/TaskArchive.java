@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The tasks that the swarm has forgotten. Each method throws {@link CallRefusal} if the archive
- * cannot be read. Any thread but the node's.
+ * The archive of tasks that were pruned from the ledger. Each method throws {@link CallRefusal} if
+ * the archive cannot be read. Thread-safe, but must not be called on the driver thread.
  */
 public interface TaskArchive {
   /**
@@ -25,8 +25,8 @@ public interface TaskArchive {
   Map<TaskKey, List<StoredEntry>> withParts(Collection<TaskKey> tasks);
 
   /**
-   * Returns at most {@code limit} tasks, the newest first. {@code after}: where an earlier page
-   * ended.
+   * Returns at most {@code limit} tasks, the newest first. {@code after} is the cursor from the
+   * previous page.
    */
   ListPage<TaskView> page(Predicate<TaskView> wanted, Optional<String> after, int limit);
 }

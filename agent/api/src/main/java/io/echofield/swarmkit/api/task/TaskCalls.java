@@ -32,7 +32,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Answers calls about tasks. Any thread but the node's own. */
+/** Answers calls about tasks. Thread-safe, but must not be called on the driver thread. */
 public final class TaskCalls {
   private static final String REFUSED_IN_OPEN_SWARM =
       "that node will refuse it: in an open swarm each node runs only its own tasks;"
@@ -46,7 +46,7 @@ public final class TaskCalls {
   private final TaskRequests requests;
   private final NamedTasks named;
 
-  /** {@code actions}: those of this node. */
+  /** Creates the handlers. {@code actions} are the actions that this node can run. */
   public TaskCalls(
       NodeClient client,
       AgentInfo info,
@@ -120,14 +120,14 @@ public final class TaskCalls {
           "--batch needs several machines",
           "add --all, or --on with a list or a pattern");
     }
-    // The core would wait for the head of a group, which is done from the start.
+    // Depend on the machine's own task in the group: the group's head task is done from the start.
     return single.apply(
         earlier.isPresent() ? earlier.get().afterOwnTask(arguments) : forAwaitedNode(arguments));
   }
 
   /**
-   * Lets a task wait for a node whose key is still unknown. It is then for any node with the label
-   * {@code node=NAME}, which only that node will have.
+   * Rewrites the arguments if the target's key is still unknown. The task becomes an any-node task
+   * with the label {@code node=NAME}, which only that node will have.
    */
   private Arguments forAwaitedNode(Arguments arguments) {
     Optional<String> name = arguments.optionalText("on").map(on -> on.toLowerCase(Locale.ROOT));
@@ -147,8 +147,8 @@ public final class TaskCalls {
   }
 
   /**
-   * Runs {@code command}, unless the task is wrong. One that its node would refuse is an error only
-   * on request: released programs add such tasks.
+   * Validates the task and runs {@code command}. A task that its target would refuse is an error
+   * only with the argument {@code check}, because released clients add such tasks.
    */
   private TaskAdded run(Arguments arguments, Function<Command.AddTask, Command> command) {
     Command.AddTask add = client.ask(node -> addTask(arguments, node));
@@ -169,8 +169,8 @@ public final class TaskCalls {
   }
 
   /**
-   * Returns the task of a call as one for this node, whichever nodes the call names. On the node's
-   * thread.
+   * Builds the task that the arguments describe, but targeted at this node. Must be called on the
+   * driver thread.
    */
   public Command.AddTask forSelf(Arguments arguments, SwarmNode node) {
     Map<String, Object> own = new TreeMap<>(arguments.values());
@@ -178,7 +178,7 @@ public final class TaskCalls {
     return addTask(new Arguments(own), node);
   }
 
-  /** Returns whether a node can run a task, as far as is known. On the node's thread. */
+  /** Returns whether a node can run a task, as far as is known. Confined to the driver thread. */
   public TaskCheck.Found check(Command.AddTask task, Author target, SwarmNode node) {
     return new TaskCheck(node, actions)
         .check(new Command.AddTask(task.action(), target, task.spec(), task.exclusive()));
@@ -241,9 +241,10 @@ public final class TaskCalls {
         arguments.texts("params"));
   }
 
-  /** Returns the documents for one step of the node's thread. */
+  /** Returns a builder of task documents, valid for one step on the driver thread. */
   public TaskDocuments documentsOf(SwarmNode node) {
-    boolean unused = alertIndex.follow(node); // a pause is shown without its note until then
+    // One step is enough: until the alert index has caught up, a pause is shown without its note.
+    boolean unused = alertIndex.follow(node);
     return new TaskDocuments(
         node, alertIndex, sources.records(), sources.transfers(), System.currentTimeMillis());
   }

@@ -8,9 +8,9 @@ import java.util.Optional;
  * The answer of {@code task.cancel}, {@code task.retry}, {@code task.approve} and {@code
  * task.reopen}.
  *
- * @param group empty for a single task
- * @param cancelling a machine may still run what was cancelled
- * @param state that of a single task after a cancel
+ * @param group what changed in the group; empty for a single task
+ * @param cancelling whether a machine may still be running the cancelled task
+ * @param state the state of a single task after it was cancelled
  * @param why the state after a cancel, as a sentence
  */
 public record TaskChanged(
@@ -22,8 +22,8 @@ public record TaskChanged(
   /**
    * What changed in a group.
    *
-   * @param tasks how many of its tasks
-   * @param continued whether a retry continued its roll
+   * @param tasks the number of tasks that changed
+   * @param continued whether a retry resumed the group's rollout
    */
   public record OfGroup(int tasks, Optional<Boolean> continued) implements Inlined {}
 }

@@ -23,15 +23,15 @@ import java.util.Optional;
  * Reports each change of a task as a JSON document, in the order in which this node learns of it.
  *
  * <p>After a partition a node learns of changes that are already outdated. The last document about
- * a task always has its present status. On the node's thread.
+ * a task always has its present status. Confined to the driver thread.
  */
 public final class TaskChanges {
-  /** Entries that are read in one step on the node's thread. */
+  /** Maximum number of entries read in one step on the driver thread. */
   static final int ENTRIES_MAX = 200;
 
   /**
-   * A node that is further behind receives a whole ledger. Those changes are history, so they are
-   * skipped.
+   * Maximum backlog of entries that is reported. A larger one means that the node is receiving an
+   * entire ledger, whose old changes are skipped.
    */
   static final int BEHIND_MAX = 10_000;
 
@@ -40,10 +40,10 @@ public final class TaskChanges {
 
   private boolean current;
 
-  /** The first entry tells a ledger from that of the swarm that the node enters next. */
+  /** The ID of the ledger's first entry, used to detect that the node has joined another swarm. */
   private Optional<EntryId> first;
 
-  /** Reports changes from now on. */
+  /** Creates a reader that starts at the current end of the ledger. */
   public TaskChanges(SwarmNode node) {
     arrival = node.ledger().arrivals();
     first = first(node);
@@ -51,12 +51,15 @@ public final class TaskChanges {
 
   private static Optional<EntryId> first(SwarmNode node) {
     LedgerReader reader = node.ledger().reader();
-    // A floor may forget any entry but the roster's.
+    // In a closed swarm, use the first roster entry: a floor may prune any other entry.
     return (node.roster().open() ? reader.arrivals(0, 1) : reader.history(TaskKey.ROSTER, 0, 1))
         .stream().map(one -> one.entry().id()).findFirst();
   }
 
-  /** Continues after a restart of the node: from the beginning, if it has another ledger now. */
+  /**
+   * Resumes after a restart of the node. If the ledger was replaced, rewinds to its beginning and
+   * returns true.
+   */
   public boolean restarted(SwarmNode node) {
     boolean other = !first(node).equals(first);
     arrival = other ? 0 : arrival;
@@ -67,7 +70,7 @@ public final class TaskChanges {
   /** Returns the changes in the next entries. */
   public List<Map<String, Object>> next(SwarmNode node) {
     long newest = node.ledger().arrivals();
-    // After a fault of the store, there may also be fewer entries than before.
+    // After a store failure, the ledger may also have fewer entries than before.
     if (newest < arrival || newest - arrival > BEHIND_MAX) {
       arrival = newest;
     }

@@ -34,7 +34,7 @@ import java.util.TreeSet;
 
 /**
  * Checks before a task is added whether its node can run it, as far as this node knows. Missing
- * knowledge is no fault: other nodes may run another version. Called on the node's thread.
+ * information is not an error: other nodes may run another version. Called on the driver thread.
  */
 public record TaskCheck(SwarmNode node, KnownActions own) {
   private static final String ALL = "echofield task actions";
@@ -43,20 +43,20 @@ public record TaskCheck(SwarmNode node, KnownActions own) {
   /**
    * The result of a check.
    *
-   * @param exit the exit code, {@link Exit#OK} without a fault
+   * @param exit the exit code; {@link Exit#OK} if there is no error
    * @param fault why no node could run the task; empty if one may
-   * @param next what to type after a fault
-   * @param notice what people should know although the task can be added, or empty
+   * @param next the suggested next step after an error
+   * @param notice a warning that does not prevent adding the task; may be empty
    */
   public record Found(int exit, String fault, String next, String notice) {
     static final Found GOOD = notice("");
 
-    /** Returns a fault in the task itself. */
+    /** Returns the result for an invalid task. */
     static Found wrong(String fault, String next) {
       return new Found(Exit.USAGE, fault, next, "");
     }
 
-    /** Returns a fault for a task that would be refused. */
+    /** Returns the result for a task that its node would refuse. */
     static Found denied(String fault, String next) {
       return new Found(Exit.DENIED, fault, next + "; " + ANYWAY, "");
     }
@@ -198,8 +198,8 @@ public record TaskCheck(SwarmNode node, KnownActions own) {
   }
 
   /**
-   * Finds a fault only if the actions of all possible nodes are known and none of them can run the
-   * task.
+   * Checks an any-node task. Reports an error only if the actions of all candidates are known and
+   * none can run it.
    */
   private Found forAny(Command.AddTask task) {
     SortedSet<String> names = new TreeSet<>();
@@ -223,7 +223,7 @@ public record TaskCheck(SwarmNode node, KnownActions own) {
         }
         anyFits = true;
         names.addAll(names(known));
-        // A node that knows the action describes the fault better.
+        // Prefer the error from a node that has the action, because it is more specific.
         boolean better = fault.isEmpty() && known.catalog().action(task.action()).isPresent();
         fault = better ? Optional.of(found) : fault;
       }
@@ -274,7 +274,7 @@ public record TaskCheck(SwarmNode node, KnownActions own) {
   }
 
   private boolean fits(Command.AddTask task, Author author, NodeProfile profile) {
-    // A profile without room for its labels may belong to a node with any labels.
+    // A truncated profile may have lost its labels, so assume that they match.
     boolean cut = profile.partial() && profile.labels().isEmpty() && !author.equals(node.self());
     return cut || has(task, author, profile);
   }
@@ -296,7 +296,8 @@ public record TaskCheck(SwarmNode node, KnownActions own) {
   }
 
   /**
-   * Checks the action and its parameters. {@code of}: added to the command that lists the actions.
+   * Checks the action and its parameters. {@code of} is appended to the suggested command that
+   * lists the actions.
    */
   private Found look(Command.AddTask task, String name, KnownActions known, String of) {
     Optional<Action> action = known.catalog().action(task.action());
@@ -360,7 +361,7 @@ public record TaskCheck(SwarmNode node, KnownActions own) {
     return Found.GOOD;
   }
 
-  /** Names the first operator, if one is known. */
+  /** Returns the end of the advice "ask ...", naming an operator if one is known. */
   private String operators() {
     return node.roster().members().stream()
         .filter(member -> member.may(Capability.OPERATOR))

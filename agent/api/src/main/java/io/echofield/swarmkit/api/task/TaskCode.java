@@ -2,9 +2,9 @@ package io.echofield.swarmkit.api.task;
 
 import io.echofield.swarmkit.core.text.Reason;
 
-/** Why a task has its status. The words and fields of each are in {@code reasons.properties}. */
+/** Why a task has its status. The messages and fields of each are in {@code reasons.properties}. */
 public enum TaskCode implements Reason.Code {
-  // no node runs it any more
+  // The task has ended or will not run.
   TASK_SAME_ID,
   TASK_OF_STRANGER,
   TASK_EXPIRED,
@@ -17,7 +17,7 @@ public enum TaskCode implements Reason.Code {
   TASK_HELPED,
   TASK_HELPED_BRIEFLY,
   TASK_RAN_TWICE,
-  // it waits
+  // The task is waiting.
   TASK_RETRIES,
   AFTER_UNKNOWN,
   AFTER_UNFINISHED,
@@ -41,7 +41,7 @@ public enum TaskCode implements Reason.Code {
   TARGET_OFF,
   TARGET_ASKS,
   TARGET_NOT_STARTED,
-  // a node holds it
+  // A node has claimed the task or is running it.
   TASK_CLAIMED,
   TASK_RUNNING,
   HOLDER_ABSENT,

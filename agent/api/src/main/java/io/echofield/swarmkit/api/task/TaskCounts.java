@@ -15,9 +15,11 @@ import java.util.Set;
 /**
  * The number of tasks by status.
  *
- * @param givenUp among the failed ones
- * @param expired among the open and claimed ones, as is {@code blocked}
- * @param underWay those that a node runs or will run; agents of earlier versions do not say
+ * @param givenUp the number of failed tasks that will not be retried
+ * @param expired the number of open or claimed tasks that have expired; {@code blocked} is also a
+ *     subset of those statuses
+ * @param underWay the number of tasks that a node is running or will run; not sent by earlier
+ *     releases
  */
 public record TaskCounts(
     long open,
@@ -31,15 +33,18 @@ public record TaskCounts(
     long blocked,
     Optional<Long> underWay) {
   /**
-   * Expired and blocked tasks are searched among this many unsettled ones, the newest first.
-   * Further ones count as under way: reading one takes some 50 µs of the node's thread.
+   * Maximum number of unfinished tasks, newest first, that are checked for being expired or
+   * blocked. The rest count as in progress: reading one takes about 50 µs on the driver thread.
    */
   static final int TASKS_MAX = 100;
 
   private static final Set<TaskStatus> UNDER_WAY =
       EnumSet.of(TaskStatus.OPEN, TaskStatus.CLAIMED, TaskStatus.RUNNING);
 
-  /** Counts them, internal tasks only if {@code internal}. On the node's thread. */
+  /**
+   * Counts the tasks, including internal ones if {@code internal}. Must be called on the driver
+   * thread.
+   */
   public static TaskCounts of(SwarmNode node, boolean internal, long nowMillis) {
     Map<TaskStatus, Long> by = node.ledger().index().statuses(internal);
     List<TaskView> newest =

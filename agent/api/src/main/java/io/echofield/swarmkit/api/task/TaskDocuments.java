@@ -26,9 +26,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Builds the answers about single tasks. Called on the node's thread. */
+/** Builds the answers about single tasks. Called on the driver thread. */
 public final class TaskDocuments {
-  /** Characters of parameter names and values in a row of a list. */
+  /** Maximum total length of the parameter names and values in a list row. */
   static final int PARAMETERS_CHARS_MAX = 200;
 
   private final SwarmNode node;
@@ -56,7 +56,9 @@ public final class TaskDocuments {
     this.transfers = transfers;
   }
 
-  /** Returns rows for the tasks at these places, without those that no longer match the filter. */
+  /**
+   * Returns rows for the tasks with these sort keys, without those that no longer match the filter.
+   */
   public List<TaskRow> rows(List<TaskSortKey> places, TaskFilter filter) {
     List<TaskRow> rows = new ArrayList<>();
     for (TaskSortKey place : places) {
@@ -72,14 +74,14 @@ public final class TaskDocuments {
   }
 
   /**
-   * Includes the parameters, since they distinguish tasks with the same action. {@code task.show}
-   * has them in full.
+   * Returns the list row of a task. It includes truncated parameters, since they distinguish tasks
+   * with the same action. {@code task.show} has them in full.
    */
   public TaskRow row(TaskView task) {
     return row(task, shortened(task.spec().parameters()), Optional.empty());
   }
 
-  /** {@code progress}: replaces the usual sentence. */
+  /** Builds the row of a task. If present, {@code progress} replaces the default explanation. */
   private TaskRow row(TaskView task, Map<String, String> parameters, Optional<String> progress) {
     Reason reason = reasons.of(task);
     ReasonParts parts = ReasonParts.of(reason);
@@ -151,7 +153,7 @@ public final class TaskDocuments {
     return !task.counts() && node.roster().revoked().containsKey(task.creator());
   }
 
-  /** Returns how far a task has come, if it is a running transfer. */
+  /** Returns the progress of a task that is a running file transfer. */
   public Optional<String> progress(TaskView task) {
     return transfers.progress(task, node);
   }
@@ -181,7 +183,10 @@ public final class TaskDocuments {
     return new TaskShow(details, Optional.empty(), Documents.unlessFalse(isArchived));
   }
 
-  /** {@code archived}: all entries of the task, numbered from 1, if the archive has it. */
+  /**
+   * Returns one page of a task's history. For an archived task, {@code archived} holds all its
+   * entries, numbered from 1.
+   */
   TaskHistory history(TaskKey key, Optional<List<StoredEntry>> archived, long after, int limit) {
     List<StoredEntry> page =
         archived
@@ -190,7 +195,7 @@ public final class TaskDocuments {
     return entries.history(key, page, limit, archived.isPresent());
   }
 
-  /** Answers {@code why.task}. For a repair, the words of its rule replace those of the task. */
+  /** Answers {@code why.task}. For a repair, the messages of its rule replace those of the task. */
   public TaskWhy why(TaskView task, boolean isArchived) {
     Reason reason = reasons.of(task);
     String why =

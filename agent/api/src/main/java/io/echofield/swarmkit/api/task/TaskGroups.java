@@ -6,9 +6,14 @@ import io.echofield.swarmkit.core.ledger.TaskSortKey;
 import io.echofield.swarmkit.core.ledger.TaskView;
 import java.util.Optional;
 
-/** Groups: one ID for the tasks of several machines. Any thread but the node's. */
+/**
+ * Access to task groups, which give one ID to the tasks of several machines. Thread-safe, but must
+ * not be called on the driver thread.
+ */
 public interface TaskGroups {
-  /** One group, for one answer. A change that is not possible throws {@link CallRefusal}. */
+  /**
+   * A task group, valid for one call. An operation that is not possible throws {@link CallRefusal}.
+   */
   interface Group {
     TaskShow show();
 
@@ -30,16 +35,19 @@ public interface TaskGroups {
   }
 
   /**
-   * Returns the group whose head this task of the ledger is; empty for other tasks.
+   * Returns the group headed by this ledger task; empty if it is not the head of a group.
    *
    * @throws CallRefusal if a part of the group is missing
    */
   Optional<Group> find(TaskView head);
 
-  /** The same for a task of the archive. */
+  /** Returns the group headed by this archived task; empty if it is not the head of a group. */
   Optional<Group> find(TaskView head, TaskArchive archive);
 
-  /** Lists the ledger for people: without internal tasks, and with one row for each group. */
+  /**
+   * Returns one page of the user-facing task list: without internal tasks, and with one row for
+   * each group.
+   */
   ListPage<TaskRow> page(Optional<TaskSortKey> after, int limit);
 
   /** Adds a group, unless an earlier call with the same request did. */

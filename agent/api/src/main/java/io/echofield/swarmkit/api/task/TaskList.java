@@ -6,7 +6,8 @@ import java.util.Optional;
 /**
  * The answer of {@code task.list}: one page.
  *
- * @param counts of the whole ledger; empty for the archive, and from the first release
+ * @param counts the task counts of the entire ledger; absent for the archive and in answers of the
+ *     first release
  * @param next the argument {@code after} for the next page; a command passes it on as it is. Empty
  *     on the last page
  */

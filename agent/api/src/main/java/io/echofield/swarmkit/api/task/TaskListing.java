@@ -20,10 +20,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Answers {@code task.list}. Any thread but the node's own.
+ * Answers {@code task.list}. Thread-safe, but must not be called on the driver thread.
  *
  * <p>With {@code archived}, the list comes from the archive. With {@code hide_internal} and no
- * filter it is for people, and has one row for each group. Any other list has the single tasks of
+ * filter it is user-facing, and has one row for each group. Any other list has the single tasks of
  * the ledger that fit the filter.
  */
 record TaskListing(
@@ -31,7 +31,7 @@ record TaskListing(
     NodeId self,
     TaskSources sources,
     Function<SwarmNode, TaskDocuments> documents) {
-  /** The most tasks in one page of a list, and entries in one page of a history. */
+  /** Maximum number of tasks per page of a list, and of entries per page of a history. */
   private static final int PAGE_MAX = 1_000;
 
   static int limit(Arguments arguments) {
@@ -113,8 +113,8 @@ record TaskListing(
   }
 
   /**
-   * Returns what a task may name as its node: the node's keys, or the label {@code node=NAME} if
-   * the task was added before the node was known.
+   * Returns the identifiers by which a task can refer to a node: the node's keys, or the label
+   * {@code node=NAME} if the task was added before the node was known.
    *
    * @throws IllegalArgumentException if neither the node nor a task for it is known
    */
@@ -130,7 +130,7 @@ record TaskListing(
     return places;
   }
 
-  /** Returns the place at which a page ended. Earlier versions gave the key of its last task. */
+  /** Parses a page cursor. Earlier releases used the key of the page's last task as the cursor. */
   private static TaskSortKey place(String text, SwarmNode node) {
     return TaskSortKey.parse(text)
         .or(() -> node.ledger().index().place(new Lookup(node).task(text).id().key()))

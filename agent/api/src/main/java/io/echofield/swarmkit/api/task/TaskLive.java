@@ -7,9 +7,9 @@ import java.util.Optional;
  * The answer of {@code task.live}: what a running script or command has printed since the last
  * call.
  *
- * @param attempt changes if the task starts again, whose output then begins at offset 0
- * @param offset for the next call
- * @param limit a sentence on why no more arrives before the task ends
+ * @param attempt identifies the attempt; when it changes, the output starts again at offset 0
+ * @param offset the offset to pass in the next call
+ * @param limit a message that explains why no more output arrives before the task ends
  */
 public record TaskLive(String attempt, List<Piece> pieces, long offset, Optional<String> limit) {
   /** Consecutive bytes of one stream. They may end within a character. */

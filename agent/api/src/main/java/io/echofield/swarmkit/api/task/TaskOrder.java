@@ -6,11 +6,11 @@ import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.Optional;
 
 /**
- * Finds the tasks that must be done before others, and tasks that will never start. Called on the
- * node's thread.
+ * Resolves dependencies between tasks, and finds tasks that will never start. Called on the driver
+ * thread.
  */
 record TaskOrder(SwarmNode node, long nowMillis) {
-  /** Longest chain of waiting tasks that is searched for the cause. */
+  /** Maximum length of a dependency chain that is searched for a blocking task. */
   private static final int ROW_MAX = 64;
 
   /** Returns whether the task's time ran out before it was done, so that no node starts it. */
@@ -22,7 +22,7 @@ record TaskOrder(SwarmNode node, long nowMillis) {
 
   /**
    * Returns the task that blocks this one until a person acts: it must be done first, but was
-   * cancelled, failed for good or expired.
+   * cancelled, failed permanently or expired.
    */
   Optional<TaskView> blocker(TaskView task) {
     Optional<TaskView> earlier = begins(task) ? earlier(task) : Optional.empty();

@@ -35,11 +35,14 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Finds why a task has its status, for lists and for {@code why task}. Called on the node's thread,
+ * Finds why a task has its status, for lists and for {@code why task}. Called on the driver thread,
  * for one answer.
  */
 final class TaskReasons {
-  /** A task for a node that was unknown when it was added has this label with the node's name. */
+  /**
+   * Prefix of the label that names a task's target if that node was unknown when the task was
+   * added.
+   */
   static final String NODE_LABEL = "node=";
 
   private final SwarmNode node;
@@ -92,7 +95,7 @@ final class TaskReasons {
     return about(task, code.reason());
   }
 
-  /** Adds the task, its node, and where to type the commands that change it. */
+  /** Adds fields for the task's ID, its node, and the node on which it can be changed. */
   private Reason about(TaskView task, Reason reason) {
     return reason
         .with("task", task.id().key().brief())
@@ -100,7 +103,7 @@ final class TaskReasons {
         .with("type_on", typeOn(task));
   }
 
-  /** Returns the task's creator if this node may not change it; otherwise nothing. */
+  /** Returns the task's creator if this node may not change it; otherwise an empty string. */
   private String typeOn(TaskView task) {
     return node.ledger().governs(node.self(), task) ? "" : names.of(task.creator());
   }
@@ -116,7 +119,7 @@ final class TaskReasons {
               "absent",
               peer.filter(view -> !view.state().isThere()).map(PeerView::label).orElse(""));
     }
-    // It may have got the task and started it, and has not been heard since the cancel.
+    // A peer that has been silent since the cancellation may have received and started the task.
     Optional<PeerView> unaware =
         peer.filter(
                 view ->
@@ -162,7 +165,10 @@ final class TaskReasons {
         .orElseGet(TaskCode.TASK_DONE::reason);
   }
 
-  /** For the task of a rule, adds what lets the rule act. */
+  /**
+   * Returns the reason for a dry run. For a rule's task, adds the mode that kept the rule from
+   * acting.
+   */
   private Reason rehearsed(TaskView task) {
     Reason reason = TaskCode.TASK_REHEARSED.reason();
     Optional<Reason> mode = node.healer().of(task.id().key()).flatMap(node::whyPassive);
@@ -197,7 +203,7 @@ final class TaskReasons {
     if (kind.is(StoredFailure.FAILED_NO_ORDERS) && kind.text("consent").isEmpty()) {
       kind = kind.with("consent", "orders");
     } else if (kind.is(StoredFailure.FAILED_NO_SERVICE) && kind.text("consent").isEmpty()) {
-      kind = StoredFailure.FAILED_OTHERWISE.reason(); // no consent is to be advised
+      kind = StoredFailure.FAILED_OTHERWISE.reason(); // There is no consent to suggest.
     } else if (kind.is(StoredFailure.FAILED_TOO_LATE)
         && !isOver
         && task.creator().equals(node.self())) {
@@ -218,7 +224,8 @@ final class TaskReasons {
     if (TransferKind.of(task).isPresent()
         || CommandInput.of(task).isPresent()
         || task.body().action().equals(UpgradeConsent.ACTION)) {
-      return "the same command again"; // the task does not name the local file
+      // The command cannot be rebuilt, because the task does not name the local file.
+      return "the same command again";
     }
     String labels =
         task.body().labels().stream()
@@ -256,7 +263,7 @@ final class TaskReasons {
     return Optional.of(order.blocker(task).map(blocker -> blocked(task, blocker)).orElse(waits));
   }
 
-  /** {@code blocker}: must be done before the task, and will not be. */
+  /** Returns the reason for a task whose dependency {@code blocker} will never be done. */
   Reason blocked(TaskView task, TaskView blocker) {
     TaskCode code =
         switch (blocker.status()) {
@@ -351,7 +358,7 @@ final class TaskReasons {
                         .with("text", peer.reason()));
   }
 
-  /** Returns a reason if the node of this name is not there, or holds the task back. */
+  /** Returns a reason if the named node is unreachable or is deferring the task. */
   private Optional<Reason> forNamed(TaskView task, String name) {
     if (name.equals(node.nameOf(node.self()))) {
       return Optional.empty();

@@ -19,21 +19,26 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Adds one task for each request, however often the request arrives.
+ * Makes adding a task idempotent: each request ID adds one task, however often it is sent.
  *
  * <p>The client chooses the request's ID. The ID is also the salt of the new task, so the ledger
- * shows after a restart whether the task was added. Any thread.
+ * shows after a restart whether the task was added. Thread-safe.
  */
 public final class TaskRequests {
   private static final String REQUEST = "request";
 
-  /** Requests of this process that are remembered: the first one may arrive after its repeat. */
+  /**
+   * Maximum number of request IDs kept in memory. They are needed because a request may arrive
+   * after its own retry.
+   */
   private static final int KNOWN_MAX = 256;
 
-  /** The task of a repeated request is looked for in this many of the newest entries of a log. */
+  /** Number of recent entries per log that are searched for the task of a retried request. */
   private static final long LOOK_BACK_SEQS = 16_384;
 
-  /** Entries that are read in one step: a few milliseconds of the node's thread. */
+  /**
+   * Number of entries read in one step, which occupies the driver thread for a few milliseconds.
+   */
   private static final int SLICE_SEQS = 256;
 
   private final NodeClient client;
@@ -60,7 +65,7 @@ public final class TaskRequests {
 
   /**
    * Adds a task, unless an earlier call with the same request ID did. The field {@code
-   * added_before} says which of both happened.
+   * added_before} reports which was the case.
    *
    * @param add adds the task
    */

@@ -9,15 +9,15 @@ import java.util.Optional;
  * A task, or a group of tasks, as {@code task.list} and {@code task.show} report it.
  *
  * @param target a node's name, {@code any}, or the number of a group's machines
- * @param attempts empty for a group
- * @param reason as the ledger stores it
- * @param summary what an internal task means
+ * @param attempts the attempt counters; empty for a group
+ * @param reason the reason for the status, as stored in the ledger
+ * @param summary a description of an internal task
  * @param why the state as a sentence
- * @param code the state for programs; agents of earlier versions send none
- * @param findings empty for a group
+ * @param code the machine-readable code of the state; not sent by earlier releases
+ * @param findings details of a single task's state; empty for a group
  * @param counts the machines of a group by status; empty for a single task
- * @param cancelling a machine may still run it, although it is cancelled
- * @param roll empty for a single task
+ * @param cancelling whether a machine may still be running the cancelled task
+ * @param roll the rollout of a group; empty for a single task
  */
 public record TaskRow(
     String id,
@@ -48,9 +48,9 @@ public record TaskRow(
   public record Attempts(int attempts, int gen, int term) implements Inlined {}
 
   /**
-   * What a node finds out about a single task.
+   * Details of a single task's state, as computed by this node.
    *
-   * @param fields the values in the sentence of its {@code code}
+   * @param fields the values of the placeholders in the message for {@code code}
    * @param proven whether a member has signed it
    */
   public record Findings(
@@ -64,14 +64,20 @@ public record TaskRow(
   /** The earlier task that keeps this one from ever starting, and a sentence about it. */
   public record Blocker(String blockedBy, Optional<String> blocked) implements Inlined {}
 
-  /** {@code batch}: how many machines of a group run at a time; empty if all do. */
+  /**
+   * The rollout of a group. {@code batch} is the number of machines that run at a time; empty if
+   * all do.
+   */
   public record Roll(Optional<Integer> batch, boolean stopped) implements Inlined {}
 
   public boolean isGroup() {
     return counts.isPresent();
   }
 
-  /** Whether it is a group whose status is {@code running}, although all open tasks only wait. */
+  /**
+   * Returns whether this is a group with status {@code running} whose unfinished tasks are all
+   * waiting.
+   */
   public boolean isWaitingGroup() {
     return status == ReportedStatus.RUNNING
         && counts

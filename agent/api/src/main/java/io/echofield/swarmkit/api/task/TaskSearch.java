@@ -13,15 +13,18 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Finds tasks by {@link SearchTerms}. Any thread but the node's own. */
+/** Finds tasks by {@link SearchTerms}. Thread-safe, but must not be called on the driver thread. */
 record TaskSearch(NodeClient client) {
-  /** Tasks that one call reads, in under a second of CPU time; a further call continues there. */
+  /**
+   * Maximum number of tasks that one call reads, which takes under a second of CPU time. The next
+   * call continues from there.
+   */
   static final int READ_MAX = 3_000;
 
-  /** Rows that are sorted in one step: some milliseconds of the node's thread. */
+  /** Number of rows sorted in one step, which occupies the driver thread for a few milliseconds. */
   private static final int PAGE_TASKS = 1_000;
 
-  /** Returns the places in the order of lists. */
+  /** Returns the sort keys of the matching tasks, in list order. */
   ListPage<TaskSortKey> find(String text, TaskFilter filter, Optional<TaskSortKey> after, int max) {
     SearchTerms words = terms(text);
     List<TaskSortKey> found = new ArrayList<>();
@@ -43,7 +46,7 @@ record TaskSearch(NodeClient client) {
     return new ListPage<>(found, last.map(TaskSortKey::toString));
   }
 
-  /** Returns the first places, and where to continue if there are more. */
+  /** Returns a page with the first {@code max} keys, and a cursor if there are more. */
   static ListPage<TaskSortKey> first(List<TaskSortKey> places, int max) {
     return places.size() > max
         ? new ListPage<>(places.subList(0, max), Optional.of(places.get(max - 1).toString()))

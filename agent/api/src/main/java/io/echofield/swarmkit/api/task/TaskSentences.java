@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Describes the entries of a task's history as sentences, each in the context of the earlier ones.
- * For one answer.
+ * Use one instance per history.
  */
 final class TaskSentences implements Body.Visitor<String> {
   private final NodeNames names;
@@ -36,7 +36,7 @@ final class TaskSentences implements Body.Visitor<String> {
     return ended(names.of(author) + " " + next.body().accept(this));
   }
 
-  /** Adds a full stop, unless the text ends with a mark. */
+  /** Adds a full stop, unless the text ends with punctuation. */
   private static String ended(String text) {
     return text.matches("(?s).*[.!?]") ? text : text + ".";
   }
@@ -141,7 +141,9 @@ final class TaskSentences implements Body.Visitor<String> {
     return "changed the members";
   }
 
-  /** Returns a stored note with names in place of keys, and with its reading in words. */
+  /**
+   * Makes a stored note human-readable: replaces node keys by names, and spells out its reading.
+   */
   static String plain(String note, NodeNames names) {
     return RecordFacts.withNames(AlertTasks.plain(RepairNote.plain(note)), names);
   }

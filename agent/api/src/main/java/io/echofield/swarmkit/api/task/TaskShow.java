@@ -7,13 +7,13 @@ import java.util.Optional;
 /**
  * The answer of {@code task.show}.
  *
- * @param machines those of a group, by name; empty for a single task
+ * @param machines the machines of a group, sorted by name; empty for a single task
  */
 public record TaskShow(Details task, Optional<List<Machine>> machines, Optional<Boolean> archived) {
   /**
-   * A task's row, with what lists leave out.
+   * A task's list row, with the details that lists omit.
    *
-   * @param execution empty for a group
+   * @param execution the execution details; empty for a group
    * @param group the ID of the group that a single task belongs to
    * @param next what to do about a group
    */
@@ -37,9 +37,9 @@ public record TaskShow(Details task, Optional<List<Machine>> machines, Optional<
   /**
    * One machine of a group.
    *
-   * @param id of its task, once it has one
-   * @param transfer the ID of the task that still brings its package
-   * @param code that of its task, while this waits or is being cancelled
+   * @param id the ID of the machine's task, once it has one
+   * @param transfer the ID of the task that is still transferring the machine's package
+   * @param code the reason code of the machine's task, while that is waiting or being cancelled
    * @param seconds how long its last attempt took, or has been running
    * @param text its state in a few words
    */

@@ -10,7 +10,9 @@ import io.echofield.swarmkit.api.call.CallSignature.Argument;
 
 /** The signatures of the calls that {@link TaskCalls} answers. */
 final class TaskSignatures {
-  /** Each word of a search is compared with the name of every node. */
+  /**
+   * Maximum length of a search. It is limited because each word is compared with every node's name.
+   */
   private static final int SEARCH_CHARACTERS_MAX = 1_024;
 
   private static final Argument ID =

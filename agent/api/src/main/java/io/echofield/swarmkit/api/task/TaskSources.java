@@ -3,9 +3,9 @@ package io.echofield.swarmkit.api.task;
 import io.echofield.swarmkit.api.record.RecordTypes;
 
 /**
- * What the calls about tasks use beside the ledger. The sources only supply data: {@link
- * TaskListing} decides which of them a list comes from, and {@link NamedTasks} which of them has
- * the task of an ID. Any thread but the node's.
+ * The data sources that task calls use in addition to the ledger. The sources only supply data:
+ * {@link TaskListing} decides which of them a list comes from, and {@link NamedTasks} which of them
+ * has the task of an ID. Thread-safe, but must not be called on the driver thread.
  */
 public interface TaskSources {
   TaskArchive archive();
@@ -16,7 +16,7 @@ public interface TaskSources {
 
   OrderCommands commands();
 
-  /** Returns the types of records, which say what internal tasks mean. */
+  /** Returns the record types, which describe internal tasks. */
   RecordTypes records();
 
   /** Returns whether this node was removed from its swarm. */

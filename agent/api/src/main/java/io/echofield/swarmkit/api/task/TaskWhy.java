@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The answer of {@code why.task}. That for a group has only the fields of {@link OfGroup}.
+ * The answer of {@code why.task}. For a group, it has only the fields of {@link OfGroup}.
  *
  * @param waiting see {@link TaskRow#isWaitingGroup}
  * @param added who added the task, as a sentence
- * @param here why this node does not start it
+ * @param here why this node does not start the task
  * @param repair present if a rule created the task
- * @param now how far its repair or transfer has come
- * @param ruleState present while the rule still attends to the task
+ * @param now the progress of the task's repair or transfer
+ * @param ruleState the state of the rule, while it is still handling the task
  */
 public record TaskWhy(
     String id,
@@ -44,7 +44,7 @@ public record TaskWhy(
   /** One attempt at a repair. */
   public record Attempt(String action, String outcome, Optional<String> result, String time) {}
 
-  /** The sentence {@code now} for programs. */
+  /** The machine-readable form of the message in {@code now}. */
   public record RuleState(String nowCode, Map<String, Object> nowFields) implements Inlined {}
 
   /** The answer for a group. */

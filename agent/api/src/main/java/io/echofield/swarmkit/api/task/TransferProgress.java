@@ -4,11 +4,11 @@ import io.echofield.swarmkit.core.ledger.TaskView;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.Optional;
 
-/** Says how far transfers have come. */
+/** Reports the progress of file transfers. */
 public interface TransferProgress {
   /**
-   * Returns a few words; empty unless the task is a running transfer of this node. On the node's
-   * thread.
+   * Returns a short progress message; empty unless the task is a running transfer of this node.
+   * Confined to the driver thread.
    */
   Optional<String> progress(TaskView task, SwarmNode node);
 }
