@@ -49,24 +49,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running node: the loop, its links and checks, its API, and its broker if it has one.
+ * A running node: its event loop, links, health checks and API, and its broker if it has one.
  *
  * <p>{@link #start} returns once the node accepts commands; links and broker come up in the
- * background. {@link #close} sends the shutdown notice, flushes and releases everything:
- * idempotent, any thread.
+ * background. {@link #close} sends the shutdown notice, flushes and releases all resources; it is
+ * idempotent and thread-safe.
  */
 public final class Agent implements NodeHost, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(Agent.class);
 
   /**
-   * Time for links in one round: to come up, read retained messages, reconcile, and send pending
-   * entries.
+   * Time that links get in one round to connect, read retained messages, reconcile, and send
+   * pending entries.
    */
   private static final long LINK_TURN_MILLIS = 3_000;
 
   private static final long ROUND_POLL_MILLIS = 50;
 
-  // fixed
+  // Set at construction.
   private final Optional<BrokerFactory> brokers;
   private final BrokerSlot brokerSlot = new BrokerSlot();
   private final AgentJobs jobs = new AgentJobs();
@@ -78,7 +78,10 @@ public final class Agent implements NodeHost, AutoCloseable {
   private final CompletableFuture<Optional<Throwable>> ended = new CompletableFuture<>();
   private final AtomicBoolean closed = new AtomicBoolean();
 
-  /** Whether a {@code stop} call ends the agent. After any other end its peers expect it back. */
+  /**
+   * Whether a {@code stop} call asked the agent to stop. After any other shutdown, its peers expect
+   * it to return.
+   */
   private volatile boolean askedToStop;
 
   private final List<AutoCloseable> beside = new ArrayList<>();
@@ -86,15 +89,15 @@ public final class Agent implements NodeHost, AutoCloseable {
   private Optional<HttpServers> servers = Optional.empty();
   private Optional<AgentRegistration> registration = Optional.empty();
 
-  /** Where the settings come from; empty if a program made them. */
+  /** The loaded settings with their sources; empty if an embedding program built the settings. */
   private volatile Optional<SettingsResult.Loaded> loaded = Optional.empty();
 
   private volatile Optional<SettingsSource> source = Optional.empty();
 
-  /** A reload replaces them. */
+  /** The current settings. A reload replaces them. */
   private volatile Settings settings;
 
-  // while it lives: another one once the node changes its swarm
+  // The current node. It is replaced when it changes its swarm or reloads its settings.
   private volatile AgentNode node;
   private volatile boolean changing;
 
@@ -105,20 +108,20 @@ public final class Agent implements NodeHost, AutoCloseable {
   }
 
   /**
-   * Starts a node without a broker of its own. The {@code echofield} command of this process's user
-   * finds it.
+   * Starts a node without an embedded broker. The same user can manage it with the {@code
+   * echofield} command.
    *
-   * @throws AgentException if it cannot start; nothing is left running then
+   * @throws AgentException if the node cannot start; nothing is left running
    */
   public static Agent start(Settings settings) throws AgentException {
     return start(settings, RunningAgents.of(Surroundings.ofThisProcess()), Optional.empty());
   }
 
   /**
-   * Starts a node that can run a broker of its own, as {@link #start(Settings)} does otherwise.
+   * Like {@link #start(Settings)}, but the node can run an embedded broker.
    *
-   * @param brokers makes the broker if the settings switch it on
-   * @throws AgentException if it cannot start; nothing is left running then
+   * @param brokers creates the broker if the settings enable it
+   * @throws AgentException if the node cannot start; nothing is left running
    */
   public static Agent start(Settings settings, BrokerFactory brokers) throws AgentException {
     return start(settings, RunningAgents.of(Surroundings.ofThisProcess()), Optional.of(brokers));
@@ -127,9 +130,9 @@ public final class Agent implements NodeHost, AutoCloseable {
   /**
    * Starts a node.
    *
-   * @param known where the agent makes itself known to the command line
-   * @param brokers makes the node's own broker; needed only if the settings switch it on
-   * @throws AgentException if it cannot start; nothing is left running then
+   * @param known the registry in which the command line finds the agent
+   * @param brokers creates the embedded broker; required only if the settings enable it
+   * @throws AgentException if the node cannot start; nothing is left running
    */
   public static Agent start(Settings settings, RunningAgents known, Optional<BrokerFactory> brokers)
       throws AgentException {
@@ -137,10 +140,10 @@ public final class Agent implements NodeHost, AutoCloseable {
   }
 
   /**
-   * As {@link #start(Settings, RunningAgents, Optional)}, for a node that knows the sources of its
-   * settings. Waits a minute if the disk of the data folder is not mounted yet.
+   * Like {@link #start(Settings, RunningAgents, Optional)}, but also records the source of each
+   * setting. Waits up to a minute if the disk of the data folder is not mounted yet.
    *
-   * @throws AgentException if it cannot start; nothing is left running then
+   * @throws AgentException if the node cannot start; nothing is left running
    */
   public static Agent start(
       SettingsResult.Loaded loaded, RunningAgents known, Optional<BrokerFactory> brokers)
@@ -151,7 +154,7 @@ public final class Agent implements NodeHost, AutoCloseable {
     return start(agent, Optional.of(known));
   }
 
-  /** Starts a node with further features, for tests. */
+  /** Starts a node with additional features. For tests. */
   static Agent startWith(List<FeatureModule> more, Settings settings, RunningAgents known)
       throws AgentException {
     Agent agent = new Agent(settings, Optional.empty(), true);
@@ -159,7 +162,7 @@ public final class Agent implements NodeHost, AutoCloseable {
     return start(agent, Optional.of(known));
   }
 
-  /** Tells the agent where {@code agent reload} gets its settings. */
+  /** Sets the source from which {@code agent reload} reads the settings. */
   public void reloadFrom(SettingsSource files) {
     source = Optional.of(files);
   }
@@ -179,10 +182,9 @@ public final class Agent implements NodeHost, AutoCloseable {
   }
 
   /**
-   * Opens the store of a node that does not run, to read it and add to it. Starts no links, checks
-   * or tasks.
+   * Opens the store of a stopped node for reading and writing. Starts no links, checks or tasks.
    *
-   * @throws AgentException if an agent holds it, or it cannot be opened
+   * @throws AgentException if another agent has locked the store, or it cannot be opened
    */
   public static Agent offline(Settings settings) throws AgentException {
     return start(new Agent(settings, Optional.empty(), false), Optional.empty());
@@ -198,7 +200,8 @@ public final class Agent implements NodeHost, AutoCloseable {
     folders.requireDisk();
     try {
       FileDates.mend(folder);
-      // The first release put keys on any disk. A refusal would not protect those; status warns.
+      // The first release stored keys on any file system. Refusing to start would not protect
+      // existing keys, so the status command warns instead.
       folders.make(settings.unprotectedData() || Files.exists(folders.keys()));
       String holder = settings.nodeId().text();
       hold =
@@ -218,7 +221,7 @@ public final class Agent implements NodeHost, AutoCloseable {
   }
 
   private void open() throws AgentException {
-    // A crash may have stopped a move to another swarm.
+    // Completes a move to another swarm that a crash may have interrupted.
     Optional<Path> unusedArchive = SwarmMove.finish(new NodeFolders(settings.dataDir()));
     AgentNode opened =
         live
@@ -237,7 +240,10 @@ public final class Agent implements NodeHost, AutoCloseable {
                 });
   }
 
-  /** Completes on another thread: the owner may close the agent in it, which waits for answers. */
+  /**
+   * Completes {@link #ended()} on another thread. The owner may close the agent from a callback,
+   * and closing waits for calls in progress.
+   */
   private void endSoon() {
     askedToStop = true;
     CompletableFuture<Optional<Throwable>> unused = ended.completeAsync(Optional::empty);
@@ -332,7 +338,7 @@ public final class Agent implements NodeHost, AutoCloseable {
     return node;
   }
 
-  /** Whether the node is stopped for a moment, to change its swarm. */
+  /** Whether the node is being restarted, for example to change its swarm. */
   public boolean isChanging() {
     return changing;
   }
@@ -362,16 +368,17 @@ public final class Agent implements NodeHost, AutoCloseable {
     return loaded;
   }
 
-  /** Calls to this node, in this process. */
+  /** Returns the node's API for calls from this process. */
   public AgentCalls api() {
     return api;
   }
 
   /**
-   * Calls a listener for each event from now on, in their order and on a thread of its own: a task
-   * changed, a machine's state changed, a problem began or ended. The listener may make calls.
+   * Registers a listener for future events: a task changed, a machine's state changed, or a problem
+   * began or ended. Events are delivered in order on a dedicated thread. The listener may call the
+   * API.
    *
-   * @return ends the listening; closing the agent does so too
+   * @return a handle that removes the listener; closing the agent also removes it
    */
   public AutoCloseable listen(Consumer<Map<String, Object>> listener) {
     return listeners.add(new EventFeed(api, () -> node.driver()), listener);
@@ -402,15 +409,15 @@ public final class Agent implements NodeHost, AutoCloseable {
         .join();
   }
 
-  /** The port of the API; 0 if this is no running agent. */
+  /** Returns the port of the HTTP API, or 0 for an offline agent. */
   public int httpPort() {
     return servers.map(HttpServers::port).orElse(0);
   }
 
   /**
-   * The endpoints of the node's own broker, or a {@link BrokerException} if its first start failed.
-   * Empty if it has none, or one that no configuration asked for but a command that closed the
-   * swarm: without that one the node still runs.
+   * Returns the result of the embedded broker's first start: its endpoints, or a {@link
+   * BrokerException}. Empty if there is no broker, or if a command that closed the swarm enabled it
+   * rather than the configuration; the node can run without such a broker.
    */
   public Optional<CompletableFuture<BrokerEndpoints>> brokerStart() {
     boolean configured = node.settings().broker().equals(settings.broker());
@@ -421,20 +428,20 @@ public final class Agent implements NodeHost, AutoCloseable {
   }
 
   /**
-   * Completes when the agent is to end: empty after a request to stop, else with the error that
-   * broke the node. The owner then closes it.
+   * Returns a future that completes when the agent must shut down: with an empty value after a stop
+   * request, otherwise with the fatal error. The owner must then close the agent.
    */
   public CompletableFuture<Optional<Throwable>> ended() {
     return ended;
   }
 
   /**
-   * Checks whether the node's loop runs: true as soon as it answers, false if it has ended. Does
-   * not complete while the loop hangs.
+   * Checks whether the node's event loop is running. The future completes with true when the loop
+   * responds, and with false if it has ended. It does not complete while the loop hangs.
    *
-   * <p>A node whose disk is full or fails is alive: it retries the disk, and ends if that is
-   * hopeless. Links and health checks do not count, since the loop never waits for them. A node
-   * that changes its swarm is alive.
+   * <p>A node with a full or failing disk is considered alive: it retries, and stops if the disk
+   * cannot recover. So is a node that is changing its swarm. Links and health checks are ignored,
+   * since the loop never waits for them.
    */
   public CompletableFuture<Boolean> alive() {
     if (changing) {
@@ -446,10 +453,10 @@ public final class Agent implements NodeHost, AutoCloseable {
   }
 
   /**
-   * Waits for one round of everything: a health cycle ended, due tasks ran, and every link that
-   * came up has had its turn to compare and send.
+   * Waits until a health cycle has ended, due tasks have run, and each connected link has had time
+   * to sync.
    *
-   * @return whether all of it happened within the time
+   * @return whether the round completed before the timeout
    */
   public boolean awaitRound(long timeoutMillis) throws InterruptedException {
     long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
@@ -467,7 +474,7 @@ public final class Agent implements NodeHost, AutoCloseable {
     try {
       return node.driver().query(n -> n.report().isPresent() && !n.busy()).join();
     } catch (CompletionException e) {
-      return false; // the store is down, or the node ended
+      return false; // The store is unavailable, or the node has stopped.
     }
   }
 
@@ -478,13 +485,14 @@ public final class Agent implements NodeHost, AutoCloseable {
     }
     listeners.close();
     synchronized (this) {
-      // While the node still records results, and answers scripts that clean up.
+      // Stop scripts first, while the node can still record their results and answer their cleanup
+      // calls.
       jobs.hold().begin();
       jobs.scripts().endAll();
       if (node != null) {
         node.close(askedToStop);
       }
-      jobs.scripts().endAll(); // one may have been about to start
+      jobs.scripts().endAll(); // Another script may have started in the meantime.
 
       brokerSlot.stop();
     }

@@ -3,8 +3,8 @@ package io.echofield.swarmkit.app;
 import io.echofield.swarmkit.store.StoreException;
 
 /**
- * The agent could not start. The message is one line for an operator; {@link #exit} is the
- * command's exit code.
+ * Thrown if the agent cannot start or carry out a request. The message is one line for an operator;
+ * {@link #exit} is the command's exit code.
  */
 public final class AgentException extends Exception {
   private static final long serialVersionUID = 1L;
@@ -26,13 +26,15 @@ public final class AgentException extends Exception {
     return exit;
   }
 
-  /** Whether another process has the data folder; an agent that starts has it too. */
+  /**
+   * Whether another process, such as an agent that is still starting, has locked the data folder.
+   */
   public boolean isHeld() {
     return getCause() instanceof StoreException store
         && store.reason() == StoreException.Reason.HELD;
   }
 
-  /** What to do about it; empty if the message says it. */
+  /** Returns the suggested next step; empty if the message already contains it. */
   public String next() {
     return next;
   }

@@ -8,41 +8,40 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The options of a command as the user typed them. {@link SettingsLoader} checks them. Every option
- * may be missing.
+ * The options of a command as the user typed them. {@link SettingsLoader} checks them. All of them
+ * are optional.
  */
 public record AgentFlags(Map<Flag, List<String>> given) {
-  /** The flags that become settings. */
+  /** The command-line options that map to settings. */
   public enum Flag {
     /** A configuration file. */
     CONFIG("--config"),
     NODE_ID("--node-id"),
     DATA_DIR("--data-dir"),
-    /** The data folder may be open to other users; the value does not matter. */
+    /** Allows a data folder that other users can read. The value is ignored. */
     UNPROTECTED_DATA("--unprotected-data"),
     /** The topic root. */
     SWARM("--swarm"),
-    /** May be given several times. */
+    /** The URI of a link. May be repeated. */
     LINK("--link"),
-    /** A drop folder. */
+    /** A shared folder to sync through. */
     SYNC_PATH("--sync-path"),
     HEALTH_INTERVAL("--health-interval"),
     SYNC_INTERVAL("--sync-interval"),
     MAX_SYNC_AGE("--max-sync-age"),
-    /** Several values, each one or several node ids with spaces or commas. */
+    /** Node IDs of expected peers, separated by spaces or commas. May be repeated. */
     PEERS("--peers"),
-    /** HOST:PORT, or empty: just on. */
+    /** Enables the embedded broker. The value is HOST:PORT, or empty for the default address. */
     BROKER("--broker"),
     /**
-     * The broker may listen, and links may be answered, without TLS where others can read it; the
-     * value does not matter.
+     * Allows the broker and the HTTP hub to listen on a network without TLS. The value is ignored.
      */
     INSECURE("--insecure"),
-    /** HOST:PORT. */
+    /** HOST:PORT of the local HTTP API. */
     HTTP("--http"),
-    /** HOST:PORT where links of other nodes are answered. */
+    /** HOST:PORT on which the node accepts HTTP links from other nodes. */
     HTTP_LINKS("--http-links"),
-    /** HOST:PORT where browsers on other machines reach the web page. */
+    /** HOST:PORT where browsers on other machines reach the dashboard. */
     HTTP_PAGE("--http-page"),
     LOG_LEVEL("--log-level"),
     TASK_STORE("--task-store"),
@@ -54,7 +53,7 @@ public record AgentFlags(Map<Flag, List<String>> given) {
       this.text = text;
     }
 
-    /** As it is typed. */
+    /** Returns the option's name on the command line, such as {@code --config}. */
     public String text() {
       return text;
     }
@@ -71,18 +70,18 @@ public record AgentFlags(Map<Flag, List<String>> given) {
   }
 
   /**
-   * These flags and one more value.
+   * Returns a copy with one value added to an option.
    *
-   * @param value null: the flag was not typed
+   * @param value the value to add, or null if the option was not given
    */
   public AgentFlags with(Flag flag, String value) {
     return value == null ? this : withAll(flag, List.of(value));
   }
 
   /**
-   * These flags and more values of one.
+   * Returns a copy with several values added to an option.
    *
-   * @param values null: the flag was not typed
+   * @param values the values to add, or null if the option was not given
    */
   public AgentFlags withAll(Flag flag, List<String> values) {
     if (values == null) {
@@ -96,12 +95,12 @@ public record AgentFlags(Map<Flag, List<String>> given) {
     return new AgentFlags(more);
   }
 
-  /** All values of a flag, empty if it was not typed. */
+  /** Returns all values of an option; empty if it was not given. */
   public List<String> all(Flag flag) {
     return given.getOrDefault(flag, List.of());
   }
 
-  /** The value of a flag; the last one if it was typed several times. */
+  /** Returns the last value given for an option. */
   public Optional<String> last(Flag flag) {
     List<String> values = all(flag);
     return values.isEmpty() ? Optional.empty() : Optional.of(values.get(values.size() - 1));

@@ -4,8 +4,8 @@ import io.echofield.swarmkit.broker.BrokerSettings;
 import io.echofield.swarmkit.broker.LocalBroker;
 
 /**
- * Makes the node's own broker; unbound in {@code agent}, bound by a program that has an embedded
- * broker along.
+ * Creates the node's embedded broker. The {@code agent} module has no implementation; a program
+ * that includes a broker supplies one.
  */
 public interface BrokerFactory {
   LocalBroker create(BrokerSettings settings);

@@ -4,12 +4,12 @@ import io.echofield.swarmkit.broker.BrokerSettings.Anonymous;
 import java.util.Optional;
 
 /**
- * The embedded broker.
+ * Settings of the embedded broker.
  *
- * @param enabled whether this node runs one
- * @param bind address to listen on; one that other machines reach is for members of a closed swarm,
- *     over TLS
- * @param port 1 to 65,535; 0 for a free one, or the usual one of TLS
+ * @param enabled whether this node runs a broker
+ * @param bind the address to listen on; a non-loopback address uses TLS and serves members of a
+ *     closed swarm
+ * @param port 1 to 65,535; 0 selects a free port, or with TLS the default port
  * @param anonymous what a client without a user name may do
  * @param insecure listen without TLS at any {@code bind} address: passwords and messages can be
  *     read
@@ -30,40 +30,49 @@ public record BrokerSetting(
     }
   }
 
-  /** One listener, and never an insecure one. */
+  /** Creates settings without a second listener and with {@code insecure} off. */
   public BrokerSetting(boolean enabled, String bind, int port, Anonymous anonymous) {
     this(enabled, bind, port, anonymous, false, Optional.empty());
   }
 
-  /** For programs made for an earlier version: the broker always has a process of its own. */
+  /**
+   * Kept for compatibility with earlier releases. Ignores {@code inProcess}: the broker always runs
+   * in a separate process.
+   */
   public BrokerSetting(
       boolean enabled, String bind, int port, Anonymous anonymous, boolean inProcess) {
     this(enabled, bind, port, anonymous);
   }
 
-  /** For programs made for an earlier version. */
+  /** Always returns false. Kept for compatibility with earlier releases. */
   public boolean inProcess() {
     return false;
   }
 
-  /** A place that other machines can reach. */
+  /** Returns the address that listens on all network interfaces at this port. */
   public static HostPort everywhere(int tlsPort) {
     return new HostPort("0.0.0.0", tlsPort);
   }
 
-  /** The same broker, running, with a listener for other machines unless it has one. */
+  /**
+   * Returns these settings if they have a TLS listener, otherwise an enabled copy with a TLS
+   * listener at this address.
+   */
   public BrokerSetting openTo(HostPort address) {
     return tls().isPresent()
         ? this
         : new BrokerSetting(true, bind, port, anonymous, insecure, Optional.of(address));
   }
 
-  /** Where it listens without TLS: on loopback, if nobody wants it otherwise. */
+  /**
+   * Returns the address of the plain TCP listener, which is on loopback unless {@code insecure} is
+   * set.
+   */
   public HostPort plain() {
     return insecure || HostPort.isLoopback(bind) ? new HostPort(bind, port) : OWN;
   }
 
-  /** Where it listens over TLS. */
+  /** Returns the address of the TLS listener, if there is one. */
   public Optional<HostPort> tls() {
     boolean shared = !insecure && !HostPort.isLoopback(bind);
     int tlsPort = port == 0 ? MqttLinkSetting.TLS_PORT_DEFAULT : port;

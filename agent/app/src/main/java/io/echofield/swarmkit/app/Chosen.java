@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app;
 
 import java.util.Objects;
 
-/** An {@link EffectiveSetting}, by the name that earlier versions gave it. */
+/** The name of {@link EffectiveSetting} in earlier releases, kept for compatibility. */
 public class Chosen {
   private final String value;
   private final Origin origin;
@@ -12,7 +12,7 @@ public class Chosen {
     this.origin = origin;
   }
 
-  /** The value as it would be written, without secrets. */
+  /** Returns the value as written in a configuration file, without secrets. */
   public String value() {
     return value;
   }

@@ -7,7 +7,7 @@ import java.util.function.Function;
 /**
  * A link through files in a shared folder.
  *
- * @param folder absolute
+ * @param folder the absolute path of the shared folder
  */
 public record DropLinkSetting(LinkName name, Path folder) implements LinkSetting {
   @Override

@@ -1,12 +1,12 @@
 package io.echofield.swarmkit.app;
 
 /**
- * One thing that is wrong with a configuration.
+ * An error in the configuration.
  *
  * @param message what is wrong and, after a semicolon, what to do
  */
 public record Fault(Origin at, String message) {
-  /** One line: {@code echo_config.yaml:3:5: what; what to do}. */
+  /** Formats the error as one line: {@code echo_config.yaml:3:5: problem; advice}. */
   public String line() {
     return at.text() + ": " + message;
   }

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * An address to listen at or to connect to.
  *
  * @param host a name or an address; an IPv6 address without brackets
- * @param port 0 (a free one) to {@value #PORT_MAX}
+ * @param port 0 (any free port) to {@value #PORT_MAX}
  */
 public record HostPort(String host, int port) {
   public static final int PORT_MAX = 65_535;
@@ -25,7 +25,7 @@ public record HostPort(String host, int port) {
     }
   }
 
-  /** Reads {@code HOST:PORT}, an IPv6 address in brackets. */
+  /** Parses {@code HOST:PORT}. An IPv6 address must be in brackets. */
   public static Decoded<HostPort> parse(String text) {
     Matcher form = FORM.matcher(text);
     if (!form.matches() || Integer.parseInt(form.group(3)) > PORT_MAX) {
@@ -36,12 +36,12 @@ public record HostPort(String host, int port) {
     return new Decoded.Accepted<>(new HostPort(host, Integer.parseInt(form.group(3))));
   }
 
-  /** Whether only this machine can reach the host; by its text, no name server is asked. */
+  /** Whether the host is a loopback name or address. Performs no DNS lookup. */
   public static boolean isLoopback(String host) {
     return host.equals("localhost") || host.equals("::1") || LOOPBACK_4.matcher(host).matches();
   }
 
-  /** {@code host:port}, an IPv6 address in brackets. */
+  /** Returns {@code host:port}, with an IPv6 address in brackets. */
   public String text() {
     return (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + port;
   }

@@ -8,14 +8,14 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A link to a node that answers links over HTTP.
+ * Settings of a link to another node's HTTP hub.
  *
  * @param port 1 to 65,535
- * @param path below which a reverse proxy has the node: empty, or begins with a slash and does not
- *     end with one
- * @param userName for a reverse proxy that asks for one
- * @param passwordFile absolute; holds the password of {@code userName}
- * @param tariff present: each byte costs money
+ * @param path the hub's path prefix behind a reverse proxy: empty, or with a leading and no
+ *     trailing slash
+ * @param userName the user name, if a reverse proxy requires a login
+ * @param passwordFile the absolute path of the file with the password of {@code userName}
+ * @param tariff the data plan, if the link is metered
  */
 public record HttpLinkSetting(
     LinkName name,
@@ -33,7 +33,7 @@ public record HttpLinkSetting(
   /** The port of HTTP over TLS. */
   public static final int TLS_PORT_DEFAULT = 443;
 
-  /** Over a line that costs nothing by the byte. */
+  /** Creates settings for an unmetered link. */
   public HttpLinkSetting(
       LinkName name,
       String host,

@@ -3,13 +3,13 @@ package io.echofield.swarmkit.app;
 import java.util.Optional;
 
 /**
- * Where this node answers links of others over HTTP.
+ * Settings of the hub, the server that accepts HTTP links from other nodes.
  *
- * @param address absent: nowhere
- * @param insecure without TLS wherever that is: messages can be read
+ * @param address the address to listen on; empty disables the hub
+ * @param insecure whether to disable TLS even on a network, where others can then read the messages
  */
 public record HubSetting(Optional<HostPort> address, boolean insecure) {
-  /** Whether other machines reach it, and it needs TLS therefore. */
+  /** Whether the hub uses TLS: it listens on a non-loopback address and {@code insecure} is off. */
   public boolean tls() {
     return !insecure && address.filter(at -> !HostPort.isLoopback(at.host())).isPresent();
   }

@@ -5,20 +5,20 @@ import io.echofield.swarmkit.link.Tariff;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A configured way to other nodes. */
+/** The settings of one link to other nodes. */
 public sealed interface LinkSetting
     permits MqttLinkSetting, DropLinkSetting, HttpLinkSetting, MeshtasticLinkSetting {
   LinkName name();
 
-  /** What it is linked to, without secrets: {@code mqtt://mast-1:1883}. */
+  /** Returns the link's address without secrets, such as {@code mqtt://mast-1:1883}. */
   String address();
 
-  /** Present if each byte costs money. */
+  /** Returns the data plan, if the link is metered. */
   default Optional<Tariff> tariff() {
     return Optional.empty();
   }
 
-  /** Calls the one function that fits. */
+  /** Applies the function that matches this type of link. */
   default <R> R fold(
       Function<MqttLinkSetting, R> mqtt,
       Function<DropLinkSetting, R> drop,
@@ -29,13 +29,19 @@ public sealed interface LinkSetting
         : fold(mqtt, drop, http);
   }
 
-  /** For programs made for an earlier version, which had no links over Meshtastic radios. */
+  /**
+   * Applies the function that matches this type of link. Kept for compatibility with releases
+   * without Meshtastic links.
+   */
   <R> R fold(
       Function<MqttLinkSetting, R> mqtt,
       Function<DropLinkSetting, R> drop,
       Function<HttpLinkSetting, R> http);
 
-  /** For programs made for an earlier version, which had no links over HTTP. */
+  /**
+   * Applies the function that matches this type of link. Kept for compatibility with releases
+   * without HTTP links.
+   */
   default <R> R fold(Function<MqttLinkSetting, R> mqtt, Function<DropLinkSetting, R> drop) {
     return fold(
         mqtt,

@@ -2,7 +2,7 @@ package io.echofield.swarmkit.app;
 
 import java.util.Locale;
 
-/** From which level on log lines are written. */
+/** The minimum severity of messages that are logged. */
 public enum LogLevel {
   TRACE,
   DEBUG,
@@ -10,7 +10,7 @@ public enum LogLevel {
   WARN,
   ERROR;
 
-  /** As it is written in a configuration. */
+  /** Returns the name used in configuration files. */
   public String word() {
     return name().toLowerCase(Locale.ROOT);
   }

@@ -9,8 +9,9 @@ import java.util.function.Function;
 /**
  * A link over a Meshtastic radio.
  *
- * @param channel a channel of the radio; empty: the link adds its own
- * @param airtimePercent this node's share of the channel; empty: by the radio's region
+ * @param channel the radio channel to use; if empty, the link creates its own
+ * @param airtimePercent this node's share of the channel; if empty, the radio's region determines
+ *     it
  */
 public record MeshtasticLinkSetting(
     LinkName name,
@@ -24,7 +25,7 @@ public record MeshtasticLinkSetting(
     return "meshtastic:" + radio.text();
   }
 
-  /** Throws: programs that call this were made for a version without such links. */
+  /** Always throws, because callers of this overload predate Meshtastic links. */
   @Override
   public <R> R fold(
       Function<MqttLinkSetting, R> mqtt,

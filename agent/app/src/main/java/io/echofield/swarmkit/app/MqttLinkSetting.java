@@ -12,12 +12,13 @@ import java.util.stream.Collectors;
 /**
  * A link through an MQTT broker.
  *
- * @param brokers addresses of one broker or one cluster, tried in this order; ports from 1
- * @param webSocketPath begins with a slash; absent: MQTT without WebSocket
- * @param topicPrefix levels that the broker wants before the swarm's topics; may be empty
- * @param radio present: a slow radio stands behind the broker
- * @param tariff present: each byte costs money; never together with a radio
- * @param documents whether the node publishes readable JSON for other tools here
+ * @param brokers addresses of one broker or one cluster, tried in this order; ports must be at
+ *     least 1
+ * @param webSocketPath the WebSocket path with a leading slash; empty for MQTT without WebSocket
+ * @param topicPrefix the prefix that the broker requires before the swarm's topics; may be empty
+ * @param radio the radio's limits, if the broker is a gateway to a slow radio
+ * @param tariff the data plan, if the link is metered; cannot be combined with a radio
+ * @param documents whether the node publishes JSON documents for other tools on this broker
  */
 public record MqttLinkSetting(
     LinkName name,
@@ -36,22 +37,24 @@ public record MqttLinkSetting(
   /** The port of MQTT over TLS. */
   public static final int TLS_PORT_DEFAULT = 8883;
 
-  /** What the medium is like. */
+  /** The characteristics of the transport. */
   public enum Profile {
-    /** Fast and cheap: no limits but the broker's. */
+    /** A fast, unmetered network; only the broker's limits apply. */
     LAN,
-    /** Slow and shared: small frames, nothing retained, a budget of airtime. */
+    /**
+     * A slow, shared radio channel with small frames, no retained messages and an airtime budget.
+     */
     RADIO
   }
 
   /**
-   * As whom the node connects.
+   * The credentials with which the node connects to the broker.
    *
-   * @param userName absent: without one, or as {@code swarm} says
-   * @param passwordFile absolute; holds the password of {@code userName}
-   * @param swarm with this node's account in its swarm's broker, which its keys give; excludes all
-   *     others
-   * @param clientId absent: made from the node's name
+   * @param userName the user name; empty to connect anonymously or with the swarm account
+   * @param passwordFile the absolute path of the file with the password of {@code userName}
+   * @param swarm whether to use this node's account in the swarm's broker, derived from its keys;
+   *     excludes all other components
+   * @param clientId the MQTT client ID; if empty, it is derived from the node's name
    */
   public record Login(
       Optional<String> userName,
@@ -69,41 +72,42 @@ public record MqttLinkSetting(
   /**
    * A radio with an MQTT gateway.
    *
-   * @param frameBytes largest payload that it carries
-   * @param bitsPerSecond of the channel, which all nodes share
+   * @param frameBytes the radio's maximum payload size
+   * @param bitsPerSecond the bit rate of the channel, which all nodes share
    * @param airtimePercent how much of the channel this node may use
    */
   public record Radio(int frameBytes, int bitsPerSecond, int airtimePercent) {
     public static final int FRAME_BYTES_DEFAULT = 200;
 
-    /** What the slower half of the usual settings of LoRa radios gives. */
+    /** Default bit rate, typical of the slower half of common LoRa settings. */
     public static final int BITS_PER_SECOND_DEFAULT = 1_000;
 
-    /** Six nodes that all have much to say fill a channel then. */
+    /** Default share of airtime. At this value, six busy nodes fill a channel. */
     public static final int AIRTIME_PERCENT_DEFAULT = 15;
 
-    /** This node's share of the channel, never more than it may use. */
+    /** Returns this node's share of the channel's bandwidth, rounded down. */
     public int bytesPerSecond() {
       return (int) ((long) bitsPerSecond * airtimePercent / 800);
     }
   }
 
-  /** How the connection is protected, and by what the broker is known. */
+  /** How the connection is encrypted and how the broker is authenticated. */
   public sealed interface Security {
-    /** Returns what the link presents to the broker. */
+    /** Returns the client's TLS options. */
     default Client client() {
       return Client.NOTHING;
     }
 
     /**
-     * What a link presents in the TLS handshake.
+     * The client certificate and ALPN name that a link presents in the TLS handshake.
      *
-     * @param certificate absolute; PEM with this node's certificate, absent: none
-     * @param key absolute; PEM with the key of that certificate, absent: in the same file
-     * @param alpn name of the protocol to ask for, as a provider defines it
+     * @param certificate the absolute path of the client certificate in PEM format, if any
+     * @param key the absolute path of its private key in PEM format; empty if the certificate file
+     *     contains it
+     * @param alpn the ALPN protocol name that the provider requires
      */
     record Client(Optional<Path> certificate, Optional<Path> key, Optional<String> alpn) {
-      /** What most brokers expect. */
+      /** No client certificate and no ALPN name, which suits most brokers. */
       public static final Client NOTHING =
           new Client(Optional.empty(), Optional.empty(), Optional.empty());
 
@@ -118,29 +122,29 @@ public record MqttLinkSetting(
     record Plain() implements Security {}
 
     /**
-     * TLS with a certificate for the host's name.
+     * TLS with a trusted certificate that matches the host name.
      *
-     * @param caFile absolute; PEM with the authorities to trust, absent: those of this machine
+     * @param caFile the absolute path of a PEM file with trusted CAs; empty for the system's CAs
      */
     record Trusted(Optional<Path> caFile, Client client) implements Security {
-      /** Presenting nothing. */
+      /** Creates TLS settings without a client certificate or ALPN name. */
       public Trusted(Optional<Path> caFile) {
         this(caFile, Client.NOTHING);
       }
     }
 
     /**
-     * TLS with a known key, whatever names and dates the certificate has.
+     * TLS with a pinned public key. The certificate's names and dates are ignored.
      *
-     * @param pin SHA-256 of the broker's public key, 32 bytes, or its beginning
+     * @param pin the SHA-256 hash of the broker's public key (32 bytes), or a prefix of it
      */
     record Pinned(Bytes pin, Client client) implements Security {
       public static final int PIN_BYTES = 32;
 
-      /** For an invitation, which is good for a day. */
+      /** Minimum pin length. It suffices for an invitation, which is valid for only a day. */
       static final int PIN_BYTES_MIN = 8;
 
-      /** Presenting nothing. */
+      /** Creates TLS settings without a client certificate or ALPN name. */
       public Pinned(Bytes pin) {
         this(pin, Client.NOTHING);
       }
@@ -153,7 +157,7 @@ public record MqttLinkSetting(
     }
   }
 
-  /** Through a broker that costs nothing by the byte. */
+  /** Creates settings for an unmetered link. */
   public MqttLinkSetting(
       LinkName name,
       List<HostPort> brokers,
@@ -165,7 +169,7 @@ public record MqttLinkSetting(
     this(name, brokers, webSocketPath, security, login, topicPrefix, radio, Optional.empty());
   }
 
-  /** Through one broker at one address. */
+  /** Creates settings for a broker with a single address. */
   public MqttLinkSetting(
       LinkName name,
       String host,
@@ -191,7 +195,7 @@ public record MqttLinkSetting(
                     Radio.AIRTIME_PERCENT_DEFAULT)));
   }
 
-  /** The same over plain TCP. */
+  /** Creates settings for a broker with a single address, over plain TCP. */
   public MqttLinkSetting(
       LinkName name,
       String host,
@@ -203,7 +207,7 @@ public record MqttLinkSetting(
     this(name, host, port, userName, passwordFile, swarm, profile, new Security.Plain());
   }
 
-  /** With documents for other tools. */
+  /** Creates settings for a link that publishes JSON documents for other tools. */
   public MqttLinkSetting(
       LinkName name,
       List<HostPort> brokers,
@@ -227,12 +231,12 @@ public record MqttLinkSetting(
     }
   }
 
-  /** For programs made for an earlier version: the host of the first broker. */
+  /** Returns the host of the first broker. Kept for compatibility with earlier releases. */
   public String host() {
     return brokers.get(0).host();
   }
 
-  /** For programs made for an earlier version: the port of the first broker. */
+  /** Returns the port of the first broker. Kept for compatibility with earlier releases. */
   public int port() {
     return brokers.get(0).port();
   }

@@ -6,15 +6,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which messages people get, and where.
+ * Which alerts are sent, and to which destinations.
  *
- * @param to where they go, each of them to every destination; empty: nowhere
- * @param silentAfterMillis how long a machine is silent before that is one; 10,000 to 604,800,000
- * @param alive the URL that is called while all is well, or {@code file:PATH} with it
- * @param comesAndGoes whether this machine may be away without notice
- * @param shutdowns whether a machine that shuts down unasked and stays away is an alert
- * @param rules whether a rule's {@code notify} without an address is an alert
- * @param repairs whether this node sends an alert for each repair that helped
+ * @param to the destinations, each of which gets every alert; empty to send none
+ * @param silentAfterMillis how long a machine must be silent before an alert is sent; 10,000 to
+ *     604,800,000
+ * @param alive the heartbeat URL that is called while all is well, or {@code file:PATH} of a file
+ *     that contains it
+ * @param comesAndGoes whether this machine may go offline without causing an alert
+ * @param shutdowns whether to alert when a machine shuts down unexpectedly and stays offline
+ * @param rules whether a rule's {@code notify} without an address sends an alert
+ * @param repairs whether this node sends an alert for each successful repair
  */
 public record NoticeSetting(
     List<Destination> to,
@@ -24,7 +26,7 @@ public record NoticeSetting(
     boolean shutdowns,
     boolean rules,
     boolean repairs) {
-  /** Ten minutes of silence, and nobody who is told. */
+  /** The defaults: no destinations, and a silence threshold of ten minutes. */
   public static final NoticeSetting USUAL =
       new NoticeSetting(List.of(), AlertsModule.SILENT_AFTER.byDefault(), Optional.empty(), false);
 
@@ -32,7 +34,7 @@ public record NoticeSetting(
     to = List.copyOf(to);
   }
 
-  /** With the usual choice of what is an alert. */
+  /** Uses the defaults for alerts about shutdowns, rules and repairs. */
   public NoticeSetting(
       List<Destination> to, long silentAfterMillis, Optional<String> alive, boolean comesAndGoes) {
     this(
@@ -45,7 +47,7 @@ public record NoticeSetting(
         AlertsModule.REPAIRS.byDefault());
   }
 
-  /** Without secrets. */
+  /** Describes the settings without revealing secrets. */
   @Override
   public String toString() {
     return "NoticeSetting[to="

@@ -1,14 +1,14 @@
 package io.echofield.swarmkit.app;
 
 /**
- * Where a setting, or a fault in one, comes from.
+ * The source of a setting or of a configuration error.
  *
- * @param source the flag, file, or environment variable as the user knows it
- * @param line of a file, from 1; 0 where there are no lines
- * @param column of a file in characters, from 1; 0 where there are no lines
+ * @param source the name of the option, file or environment variable, as shown to the user
+ * @param line the 1-based line in a file; 0 if not applicable
+ * @param column the 1-based column in characters; 0 if not applicable
  */
 public record Origin(Kind kind, String source, int line, int column) {
-  /** Kinds of sources, in the order in which faults are listed. */
+  /** Kinds of sources, in the order in which errors are listed. */
   public enum Kind {
     FLAG,
     ENVIRONMENT,
@@ -17,13 +17,13 @@ public record Origin(Kind kind, String source, int line, int column) {
     DEFAULT
   }
 
-  /** No source gives the setting. */
+  /** The origin of a setting that has its default value. */
   public static final Origin DEFAULT = new Origin(Kind.DEFAULT, "default", 0, 0);
 
-  /** The node id of a user who named none. */
+  /** The origin of a node ID that defaults to the host name. */
   public static final Origin HOST_NAME = new Origin(Kind.HOST_NAME, "host name", 0, 0);
 
-  /** The node id of a user who named none, after the host was renamed. */
+  /** The origin of a node ID that defaulted to the host name before the host was renamed. */
   public static final Origin EARLIER_HOST_NAME =
       new Origin(Kind.HOST_NAME, "earlier host name", 0, 0);
 
@@ -31,12 +31,12 @@ public record Origin(Kind kind, String source, int line, int column) {
     return new Origin(Kind.FLAG, flag, 0, 0);
   }
 
-  /** A variable of the environment, without the dollar sign. */
+  /** Returns the origin for an environment variable, named without the dollar sign. */
   public static Origin environment(String variable) {
     return new Origin(Kind.ENVIRONMENT, "$" + variable, 0, 0);
   }
 
-  /** A file as a whole. */
+  /** Returns the origin for a file, without a position. */
   public static Origin file(String name) {
     return new Origin(Kind.FILE, name, 0, 0);
   }
@@ -45,7 +45,10 @@ public record Origin(Kind kind, String source, int line, int column) {
     return new Origin(Kind.FILE, name, line, column);
   }
 
-  /** For people: {@code --node-id}, {@code echo_config.yaml:3:5}, {@code default}. */
+  /**
+   * Returns the origin for display, such as {@code --node-id}, {@code echo_config.yaml:3:5}, {@code
+   * default}.
+   */
   public String text() {
     return line == 0 ? source : source + ":" + line + ":" + column;
   }

@@ -10,20 +10,24 @@ import java.util.UUID;
 /**
  * A process ID with the start time of the process, since IDs are reused.
  *
- * @param start compared, never read. On Linux the boot's id and the ticks since boot: {@link
- *     ProcessHandle} would calculate a time of day, which moves when a clock without a battery is
- *     set. Elsewhere what it says, in milliseconds. Empty if unknown.
+ * @param start an opaque start time, only for comparison; empty if unknown. On Linux it is the boot
+ *     ID and the ticks since boot, because {@link ProcessHandle} computes a wall-clock time, which
+ *     shifts when a clock without a battery is set. Elsewhere it is that wall-clock time in
+ *     milliseconds.
  */
 public record ProcessMark(long pid, String start) {
   private static final Path PROC = Path.of("/proc");
   private static final Path BOOT_ID = PROC.resolve("sys/kernel/random/boot_id");
 
-  /** Fields of {@code /proc/PID/stat} behind the command's name: state is number 3, start 22. */
+  /**
+   * Index of the start time (field 22 of {@code /proc/PID/stat}), counted from the state (field 3),
+   * which follows the command name.
+   */
   private static final int START_FIELD = 22 - 3;
 
   private static final int STATE_FIELD = 0;
 
-  /** The process that starts all others. */
+  /** The process ID of init. */
   private static final long FIRST = 1;
 
   public static ProcessMark ofThisProcess() {
@@ -43,13 +47,13 @@ public record ProcessMark(long pid, String start) {
       long boot = UUID.fromString(Files.readString(BOOT_ID).strip()).getMostSignificantBits();
       return boot + firstStart();
     } catch (IOException | IllegalArgumentException e) {
-      return 0; // not Linux
+      return 0; // The system is not Linux.
     }
   }
 
   /**
-   * Returns when the first process started; 0 where only root may see it. A service in a container
-   * may see the boot's ID of the machine below, and then this tells one start from the next.
+   * Returns the start time of init, or 0 if only root may read it. A service in a container may see
+   * the host's boot ID; this value then distinguishes container starts.
    */
   private static long firstStart() {
     try {
@@ -60,8 +64,8 @@ public record ProcessMark(long pid, String start) {
   }
 
   /**
-   * Returns whether this process of the current boot started before the first process that is
-   * visible here, and so in another container, or in an earlier run of this one.
+   * Returns whether this process of the current boot started before the visible init process. If
+   * so, it ran in another container or in an earlier run of this one.
    */
   public boolean isOfEarlierContainer() {
     String ticks = time(start);
@@ -77,28 +81,28 @@ public record ProcessMark(long pid, String start) {
   }
 
   /**
-   * Returns a start without the boot's id: in a container, a hardened service and a shell see
-   * different ones. Another process with the same number hardly ever started at the same tick.
+   * Strips the boot ID from a start time: in a container, a hardened service and a shell see
+   * different boot IDs. Two processes hardly ever share both PID and start tick.
    */
   private static String time(String start) {
     return start.substring(start.indexOf(':') + 1);
   }
 
   /**
-   * Returns whether the process has ended but its parent has not collected it. In a container it
-   * may stay so for ever.
+   * Returns whether the process has ended but its parent has not reaped it. In a container it may
+   * stay so for ever.
    */
   private static boolean isZombie(ProcessHandle process) {
     try {
       return stat(process.pid())[STATE_FIELD].equals("Z");
     } catch (IOException e) {
-      return false; // not Linux
+      return false; // The system is not Linux.
     }
   }
 
   /**
-   * Returns the fields after the command's name. The name may contain spaces and parentheses, so
-   * the last parenthesis counts.
+   * Returns the fields of {@code /proc/PID/stat} after the command name. The name may contain
+   * spaces and parentheses, so it ends at the last parenthesis.
    */
   private static String[] stat(long pid) throws IOException {
     String stat = Files.readString(PROC.resolve(pid + "/stat"));
@@ -109,7 +113,7 @@ public record ProcessMark(long pid, String start) {
     try {
       return Files.readString(BOOT_ID).strip() + ":" + stat(process.pid())[START_FIELD];
     } catch (IOException e) {
-      // Not Linux, or just gone.
+      // The system is not Linux, or the process has just exited.
       return process
           .info()
           .startInstant()

@@ -7,14 +7,14 @@ import io.echofield.swarmkit.remedy.RemedyMode;
 import java.util.List;
 
 /**
- * What a node does about its health, and for others.
+ * Settings for self-healing, and for the actions that other nodes may request.
  *
- * @param actions the whole allow-list, built-in ones too, in the order of names; no name twice
- * @param rules names are unique
- * @param fromMembers what members that are no operators may cause here
- * @param repairs how careful rules are
- * @param orders what operators may order here
- * @param sharing what the machine takes of shared settings
+ * @param actions the complete allow-list, including built-in actions, sorted by unique name
+ * @param rules the self-healing rules, with unique names
+ * @param fromMembers the actions that members other than operators may request on this node
+ * @param repairs the safety limits for repairs by rules
+ * @param orders the orders that this node accepts from operators
+ * @param sharing the shared settings that this node accepts
  */
 public record RemediationSetting(
     RemedyMode mode,
@@ -26,12 +26,15 @@ public record RemediationSetting(
     SharingSetting sharing) {
   public RemediationSetting {
     actions = List.copyOf(actions);
-    // A program made for an earlier version adds rules of that version.
+    // A program compiled against an earlier release passes rules of the old type.
     List<? extends io.echofield.swarmkit.core.health.Rule> given = rules;
     rules = given.stream().map(Rule::of).toList();
   }
 
-  /** Accepts no orders but the scripts in the data folder, and no shared programs. */
+  /**
+   * Creates settings that accept no shared programs, and no orders except the scripts in the data
+   * folder.
+   */
   public RemediationSetting(
       RemedyMode mode,
       List<Action> actions,
@@ -41,13 +44,13 @@ public record RemediationSetting(
     this(mode, actions, rules, fromMembers, repairs, OrderSetting.USUAL, SharingSetting.USUAL);
   }
 
-  /** Returns these settings with what shared ones have changed. */
+  /** Returns a copy with the values that result from applying shared settings. */
   public RemediationSetting with(
       List<Action> all, List<Rule> allRules, RepairSetting repairs, SharingSetting shared) {
     return new RemediationSetting(mode, all, allRules, fromMembers, repairs, orders, shared);
   }
 
-  /** Takes harmless actions from all members. */
+  /** Creates settings that accept harmless actions from all members. */
   public RemediationSetting(RemedyMode mode, List<Action> actions, List<Rule> rules) {
     this(mode, actions, rules, FromMembers.HARMLESS, RepairSetting.USUAL);
   }

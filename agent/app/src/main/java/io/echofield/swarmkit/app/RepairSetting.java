@@ -11,19 +11,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How careful rules are with their actions.
+ * Safety limits for the actions that self-healing rules run.
  *
- * @param verifyMillis how long an action has to show that it helps
- * @param limits how often actions may be taken, by their names or those of their handlers
- * @param hold files: while one of them exists, nothing disruptive begins
- * @param modes of rules that have their own, by the names of rules
+ * @param verifyMillis how long to wait for an action to take effect
+ * @param limits rate limits by action name or handler name
+ * @param hold files that block disruptive actions while any of them exists
+ * @param modes overrides of the remediation mode, by rule name
  */
 public record RepairSetting(
     long verifyMillis,
     SortedMap<String, List<Allowance>> limits,
     List<Path> hold,
     SortedMap<String, RemedyMode> modes) {
-  /** The limit of all rules together, in place of an action's name. */
+  /** The key in {@code limits} for the combined rate limit of all rules. */
   public static final String ALL = "all";
 
   public static final RepairSetting USUAL =
@@ -35,13 +35,13 @@ public record RepairSetting(
     modes = Collections.unmodifiableSortedMap(new TreeMap<>(modes));
   }
 
-  /** All rules have the mode of their node. */
+  /** Creates settings in which all rules use the node's remediation mode. */
   public RepairSetting(
       long verifyMillis, SortedMap<String, List<Allowance>> limits, List<Path> hold) {
     this(verifyMillis, limits, hold, new TreeMap<>());
   }
 
-  /** Returns how often all rules together may repair something. */
+  /** Returns the combined rate limit for the repairs of all rules. */
   public Allowance all() {
     return limits.containsKey(ALL) ? limits.get(ALL).get(0) : ActionHistory.NODE;
   }

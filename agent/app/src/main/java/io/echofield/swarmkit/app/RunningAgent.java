@@ -15,12 +15,13 @@ import java.util.Optional;
 /**
  * An agent that is running on this machine.
  *
- * @param process distinguishes it from a later process with the same ID
- * @param dataDir absolute
+ * @param process the agent's PID and start time, which distinguishes it from a later process with
+ *     the same PID
+ * @param dataDir the absolute path of the data folder
  * @param http the address of its local API
- * @param tokenFile absolute
- * @param started when it registered, for people; in whole milliseconds
- * @param stranger the user who runs it; empty if it is this user
+ * @param tokenFile the absolute path of the API token file
+ * @param started the registration time for display, truncated to milliseconds
+ * @param stranger the user who runs the agent; empty if that is the current user
  */
 public record RunningAgent(
     NodeId node,
@@ -30,7 +31,7 @@ public record RunningAgent(
     Path tokenFile,
     Instant started,
     Optional<UserPrincipal> stranger) {
-  /** An agent of this user. */
+  /** Describes an agent that the current user runs. */
   public RunningAgent(
       NodeId node,
       ProcessMark process,
@@ -46,7 +47,7 @@ public record RunningAgent(
   }
 
   /**
-   * Returns its API, with this time limit for each call.
+   * Returns a client for the agent's API, with this timeout for each call.
    *
    * @throws IOException if its token cannot be read: the agent is gone, or this user may not call
    *     it

@@ -26,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the running agents of this machine that this user may command.
+ * Finds the running agents on this machine that the current user may control.
  *
  * <p>An agent writes its record, a small file, to every place where a command may look:
  *
@@ -37,14 +37,14 @@ import org.slf4j.LoggerFactory;
  *       service's group;
  *   <li>its data folder, for users who know and may read it.
  *       <p>Another user may have written a record, and a command sends its token to the address in
- *       it. So a record is used only if its address is on this machine, and a stranger's record
- *       only leads to files of the same stranger. This keeps root from reading a user's token and
- *       handing it to another user. Records of dead processes are ignored. Any thread.
+ *       it. So a record is used only if its address is on this machine, and another user's record
+ *       may only refer to files owned by that user. This keeps root from reading a user's token and
+ *       handing it to another user. Records of dead processes are ignored. Thread-safe.
  */
 public final class RunningAgents {
   private static final Logger LOG = LoggerFactory.getLogger(RunningAgents.class);
 
-  /** Further files of one folder are ignored. */
+  /** Maximum number of record files read from one folder. Further ones are ignored. */
   static final int ENTRIES_MAX = 1_000;
 
   private static final Comparator<RunningAgent> ORDER =
@@ -59,7 +59,7 @@ public final class RunningAgents {
     this.service = service;
   }
 
-  /** Returns the agents that the user of these surroundings may command. */
+  /** Returns the registry of agents for the user of this process environment. */
   public static RunningAgents of(Surroundings surroundings) {
     List<Path> folders = new ArrayList<>();
     folders.add(surroundings.stateFolder());
@@ -76,7 +76,7 @@ public final class RunningAgents {
    * Writes the record of an agent to every possible place, and replaces an older record of the same
    * node and data folder.
    *
-   * @throws IOException with the first place's fault, if no place accepts the record
+   * @throws IOException the first failure, if the record cannot be written anywhere
    */
   public void register(RunningAgent agent) throws IOException {
     List<IOException> faults = new ArrayList<>();
@@ -128,7 +128,7 @@ public final class RunningAgents {
       Files.deleteIfExists(record);
       Files.createSymbolicLink(record, copy.getFileName());
     } catch (IOException | UnsupportedOperationException e) {
-      // The file system has no links, and scripts need the documented name.
+      // The file system has no symbolic links, but scripts need the documented file name.
       PrivateText.writeCache(record, AgentRecord.text(agent));
     }
   }
@@ -154,7 +154,7 @@ public final class RunningAgents {
   /**
    * Removes the records of an agent, unless another process has replaced them.
    *
-   * @throws IOException if a record of it cannot be removed
+   * @throws IOException if a record cannot be removed
    */
   public void unregister(RunningAgent agent) throws IOException {
     String name = AgentRecord.fileName(agent);
@@ -180,7 +180,7 @@ public final class RunningAgents {
     }
   }
 
-  /** Returns all running agents, by node and data folder. */
+  /** Returns all running agents, sorted by node and data folder. */
   public List<RunningAgent> list() {
     Map<Object, RunningAgent> agents = new HashMap<>();
     for (Path folder : folders) {
@@ -207,10 +207,11 @@ public final class RunningAgents {
   }
 
   /**
-   * Returns the agents that match; exactly one if the choice is clear.
+   * Returns the running agents that match a node name and a data folder.
    *
-   * @param node empty: any
-   * @param dataDir empty: any; otherwise also finds another user's agent on this folder
+   * @param node the node name; empty matches any
+   * @param dataDir the data folder; empty matches any. If given, another user's agent on this
+   *     folder is found too
    */
   public List<RunningAgent> find(Optional<NodeId> node, Optional<Path> dataDir) {
     Optional<Path> wanted = dataDir.map(RunningAgents::real);
@@ -225,22 +226,22 @@ public final class RunningAgents {
         .toList();
   }
 
-  /** Returns the agent that is running on a data folder, by the record in it. */
+  /** Returns the agent that is running on a data folder, according to the record in that folder. */
   private static Optional<RunningAgent> on(Path dataDir) {
     try {
       return TimedFileReads.await(() -> AgentRecord.read(new NodeFolders(dataDir).running()))
           .filter(agent -> agent.process().isAlive());
     } catch (IOException e) {
-      return Optional.empty(); // the code that opens the folder reports the fault
+      return Optional.empty(); // The code that opens the folder reports the error.
     }
   }
 
-  /** Returns the service of this machine, if it does not answer this user. */
+  /** Returns this machine's service if the current user may not call it. */
   public Optional<InaccessibleService> closedService() {
     return service.closed();
   }
 
-  /** Resolves links, since one folder may have several paths. */
+  /** Resolves symbolic links, since one folder may have several paths. */
   private static Path real(Path folder) {
     try {
       return TimedFileReads.await(folder::toRealPath);
@@ -257,7 +258,8 @@ public final class RunningAgents {
     }
     try (DirectoryStream<Path> found = Files.newDirectoryStream(folder, AgentRecord.FILES)) {
       if (PrivateText.othersMayWrite(folder)) {
-        // A record in it may send this user's token to a stranger; no agent registers here.
+        // A forged record in this folder could send our token to another user. No agent registers
+        // in such a folder.
         return List.of();
       }
       for (Path file : found) {
@@ -266,7 +268,7 @@ public final class RunningAgents {
         }
       }
     } catch (IOException e) {
-      // An unreadable folder has no usable records. Registering there reports the fault.
+      // An unreadable folder has no usable records. Registering there reports the error.
       return List.of();
     }
     return files;
@@ -283,7 +285,7 @@ public final class RunningAgents {
     try {
       Files.deleteIfExists(file);
     } catch (IOException e) {
-      // Harmless: dead agents are never listed.
+      // The failure is harmless, because dead agents are never listed.
     }
   }
 }

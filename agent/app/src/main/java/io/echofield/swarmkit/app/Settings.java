@@ -17,25 +17,26 @@ import java.util.TreeMap;
 /**
  * Everything an agent is configured with.
  *
- * @param dataDir absolute
- * @param unprotectedData whether it may lie where a file system keeps no other user out
- * @param labels of this node, for tasks that are bound to a label
+ * @param dataDir the absolute path of the data folder
+ * @param unprotectedData whether the data folder may be on a file system without access permissions
+ * @param labels this node's labels, by which tasks can select it
  * @param topicRoot the swarm's name, {@code [a-z0-9-]{1,8}}
  * @param cell the part of the swarm that syncs on one topic, {@code [a-z0-9-]{1,32}}
- * @param links without the one to the node's own broker; names and places are unique
+ * @param links all links except the one to the embedded broker; names and addresses are unique
  * @param mdns whether the node looks for brokers on the local network, and announces its own
- * @param healthIntervalMillis 100 to 86,400,000
- * @param syncIntervalMillis 100 to 86,400,000
- * @param maxAgeMillis an older report of a peer shows as silent; 1,000 or more
+ * @param healthIntervalMillis the time between health checks; 100 to 86,400,000
+ * @param syncIntervalMillis the time between sync rounds; 100 to 86,400,000
+ * @param maxAgeMillis the age of its last report at which a peer is shown as silent; at least 1,000
  * @param leaseMillis how long a claim is respected without a renewal; 4 sync intervals or more
- * @param peers nodes that show as silent until heard; never this node itself
+ * @param peers expected peers, shown as silent until their first message arrives; never this node
+ *     itself
  * @param http where the local HTTP API listens: a loopback address and a port, 0 for a free one
- * @param hub where links of other nodes are answered over HTTP
- * @param tools what browsers and other programs get
- * @param notices which messages people get
- * @param proxy through which this node reaches others
- * @param features the settings that features declare. Where a component above has one too, that
- *     applies
+ * @param hub the server that accepts HTTP links from other nodes
+ * @param tools the settings for the dashboard, metrics and integrations
+ * @param notices the alert settings
+ * @param proxy the proxy for outgoing connections
+ * @param features the settings declared by features. If another component has the same setting,
+ *     that component takes precedence
  */
 public record Settings(
     NodeId nodeId,
@@ -68,7 +69,7 @@ public record Settings(
   public static final String TOPIC_ROOT_DEFAULT = "swarm";
   public static final String CELL_DEFAULT = "all";
 
-  /** Folder below the data folder for what may be thrown away at any time. */
+  /** Subfolder of the data folder for files that may be deleted at any time. */
   private static final String TEMPORARY = "tmp";
 
   public Settings {
@@ -133,7 +134,7 @@ public record Settings(
         SettingValues.DEFAULTS);
   }
 
-  /** For programs made for an earlier version: what that did not have is at its default. */
+  /** Kept for compatibility with earlier releases. Newer settings get their defaults. */
   public Settings(
       NodeId nodeId,
       Path dataDir,
@@ -175,7 +176,7 @@ public record Settings(
         logLevel);
   }
 
-  /** For programs made for an earlier version, which had no proxy in the configuration. */
+  /** Kept for compatibility with releases that had no proxy settings. */
   public Settings(
       NodeId nodeId,
       Path dataDir,
@@ -223,7 +224,7 @@ public record Settings(
         logLevel);
   }
 
-  /** For programs made for an earlier version, which had no notices. */
+  /** Kept for compatibility with releases that had no alerts. */
   public Settings(
       NodeId nodeId,
       Path dataDir,
@@ -269,12 +270,12 @@ public record Settings(
         logLevel);
   }
 
-  /** For programs made for an earlier version. */
+  /** Returns the thresholds of the host checks. Kept for compatibility with earlier releases. */
   public HostThresholds thresholds() {
     return checks.thresholds();
   }
 
-  /** These settings with another name, swarm, cell, broker and links. */
+  /** Returns a copy with another name, swarm, cell, broker and links. */
   public Settings with(
       NodeId name,
       String swarm,
@@ -307,12 +308,12 @@ public record Settings(
         features);
   }
 
-  /** These settings with other checks and rules. */
+  /** Returns a copy with other checks and rules. */
   public Settings with(CheckSettings otherChecks, RemediationSetting otherRemediation) {
     return with(otherChecks, otherRemediation, features);
   }
 
-  /** These settings with other values for features. */
+  /** Returns a copy with other feature settings. */
   public Settings with(SettingValues otherFeatures) {
     return with(checks, remediation, otherFeatures);
   }
@@ -350,7 +351,7 @@ public record Settings(
     return remediation.sharing().own().orElse(this);
   }
 
-  /** The node's own folder for temporary files, which {@code clean-own-temp} cleans. */
+  /** Returns the node's folder for temporary files, which {@code clean-own-temp} cleans. */
   public Path ownTemp() {
     return ownTemp(dataDir);
   }

@@ -12,11 +12,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reads the settings of an agent: flags win over a file, and a file over defaults.
+ * Reads the settings of an agent. Options override the configuration file, which overrides the
+ * defaults.
  *
- * <p>The file is the one of {@code --config}, else of {@code $ECHOFIELD_CONFIG}, else {@code
- * echo_config.yaml} in the working folder, else the system's. Reports all faults together. Reads
- * files, changes none.
+ * <p>The file is the first of {@code --config}, {@code $ECHOFIELD_CONFIG}, {@code echo_config.yaml}
+ * in the working folder, and the system-wide file. All errors are reported together. No file is
+ * modified.
  */
 public final class SettingsLoader {
   private final Surroundings surroundings;
@@ -26,8 +27,8 @@ public final class SettingsLoader {
   }
 
   /**
-   * Reads the settings; never throws for what a user wrote. An error that an earlier release
-   * accepted is only a notice.
+   * Reads the settings; invalid user input never causes an exception. An error that an earlier
+   * release accepted is only a notice.
    */
   public SettingsResult load(AgentFlags flags) {
     Faults faults = new Faults();

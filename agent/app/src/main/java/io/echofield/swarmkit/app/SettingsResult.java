@@ -15,11 +15,11 @@ import java.util.function.Function;
 /** The result of reading options and files. */
 public sealed interface SettingsResult {
   /**
-   * All is right.
+   * Settings that were loaded successfully.
    *
-   * @param notices lines for the user that stop nothing
-   * @param chosen by the dotted keys of the structured file, in its order
-   * @param file the configuration file that was read, absolute
+   * @param notices warnings for the user that do not prevent a start
+   * @param chosen the effective settings by dotted key, in the order of the structured file format
+   * @param file the absolute path of the configuration file that was read
    */
   record Loaded(
       Settings settings,
@@ -33,28 +33,26 @@ public sealed interface SettingsResult {
     }
 
     /**
-     * The effective settings, with those that {@code swarm create} and {@code join} keep in the
-     * data folder.
+     * Returns the effective settings, including those that {@code swarm create} and {@code join}
+     * store in the data folder.
      *
-     * @throws AgentException if that cannot be read
+     * @throws AgentException if the stored settings cannot be read
      */
     public Map<String, EffectiveSetting> inForce() throws AgentException {
       return StoredSettings.read(new NodeFolders(settings.dataDir())).inForce(settings, chosen);
     }
 
-    /**
-     * Lines about what an agent with these settings lacks on this machine; none if it lacks
-     * nothing.
-     */
+    /** Returns a line for each prerequisite of these settings that this machine does not meet. */
     public List<String> obstacles() {
       return Preflight.ofThisMachine().lines(settings, chosen, file);
     }
   }
 
   /**
-   * Something is wrong.
+   * The errors that prevented the settings from loading.
    *
-   * @param faults one or more: flags first, then a file from top to bottom
+   * @param faults at least one error: those in options first, then those in the file from top to
+   *     bottom
    */
   record Faulty(List<Fault> faults) implements SettingsResult {
     public Faulty {
@@ -65,7 +63,8 @@ public sealed interface SettingsResult {
   /**
    * Returns the settings.
    *
-   * @throws AgentException if something is wrong; it names the first fault and counts the others
+   * @throws AgentException if the settings are invalid; the message has the first error and the
+   *     number of others
    */
   default Settings orElseThrow() throws AgentException {
     if (this instanceof Loaded loaded) {
@@ -78,7 +77,7 @@ public sealed interface SettingsResult {
         flagsOnly ? Exit.USAGE : Exit.CONFIG, faults.get(0).line() + others, "");
   }
 
-  /** Calls the one function that fits. */
+  /** Applies the function that matches this type of result. */
   default <R> R fold(Function<Loaded, R> loaded, Function<Faulty, R> faulty) {
     return this instanceof Loaded good ? loaded.apply(good) : faulty.apply((Faulty) this);
   }

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a machine takes of the settings that operators share.
+ * Limits what the settings shared by operators may do on this machine.
  *
- * @param programs whether they may run programs and delete files here
- * @param keep keys as {@code config show} has them, or their beginnings, that they do not change
+ * @param programs whether shared settings may run programs and delete files
+ * @param keep keys or key prefixes, as in {@code config show}, that shared settings cannot override
  * @param own the settings of the machine without shared ones; empty if none were added
- * @param scripts whether they may bring scripts and schedules
- * @param repairs the services that their rules restart also in the mode dry-run
+ * @param scripts whether shared settings may add scripts and schedules
+ * @param repairs the services that shared rules may restart even in dry-run mode
  */
 public record SharingSetting(
     boolean programs,
@@ -28,7 +28,7 @@ public record SharingSetting(
     repairs = List.copyOf(repairs);
   }
 
-  /** Accepts no scripts and no repairs. */
+  /** Creates settings that accept no shared scripts or repairs. */
   public SharingSetting(boolean programs, List<String> keep, Optional<Settings> own) {
     this(programs, keep, own, false, List.of());
   }

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What the process was started in, as far as settings depend on it.
+ * The parts of the process environment that settings depend on.
  *
- * @param workingFolder absolute; relative paths of flags begin here
- * @param homeFolder absolute; what {@code ~} stands for
- * @param hostName may be anything
- * @param systemConfig the last configuration file to be looked for
+ * @param workingFolder the absolute path against which relative paths in options are resolved
+ * @param homeFolder the absolute path that {@code ~} expands to
+ * @param hostName the host name, not validated
+ * @param systemConfig the system-wide configuration file, which is tried last
  */
 public record Surroundings(
     Map<String, String> environment,
@@ -29,7 +29,7 @@ public record Surroundings(
     environment = Map.copyOf(environment);
   }
 
-  /** Those of this process. */
+  /** Returns the environment of the current process. */
   public static Surroundings ofThisProcess() {
     return new Surroundings(
         System.getenv(),
@@ -39,7 +39,10 @@ public record Surroundings(
         SYSTEM_CONFIG);
   }
 
-  /** What the shell calls home: the JDK's own answer comes from the user list and ignores it. */
+  /**
+   * Returns the home folder. Prefers {@code $HOME}, which the JDK ignores in favour of the user
+   * database.
+   */
   private static Path homeOfThisProcess() {
     String home = System.getenv("HOME");
     String told = home == null || home.isBlank() ? System.getProperty("user.home", "") : home;
@@ -47,8 +50,8 @@ public record Surroundings(
   }
 
   /**
-   * An absolute path, from one that the user typed or that a variable has; the reason for refusing
-   * it is a phrase that follows the name of the option.
+   * Resolves a path from an option or environment variable to an absolute path. A rejection's
+   * reason is worded to follow the option's name.
    */
   public Decoded<Path> path(String text) {
     return PathText.readOrExisting(text, workingFolder, homeFolder);
@@ -59,19 +62,20 @@ public record Surroundings(
     return homeFolder.resolve(".local/state/echofield");
   }
 
-  /** The variable's value; one that is set to nothing counts as not set. */
+  /** Returns the value of an environment variable; empty if it is unset or blank. */
   public Optional<String> variable(String name) {
     return Optional.ofNullable(environment.get(name)).filter(value -> !value.isBlank());
   }
 
   /**
-   * Not by {@link java.net.InetAddress}: that may ask a name server, and wait for one that is gone.
+   * Returns the host name. Avoids {@link java.net.InetAddress}, which may block on an unreachable
+   * DNS server.
    */
   public static String hostNameOfThisMachine() {
     try {
       return Files.readString(KERNEL_HOST_NAME).strip();
     } catch (IOException e) {
-      // Not Linux: the variables of the shell or of Windows.
+      // On systems other than Linux, use the variable set by the shell or by Windows.
       Map<String, String> environment = System.getenv();
       return environment.getOrDefault("HOSTNAME", environment.getOrDefault("COMPUTERNAME", ""));
     }

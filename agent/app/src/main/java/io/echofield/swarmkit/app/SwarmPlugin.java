@@ -5,10 +5,10 @@ import io.echofield.swarmkit.remedy.Action;
 import java.util.List;
 
 /**
- * A jar of others that adds links, checks or handlers; found through {@link
+ * A third-party extension that adds links, checks or handlers; found through {@link
  * java.util.ServiceLoader}.
  *
- * <p>Its module adds to what the agent declares; it cannot replace what is bound there:
+ * <p>The plugin's module cannot replace the agent's bindings, but may add to these:
  *
  * <ul>
  *   <li>a {@code Multibinder} of {@link io.echofield.swarmkit.link.Link}
@@ -22,8 +22,8 @@ public interface SwarmPlugin {
   Module module();
 
   /**
-   * Actions that tasks may name, and rules of the configuration file too. An action is declared
-   * here or by the module, not by both: rules know only those of this list.
+   * Returns the actions that both tasks and configured rules may use. Declare an action either here
+   * or in the module, not in both; rules can use only those in this list.
    */
   default List<Action> actions() {
     return List.of();

@@ -3,15 +3,14 @@ package io.echofield.swarmkit.app;
 import java.util.Optional;
 
 /**
- * What this node offers to browsers and to other programs.
+ * Settings for the dashboard, metrics and integrations with other programs.
  *
- * @param page where browsers on other machines reach the node's web page; absent: nowhere
- * @param metrics whether the node answers Prometheus
- * @param homeAssistant first levels of the topics on which nodes are announced to Home Assistant;
- *     absent: none is
+ * @param page the address at which other machines reach the dashboard; empty disables remote access
+ * @param metrics whether the node serves Prometheus metrics
+ * @param homeAssistant the topic prefix for Home Assistant discovery; empty disables discovery
  * @param taskEvents whether each change of a task is published on the brokers of this node
- * @param healthAlways whether the health document is published after each health check, even
- *     without news; not on metered links
+ * @param healthAlways whether the health document is published after each health check, even if
+ *     unchanged; not on metered links
  */
 public record ToolSetting(
     Optional<HostPort> page,
@@ -19,7 +18,7 @@ public record ToolSetting(
     Optional<String> homeAssistant,
     boolean taskEvents,
     boolean healthAlways) {
-  /** For programs made for an earlier version. */
+  /** Leaves {@code healthAlways} off. Kept for compatibility with earlier releases. */
   public ToolSetting(
       Optional<HostPort> page,
       boolean metrics,
@@ -28,7 +27,7 @@ public record ToolSetting(
     this(page, metrics, homeAssistant, taskEvents, false);
   }
 
-  /** Whether other machines reach the page, and it needs TLS therefore. */
+  /** Whether the dashboard listens on a non-loopback address and therefore needs TLS. */
   public boolean pageTls() {
     return page.filter(at -> !HostPort.isLoopback(at.host())).isPresent();
   }

@@ -19,7 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The file by which commands find a running agent, and which records they trust. */
+/** Formats, reads and validates the record file through which commands find a running agent. */
 public final class AgentRecord {
   /** Matches the names of records and of their copies. */
   public static final String FILES = "*.{json,copy}";
@@ -30,14 +30,18 @@ public final class AgentRecord {
 
   private AgentRecord() {}
 
-  /** Returns the name of the record of an agent: the same for each start on one data folder. */
+  /**
+   * Returns the file name of an agent's record, which is the same for each start on one data
+   * folder.
+   */
   public static String fileName(RunningAgent agent) {
     return name(agent) + SUFFIX;
   }
 
   /**
-   * Returns the name of a further record of an agent, which {@link #fileName} links to. The first
-   * release lists an agent once for each record, but ignores links and files of this name.
+   * Returns the name of an additional copy of an agent's record, which {@link #fileName} links to.
+   * The first release lists an agent once for each record, but ignores links and files of this
+   * name.
    */
   public static String copyName(RunningAgent agent) {
     return name(agent) + SUFFIX_COPY;
@@ -74,7 +78,7 @@ public final class AgentRecord {
           .filter(agent -> HostPort.isLoopback(agent.http().host()))
           .filter(agent -> own || mayOwn(found.owner(), agent.dataDir()));
     } catch (IOException | RuntimeException e) {
-      // Not there, not JSON, or not ours.
+      // The file is missing, is not JSON, or is not an agent record.
       return Optional.empty();
     }
   }

@@ -14,7 +14,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
-/** Registers a running agent, so that the commands of its user find it. Any thread. */
+/** Registers a running agent, so that the commands of its user find it. Thread-safe. */
 public final class AgentRegistration implements AutoCloseable {
   private final RunningAgents known;
   private final Path dataDir;
@@ -28,7 +28,7 @@ public final class AgentRegistration implements AutoCloseable {
   }
 
   /**
-   * Registers the agent under the name that its node has in its swarm, in place of an earlier name.
+   * Registers the agent under its current node name, replacing any earlier registration.
    *
    * @throws AgentException if the user's list of agents cannot be written
    */

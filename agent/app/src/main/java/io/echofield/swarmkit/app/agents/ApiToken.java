@@ -33,7 +33,7 @@ public final class ApiToken {
   }
 
   /**
-   * Creates a new token and writes it to its file, 0600. The previous one becomes invalid.
+   * Creates a new token and writes it to its file with mode 0600. The previous one becomes invalid.
    *
    * @throws IOException if it cannot be written
    */
@@ -46,7 +46,7 @@ public final class ApiToken {
   /**
    * Reads a token's file.
    *
-   * @throws IOException if there is none, or the file holds something else
+   * @throws IOException if the file is missing or does not contain a token
    */
   public static ApiToken read(Path file) throws IOException {
     return of(PrivateText.read(file, FILE_BYTES_MAX), file);
@@ -55,7 +55,7 @@ public final class ApiToken {
   /**
    * Reads the token of another user's agent.
    *
-   * @param owner whose agent it is
+   * @param owner the user who runs the agent
    * @throws IOException also if the file does not belong to that user. A caller sends the token to
    *     the agent, so root could otherwise be tricked into revealing another user's token
    */

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The nodes of one user that are named after their host, because nobody chose a name.
+ * The nodes of one user whose names default to the host name.
  *
  * <p>If the host is renamed, its node keeps its name and data. A clone with a new name is another
  * host and must not use the original's key, so a node is found only if its hardware matches.
@@ -35,7 +35,7 @@ public record HostNodes(Optional<Path> own, List<String> others) {
           : new HostNodes(
               Optional.empty(), named.stream().map(f -> f.getFileName().toString()).toList());
     } catch (IOException e) {
-      // The code that opens the folder reports the fault.
+      // The code that opens the folder reports the error.
       return new HostNodes(Optional.empty(), List.of());
     }
   }
@@ -54,12 +54,18 @@ public record HostNodes(Optional<Path> own, List<String> others) {
     return text.host().map(NodeId::nearest).equals(text.node());
   }
 
-  /** Earlier versions did not store the host's name, so their nodes may belong to any host. */
+  /**
+   * Whether the node was created on this machine. Earlier versions did not store the host's name,
+   * so their nodes may belong to any host.
+   */
   private static boolean isOf(ContinuityText text, MachineIdentity machine) {
     return text.host().isPresent() && machine.isSameHardware(text.machine());
   }
 
-  /** Returns empty if there is no node, or if it was given a name other than its host's. */
+  /**
+   * Reads a folder's continuity file. Returns empty if there is no node, or if it is not named
+   * after its host.
+   */
   private static Optional<ContinuityText> read(Path folder) {
     String name = folder.getFileName().toString();
     return ContinuityText.in(folder)

@@ -1,9 +1,9 @@
 package io.echofield.swarmkit.app.agents;
 
 /**
- * A service of this machine that does not answer the calls of this user.
+ * A service on this machine that the current user may not call.
  *
- * @param user the user that runs it
- * @param group whose members may call it, besides root
+ * @param user the user that runs the service
+ * @param group the group whose members may call the service, in addition to root
  */
 public record InaccessibleService(String user, String group) {}

@@ -25,8 +25,8 @@ public final class MountWait {
   private static final Logger LOG = LoggerFactory.getLogger(MountWait.class);
 
   /**
-   * Longest wait. A boot may not be complete before the node runs or fails, and a user may have
-   * forgotten the disk. The service manager starts a failed node again.
+   * Maximum wait for the disk. Booting may block until the node runs or fails, and the disk may
+   * never be attached. The service manager restarts a failed node.
    */
   private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
@@ -35,11 +35,11 @@ public final class MountWait {
   private MountWait() {}
 
   /**
-   * Returns as soon as the disk is mounted, and otherwise after a minute: opening the folder then
-   * reports it.
+   * Waits up to a minute for the disk to be mounted. If it is still missing, opening the folder
+   * reports the error.
    *
-   * @throws AgentException if the process is to end, or if the settings may not fit the folder that
-   *     has appeared
+   * @throws AgentException if the process is shutting down, or if the loaded settings may not match
+   *     the newly mounted folder
    */
   public static void await(SettingsResult.Loaded loaded) throws AgentException {
     Path folder = loaded.settings().dataDir();
@@ -65,9 +65,9 @@ public final class MountWait {
     }
   }
 
-  /** Returns whether the disk is mounted in time. */
+  /** Waits for the disk, and returns whether it was mounted before the timeout. */
   private static boolean appears(FolderDisk disk) throws AgentException {
-    // A signal that ends the process has to end the wait: the command waits for the start to end.
+    // A termination signal must interrupt the wait, because shutdown waits for startup to finish.
     StopHook end = StopHook.of(Thread.currentThread()::interrupt);
     try {
       long begun = System.nanoTime();
@@ -91,8 +91,8 @@ public final class MountWait {
   }
 
   /**
-   * Returns whether the process would start in the same way now: without a given name, the folder
-   * names the node, and root continues as the owner of the folder.
+   * Returns whether a start with the disk mounted would choose the same node name and user. The
+   * folder supplies the default node name, and root switches to the folder's owner.
    */
   private static boolean fits(SettingsResult.Loaded loaded) {
     Path folder = loaded.settings().dataDir();
@@ -108,7 +108,7 @@ public final class MountWait {
               || Files.notExists(folder)
               || Files.getOwner(folder).equals(ThisUser.principal()));
     } catch (IOException e) {
-      return true; // the code that opens the folder reports the fault
+      return true; // The code that opens the folder reports the error.
     }
   }
 }

@@ -9,8 +9,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The file beside the token in which an agent names its repeatable calls. A command needs that when
- * the agent does not answer, and so cannot be asked.
+ * The file next to the API token that lists the calls that are safe to retry. Commands read it when
+ * the agent does not respond.
  */
 public final class RepeatableCalls {
   private static final String FILE = "http.repeatable";
@@ -28,11 +28,14 @@ public final class RepeatableCalls {
     try {
       PrivateText.writeCache(tokenFile.resolveSibling(FILE), names);
     } catch (IOException e) {
-      // see above
+      // Without the file, commands only warn more often.
     }
   }
 
-  /** Returns false also if the file cannot be read: earlier releases write none. */
+  /**
+   * Whether the file lists this call. Returns false if it cannot be read; earlier releases do not
+   * write it.
+   */
   public static boolean include(Path tokenFile, String call) {
     try {
       return TimedFileReads.await(

@@ -15,14 +15,17 @@ import java.util.Optional;
  * the members of the folder's group.
  *
  * <p>The installation of the service creates the folder, owned by the service's user; agents of
- * other users ignore it. Beside each record lies a copy of the agent's token, since the group
+ * other users ignore it. A copy of the agent's token is stored next to each record, since the group
  * cannot read the data folder.
  */
 public record ServiceFolder(Path path) {
-  /** The environment's variable that names another folder. */
+  /** The environment variable that overrides the folder's path. */
   public static final String VARIABLE = "ECHOFIELD_RUN";
 
-  /** Tests set the property, so that none of them finds a service installed on their machine. */
+  /**
+   * The default path. Tests set the property, so that none of them finds a service installed on
+   * their machine.
+   */
   private static final Path USUAL =
       Path.of(System.getProperty("echofield.service-folder", "/run/echofield"));
 
@@ -39,7 +42,7 @@ public record ServiceFolder(Path path) {
       return Files.getOwner(path, LinkOption.NOFOLLOW_LINKS).equals(ThisUser.principal())
           && !PrivateText.othersMayWrite(path);
     } catch (IOException | UnsupportedOperationException e) {
-      return false; // there is none
+      return false; // There is no service folder.
     }
   }
 
@@ -51,7 +54,7 @@ public record ServiceFolder(Path path) {
   /**
    * Returns who may call the agents of this folder, if this user may not.
    *
-   * @return empty if this user may, or there is no such folder
+   * @return empty if the current user has access, or the folder does not exist
    */
   public Optional<InaccessibleService> closed() {
     if (!Files.isDirectory(path) || Files.isReadable(path)) {
@@ -62,7 +65,7 @@ public record ServiceFolder(Path path) {
       return Optional.of(
           new InaccessibleService(rights.owner().getName(), rights.group().getName()));
     } catch (IOException e) {
-      return Optional.empty(); // just gone
+      return Optional.empty(); // The folder has just been deleted.
     }
   }
 }

@@ -6,20 +6,21 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Reads files with a timeout: a dead network share may never answer. Any thread. */
+/** Reads files with a timeout: a dead network share may never answer. Thread-safe. */
 public final class TimedFileReads {
   /**
-   * Less than the ten seconds that a sleeping disk may need: the user may know a better node to
-   * ask.
+   * The read timeout. It is shorter than the ten seconds that a sleeping disk may need, because the
+   * user may prefer to ask another node.
    */
   private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(3);
 
   private TimedFileReads() {}
 
   /**
-   * Returns the result of {@code look}.
+   * Runs a read with a timeout and returns its result.
    *
-   * @throws IOException as {@code look} throws it, or if it takes too long; it then continues alone
+   * @throws IOException if the read fails or times out; after a timeout it continues in the
+   *     background
    */
   public static <T> T await(Callable<T> look) throws IOException {
     try {

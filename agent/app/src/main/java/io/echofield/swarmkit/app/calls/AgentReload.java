@@ -28,18 +28,21 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Answers {@code agent.reload}: reads the configuration again, and restarts the node with it inside
- * the running process. A script continues meanwhile; a reload waits for any other action. Any
- * thread.
+ * the running process. Running scripts continue during a reload; any other action must finish
+ * first. Thread-safe.
  */
 final class AgentReload {
   private static final Logger LOG = LoggerFactory.getLogger(AgentReload.class);
 
-  /** How long the caller waits for an action, which may be the program that asks for the reload. */
+  /**
+   * Maximum time that the call waits for a running action, which may itself have requested the
+   * reload.
+   */
   private static final long ANSWER_MILLIS = 3_000;
 
   private static final long POLL_MILLIS = 250;
 
-  /** Settings of the process rather than of its node. */
+  /** Settings that only a restart of the process can change. */
   private static final List<SettingKey<?>> NEED_RESTART =
       List.of(
           SettingKey.NODE_ID,
@@ -52,7 +55,7 @@ final class AgentReload {
 
   private final NodeHost agent;
 
-  /** The settings that wait for the end of an action. Guarded by this object's monitor. */
+  /** Settings to apply once the running action has finished. Guarded by this object's monitor. */
   private Optional<SettingsResult.Loaded> waiting = Optional.empty();
 
   AgentReload(NodeHost agent) {
@@ -157,7 +160,10 @@ final class AgentReload {
     }
   }
 
-  /** Returns false while an action runs; no other one starts meanwhile. */
+  /**
+   * Restarts the node with new settings. Returns false if an action is still running; no further
+   * action starts in the meantime.
+   */
   private boolean apply(SettingsResult.Loaded next) throws AgentException {
     AgentNode node = agent.node();
     node.jobs().hold().begin();

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Completes the answers of the core with what only the whole agent and its features know. */
+/** Adds information from the agent and its features to the core's API answers. */
 final class AnswerAdditions {
-  /** The fields of an answer that have commands to type. */
+  /** The fields of an answer that contain suggested commands. */
   private record Commands(Optional<String> undo, List<HasCommands> problems) {}
 
   private AnswerAdditions() {}
 
-  /** {@code core}: the record from which the document was written. */
+  /** Adds fields to a document that was generated from the record {@code core}. */
   static void add(NodeHost agent, AgentNode node, Record core, Row document) {
     ofAgent(node, core).ifPresent(document::with);
     document.putAll(node.features().additions(core));
@@ -49,13 +49,13 @@ final class AnswerAdditions {
     } else if (core instanceof Overview) {
       long interval = Math.max(1, settings.syncIntervalMillis() / 1_000);
       return Optional.of(new Overview.Configured(interval, settings.maxAgeMillis() / 1_000, title));
-    } else if (core instanceof NodeHealth own) { // that of a peer has another record
+    } else if (core instanceof NodeHealth own) { // A peer's health uses a different record type.
       return own.measured().map(readings -> ReadingLimits.in(readings, settings.checks()));
     }
     return Optional.empty();
   }
 
-  /** Returns the commands of an answer with options that choose this node among several. */
+  /** Returns an answer's suggested commands, with options appended that select this node. */
   private static Optional<Commands> commands(Record core, String options) {
     Optional<String> undo = Optional.empty();
     List<? extends HasCommands> problems;

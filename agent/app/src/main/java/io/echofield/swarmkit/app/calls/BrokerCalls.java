@@ -26,7 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Answers calls about accounts of other programs in this node's broker, and about its certificate.
+ * Handles API calls about the embedded broker's certificate and its accounts for other programs.
  */
 record BrokerCalls(NodeHost agent) {
 
@@ -78,7 +78,7 @@ record BrokerCalls(NodeHost agent) {
     BrokerSetting broker = node.settings().broker();
     HubSetting hub = node.settings().hub();
     ToolSetting tools = node.settings().tools();
-    // All of these servers use the same key.
+    // The broker, the hub and the dashboard use the same key.
     Optional<Integer> port =
         Optional.of(broker)
             .filter(BrokerSetting::enabled)
@@ -103,7 +103,7 @@ record BrokerCalls(NodeHost agent) {
         .with("key", certificate.pin().base64Url());
   }
 
-  /** Tests any broker as this node reaches it. */
+  /** Tests the connection from this node to a given broker. */
   Map<String, Object> test(Arguments arguments) throws AgentException {
     try {
       return BrokerCheck.run(arguments.text("broker"), agent.node().settings());

@@ -29,8 +29,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Answers the calls of an agent: itself those about its swarm, and all others through the running
- * node and its features. Any thread.
+ * Routes an agent's API calls. It handles calls about the swarm itself, and passes all others to
+ * the running node and its features. Thread-safe.
  */
 public final class CallRouter implements DeclaredCalls {
   private final NodeHost agent;
@@ -84,7 +84,9 @@ public final class CallRouter implements DeclaredCalls {
         (checked, dryRun) -> dryRun ? dryRun(call, checked) : route(name, checked));
   }
 
-  /** Says what a call would do, and checks as much of it as can be checked without a change. */
+  /**
+   * Describes what a call would do, and validates it as far as possible without changing anything.
+   */
   private ApiAnswer dryRun(Call call, Map<String, Object> arguments) {
     return call.dryRun()
         .map(how -> how.answer(this::route, arguments))
@@ -114,19 +116,23 @@ public final class CallRouter implements DeclaredCalls {
     if (find(call).orElseThrow().isBrief()) {
       return gate.pass(() -> answer(call, arguments));
     }
-    // The others may restart the node or take long, so they only wait for a restart to end.
+    // Calls that are not brief may restart the node or take long. They wait for a restart in
+    // progress, but do not hold the lock.
     ApiAnswer waited = gate.pass(() -> Documents.of(call).ok());
     return waited.isError() ? waited : answer(call, arguments);
   }
 
-  /** Looks the call up again, since the node may be another one after the gate. */
+  /**
+   * Runs a call. Looks it up again, because the node may have been replaced while the call waited
+   * for a restart.
+   */
   private ApiAnswer answer(String call, Map<String, Object> arguments) {
     return besideCore(call)
         .map(found -> found.answer(arguments))
         .orElseGet(() -> askCore(call, arguments));
   }
 
-  /** Returns the core's answer, with what the composition and the features add to it. */
+  /** Returns the core's answer with the fields that the agent and its features add. */
   private ApiAnswer askCore(String call, Map<String, Object> arguments) {
     AgentNode node = agent.node();
     ApiAnswer answer = node.api().call(call, arguments);
@@ -169,6 +175,6 @@ public final class CallRouter implements DeclaredCalls {
 
   @Override
   public void close() {
-    // the agent outlives its calls
+    // Closing the API does not close the agent.
   }
 }

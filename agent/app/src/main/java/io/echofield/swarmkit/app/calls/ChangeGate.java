@@ -9,8 +9,8 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 
 /**
- * Keeps calls and restarts of the node apart: a restart waits for the calls that have begun, and
- * later ones wait for the new node. Any thread.
+ * Provides mutual exclusion between API calls and node restarts. A restart waits for calls in
+ * progress, and later calls wait for the new node. Thread-safe.
  */
 public final class ChangeGate {
   private static final long WAIT_SECONDS_MAX = 30;
@@ -22,7 +22,7 @@ public final class ChangeGate {
     return lock.writeLock();
   }
 
-  /** Answers a call that does not restart the node itself. */
+  /** Runs a call while blocking restarts. The call itself must not restart the node. */
   ApiAnswer pass(Supplier<ApiAnswer> call) {
     if (!enter()) {
       return ApiAnswer.error(

@@ -33,7 +33,7 @@ final class OwnCalls {
   private static final Argument NODE = text("node");
   private static final Argument NAME = text("name");
 
-  /** As {@link Call.Handler}, for code that reports errors as the agent does. */
+  /** Like {@link Call.Handler}, but may throw the agent's checked exceptions. */
   interface Handler<T> {
     T answer(Arguments arguments) throws AgentException, KeyException, IOException;
   }

@@ -21,7 +21,7 @@ import io.echofield.swarmkit.setting.Setting;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The features of an agent. Each has one line here. */
+/** The list of an agent's feature modules. */
 public final class Features {
   private Features() {}
 
@@ -33,7 +33,8 @@ public final class Features {
         new CarryModule(),
         new PauseModule(),
         new EncryptionModule(),
-        new EventsModule(), // before alerts, which use the links that it recalls
+        // Must start before alerts, which use the link history that it restores.
+        new EventsModule(),
         new DashboardModule(),
         new HomeAssistantModule(),
         new AlertsModule(),
@@ -41,8 +42,8 @@ public final class Features {
         new GroupModule(),
         new TransferModule(),
         new CollectModule(),
-        new SchedulesModule(), // after history, which would record the times of runs as
-        // measurements
+        // Must start after history, which would otherwise record run times as measurements.
+        new SchedulesModule(),
         new SharedSettingsModule(),
         new LinkFeatureModule(LinkFeatures::nearby),
         new LinkFeatureModule(LinkFeatures::unusedBrokers),
@@ -51,7 +52,7 @@ public final class Features {
         new UpgradeModule());
   }
 
-  /** Returns the settings that they declare. */
+  /** Returns the settings that the features declare. */
   public static Stream<Setting<?>> settings() {
     return modules().stream().flatMap(module -> module.settings().stream());
   }

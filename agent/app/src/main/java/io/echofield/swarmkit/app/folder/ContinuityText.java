@@ -20,7 +20,7 @@ import java.util.zip.CRC32;
 
 /**
  * The text of the file {@code continuity}: one line per value, {@code name value}, and a CRC-32 of
- * all earlier lines at the end, which reveals damage. Pure.
+ * all earlier lines at the end, which reveals damage. Has no side effects.
  *
  * <pre>
  * echofield continuity 1
@@ -40,15 +40,16 @@ import java.util.zip.CRC32;
  * crc 0badcafe
  * </pre>
  *
- * <p>{@code file}, {@code folder} and {@code written} are missing on file systems without lasting
- * numbers or times. {@code machine} appears once for each mark, {@code break} only after a break.
+ * <p>{@code file}, {@code folder} and {@code written} are omitted on file systems without stable
+ * inode numbers or times. {@code machine} appears once for each machine identifier, and {@code
+ * break} only after a continuity break.
  *
- * @param file the inode number of the file itself; empty if it has none that lasts
- * @param folder the inode number of the folder it lies in
- * @param writtenMillis when it was written, milliseconds since 1970 by this machine's clock
- * @param path the folder, absolute; control characters are replaced
- * @param host the machine's name when the folder was new; empty if unknown
- * @param node the node's last name; empty if an earlier version wrote the file
+ * @param file the inode number of the continuity file; empty if it is not stable
+ * @param folder the inode number of the data folder
+ * @param writtenMillis when the file was written, in epoch milliseconds by this machine's clock
+ * @param path the absolute path of the data folder, with control characters replaced
+ * @param host the host name when the folder was created; empty if unknown
+ * @param node the node's most recent name; empty if an earlier version wrote the file
  */
 public record ContinuityText(
     Continuity record,
@@ -59,7 +60,7 @@ public record ContinuityText(
     Optional<String> host,
     Optional<NodeId> node,
     MachineIdentity machine) {
-  /** Longer files count as damaged. */
+  /** Maximum file size. A larger file is treated as damaged. */
   public static final int BYTES_MAX = 16_384;
 
   private static final String HEADER = "echofield continuity 1";
@@ -89,7 +90,10 @@ public record ContinuityText(
     return text + CRC + crc(text.toString()) + "\n";
   }
 
-  /** Returns empty if the text is damaged, or in a form that this version does not know. */
+  /**
+   * Parses the file's text. Returns empty if the text is damaged, or in a form that this version
+   * does not know.
+   */
   public static Optional<ContinuityText> parse(String text) {
     int end = text.lastIndexOf(CRC);
     if (end < 0
@@ -100,7 +104,7 @@ public record ContinuityText(
     try {
       return Optional.of(ofLines(text.substring(HEADER.length() + 1, end).lines().toList()));
     } catch (IllegalArgumentException e) {
-      return Optional.empty(); // intact, but from a later version
+      return Optional.empty(); // The text is intact, but was written by a later release.
     }
   }
 
@@ -156,7 +160,9 @@ public record ContinuityText(
     throw new IllegalArgumentException("unknown kind of break");
   }
 
-  /** Splits off the first words; the rest is the last one. */
+  /**
+   * Splits text at spaces into exactly {@code count} parts; the last one contains the remainder.
+   */
   private static List<String> words(String text, int count) {
     List<String> words = List.of(text.split(" ", count));
     if (words.size() < count) {

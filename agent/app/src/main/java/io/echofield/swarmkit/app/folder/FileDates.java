@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives a date of today to files that were written while the clock was wrong. A 32-bit Java cannot
- * open files that are dated after January 2038.
+ * Resets the timestamps of files that were written while the clock was wrong. A 32-bit JVM cannot
+ * open files dated after January 2038.
  */
 public final class FileDates {
   private static final Logger LOG = LoggerFactory.getLogger(FileDates.class);
@@ -21,7 +21,7 @@ public final class FileDates {
 
   private FileDates() {}
 
-  /** Corrects a folder and everything in it, where this Java needs that. */
+  /** Repairs the timestamps of a folder and its contents. Does nothing unless the JVM is 32-bit. */
   public static void mend(Path folder) throws IOException {
     if ("32".equals(System.getProperty("sun.arch.data.model"))) {
       mend(folder, DEPTH_MAX);

@@ -9,16 +9,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Data of the file system about a file that a copy does not inherit.
+ * File system metadata that distinguishes a file from its copies.
  *
  * <p>A copy has another inode than its original while both exist. If the original was deleted
  * first, ext4 usually gives its number to the copy (in 245 of 300 folders that were deleted and
  * copied back). But then the change time is that of copying, and no tool can set it.
  *
- * @param inode its number; empty on file systems without lasting numbers: network and FUSE file
- *     systems and FAT renumber at each mount, overlay renumbers files that it copies up
- * @param changedMillis when the inode last changed, milliseconds since 1970; empty if another
- *     machine's clock sets it, or none
+ * @param inode the inode number; empty on file systems without stable numbers: network and FUSE
+ *     file systems and FAT renumber at each mount, overlay renumbers files that it copies up
+ * @param changedMillis the inode's change time in epoch milliseconds; empty if it is not set by
+ *     this machine's clock
  */
 public record FileIdentity(Optional<String> inode, Optional<Long> changedMillis) {
   private static final Set<String> LASTING =
@@ -26,7 +26,7 @@ public record FileIdentity(Optional<String> inode, Optional<Long> changedMillis)
   private static final String OVERLAY = "overlay";
   private static final FileIdentity NONE = new FileIdentity(Optional.empty(), Optional.empty());
 
-  /** Returns the data of a path; empty values if the file system is not reliable. */
+  /** Returns the identity of a path, omitting values that are unreliable on its file system. */
   public static FileIdentity of(Path path) {
     try {
       String type = Files.getFileStore(path).type();
@@ -37,7 +37,7 @@ public record FileIdentity(Optional<String> inode, Optional<Long> changedMillis)
     }
   }
 
-  /** Reads the data on any file system. */
+  /** Reads the inode number and change time, regardless of the file system type. */
   public static FileIdentity read(Path path) throws IOException {
     FileTime changed = (FileTime) Files.getAttribute(path, "unix:ctime", LinkOption.NOFOLLOW_LINKS);
     Object inode = Files.getAttribute(path, "unix:ino", LinkOption.NOFOLLOW_LINKS);

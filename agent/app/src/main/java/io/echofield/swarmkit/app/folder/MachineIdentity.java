@@ -13,15 +13,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Identifies this machine by a hash of each readable source, never by the numbers themselves.
+ * Identifies a machine by hashes of its serial numbers and IDs. The raw values are never stored.
  *
- * <p>Some sources are for root only, and a container may have none, so each is compared only if
- * both sides have it. Comparable hardware decides alone: a new system on the same board is the same
- * machine, and a cloned memory card carries its system's ID along. Network cards are exchanged
- * between machines, so they can only show that two machines are the same.
+ * <p>Some identifiers are readable only by root, and a container may have none, so each is compared
+ * only if both sides have it. Hardware identifiers take precedence: a reinstalled system on the
+ * same board is the same machine, and a cloned SD card keeps its system ID. Network cards can be
+ * swapped, so they can only show that two machines are the same.
  */
 public record MachineIdentity(SortedMap<String, String> hashes) {
-  /** The hash of the installed system's ID, which a clone of the disk shares. */
+  /** The key for the hash of the operating system's machine ID, which a cloned disk shares. */
   static final String SYSTEM = "system";
 
   private static final String CARD = "card-";
@@ -46,7 +46,7 @@ public record MachineIdentity(SortedMap<String, String> hashes) {
     return read(Path.of("/"));
   }
 
-  /** Reads the marks of the machine whose file system begins at {@code root}. */
+  /** Reads the identifiers of the machine whose file system is mounted at {@code root}. */
   static MachineIdentity read(Path root) {
     SortedMap<String, String> hashes = new TreeMap<>();
     SOURCES.forEach(
@@ -74,7 +74,7 @@ public record MachineIdentity(SortedMap<String, String> hashes) {
     return addresses;
   }
 
-  /** Returns whether both machines share a built-in part. */
+  /** Returns whether the identities share a hardware identifier and do not conflict. */
   public boolean isSameHardware(MachineIdentity other) {
     return !differ(other)
         && hashes.entrySet().stream()
@@ -99,13 +99,15 @@ public record MachineIdentity(SortedMap<String, String> hashes) {
     return !hardware && here != null && there != null && !here.equals(there);
   }
 
-  /** Reads a source without the zero bytes and line ends at its end; empty if it cannot be read. */
+  /**
+   * Reads an identifier without NUL bytes or surrounding whitespace; empty if it cannot be read.
+   */
   private static String text(Path source) {
     try (InputStream stream = Files.newInputStream(source)) {
       byte[] bytes = stream.readNBytes(SOURCE_BYTES_MAX);
       return new String(bytes, StandardCharsets.ISO_8859_1).replace("\0", "").strip();
     } catch (IOException e) {
-      return ""; // not there, or not for this user
+      return ""; // The file is missing, or this user may not read it.
     }
   }
 

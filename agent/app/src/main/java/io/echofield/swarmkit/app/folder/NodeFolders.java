@@ -12,7 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The layout of a data folder, which has everything of one node. Features name their own files. */
+/**
+ * The layout of a data folder, which holds all state of one node. Features define their own file
+ * names.
+ */
 public record NodeFolders(Path root) {
   public Path keys() {
     return root.resolve("keys");
@@ -22,17 +25,20 @@ public record NodeFolders(Path root) {
     return root.resolve("store");
   }
 
-  /** The record that shows whether the store was exchanged or the folder copied. */
+  /** Returns the file used to detect a replaced store or a copied folder. */
   public Path continuity() {
     return root.resolve("continuity");
   }
 
-  /** When the node began a new ledger in its swarm, if it moved there; see {@code SwarmMove}. */
+  /**
+   * Returns the file that records when the node moved to its swarm and began a new ledger; see
+   * {@code SwarmMove}.
+   */
   public Path entered() {
     return root.resolve("entered");
   }
 
-  /** What was folded of the tasks; may be removed at any time. */
+  /** Returns the cache file of computed task states, which may be deleted at any time. */
   public Path foldedTasks() {
     return root.resolve("folded-tasks");
   }
@@ -41,7 +47,7 @@ public record NodeFolders(Path root) {
     return root.resolve("broker");
   }
 
-  /** The settings that {@code swarm create} and {@code join} keep. */
+  /** Returns the file with the settings that {@code swarm create} and {@code join} store. */
   public Path kept() {
     return root.resolve("fleet.yaml");
   }
@@ -50,20 +56,24 @@ public record NodeFolders(Path root) {
     return Settings.ownTemp(root);
   }
 
-  /** The record of the agent that runs on this folder, or did last. */
+  /** Returns the record file of the current or most recent agent on this folder. */
   public Path running() {
     return root.resolve("running.json");
   }
 
-  /** Shows whether an agent ran out of memory; the start script knows this name too. */
+  /**
+   * Returns the file that shows whether the agent ran out of memory. The start script uses the same
+   * file name.
+   */
   public Path lastRun() {
     return root.resolve("last-run");
   }
 
   /**
-   * Refuses a data folder whose disk is not mounted: the node would begin anew on another disk.
+   * Checks that the data folder's disk is mounted. Otherwise the node would start from scratch on
+   * another disk.
    *
-   * @throws AgentException with the mount point
+   * @throws AgentException if the disk is not mounted; the message names the mount point
    */
   public void requireDisk() throws AgentException {
     Optional<FolderDisk.Missing> missing = new FolderDisk(root).missing();
@@ -76,9 +86,10 @@ public record NodeFolders(Path root) {
   }
 
   /**
-   * Makes the folder (0700) if it is missing.
+   * Creates the folder with mode 0700 if it is missing.
    *
-   * @param unprotected whether other users may look into it, where a file system has no rights
+   * @param unprotected whether to accept a file system without permissions, where other users can
+   *     read the folder
    */
   public void make(boolean unprotected) throws AgentException {
     try {

@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The version and build of this program, as commands, beacons and health documents name it. */
+/** The version and build of this program, as reported by commands, beacons and health documents. */
 public final class ProgramVersion {
   // Read once: an upgrade replaces the file while the old program still runs.
   private static final String TEXT =
@@ -16,14 +16,17 @@ public final class ProgramVersion {
 
   /**
    * Returns a semantic version with the commit, such as {@code 0.2.0-dev+1a2b3c4d}. A checksum
-   * follows if no commit has the sources. A program that embeds the library knows no commit, and
-   * the text is empty when run from a folder of classes.
+   * follows if the sources had uncommitted changes. A program that embeds the library knows no
+   * commit, and the text is empty when run from a folder of classes.
    */
   public static String text() {
     return TEXT;
   }
 
-  /** Combines the manifest's version, or null, with the line of {@code tools/lib/build-name.sh}. */
+  /**
+   * Combines the manifest's version, which may be null, with the output of {@code
+   * tools/lib/build-name.sh}.
+   */
   static String of(String version, String buildLine) {
     if (version == null || !Message.Beacon.isVersion(version)) {
       return "";

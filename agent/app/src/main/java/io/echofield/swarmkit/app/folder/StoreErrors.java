@@ -8,7 +8,7 @@ import io.echofield.swarmkit.store.StoreException;
 public final class StoreErrors {
   private StoreErrors() {}
 
-  /** Returns the reason why a data folder cannot be used, for the user of a command. */
+  /** Converts a store failure to an error with the matching exit code. */
   public static AgentException refusal(StoreException e) {
     int exit =
         switch (e.reason()) {

@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What an agent knows of its jobs, and keeps when it restarts its node. */
+/** The job state that an agent keeps across restarts of its node. */
 public record AgentJobs(RunningScripts scripts, StartHold hold, RunningOutputs outputs) {
   public AgentJobs() {
     this(new RunningScripts(), new StartHold(), new RunningOutputs());
   }
 
-  /** Returns the state of a machine together with that of these jobs. */
+  /**
+   * Returns a view of the machine's state that also includes the start hold and the resumable
+   * scripts.
+   */
   public SafetyGate.Machine on(SafetyGate.Machine machine) {
     return new SafetyGate.Machine() {
       @Override

@@ -34,7 +34,7 @@ import java.util.function.Function;
 final class HealthCycles {
   private static final String FAILED = "_check_failed";
 
-  /** Time in which a call ends after its check has returned. */
+  /** Maximum wait for a call's future to complete after its check has returned. */
   private static final long RETURN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private static final int NAME_CHARACTERS_MAX = 32 - FAILED.length();
@@ -44,18 +44,18 @@ final class HealthCycles {
   private final long limitNanos;
   private final TimedCalls calls = new TimedCalls("check");
 
-  // guarded by this
+  // Guarded by this.
   private final SortedMap<String, Look> newest = new TreeMap<>();
   private final Set<String> looking = new TreeSet<>();
 
-  /** The result of a check; {@code tookNanos}: 0 if it failed. */
+  /** The result of one health check. {@code tookNanos} is 0 if the check failed. */
   private record Look(Findings findings, Optional<String> fault, long tookNanos) {}
 
   /**
    * Runs the checks of one node.
    *
    * @param patienceNanos how long a cycle waits for its checks
-   * @param limitNanos when a check counts as failed
+   * @param limitNanos the time after which a running check is treated as failed
    */
   HealthCycles(Map<String, HealthCheck> checks, long patienceNanos, long limitNanos) {
     this.checks = new TreeMap<>(checks);
@@ -90,7 +90,7 @@ final class HealthCycles {
         report(late, begun, true, results);
       }
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // the agent stops
+      Thread.currentThread().interrupt(); // The agent is stopping.
     }
   }
 
@@ -120,7 +120,8 @@ final class HealthCycles {
               }
             });
     if (call.isDone()) {
-      ended.add(name); // it is still running from an earlier cycle, so it was not called
+      // The check was not called, because it is still running from an earlier cycle.
+      ended.add(name);
     }
     return call;
   }
@@ -130,14 +131,16 @@ final class HealthCycles {
     return Math.min(limitNanos, Math.max(patienceNanos, 2 * slowest));
   }
 
-  /** Returns the next check that ends in time. */
+  /**
+   * Returns the name of the next check to finish, or empty if none finishes before the deadline.
+   */
   private static Optional<String> next(BlockingQueue<String> ended, long untilNanos)
       throws InterruptedException {
     long left = Math.max(0, untilNanos - System.nanoTime());
     return Optional.ofNullable(ended.poll(left, TimeUnit.NANOSECONDS));
   }
 
-  /** Stores the result of a check; returns false without a name. */
+  /** Stores the result of the named check. Returns false if {@code name} is empty. */
   private static boolean take(
       SortedMap<String, Future<Findings>> open,
       Optional<String> name,
@@ -166,8 +169,8 @@ final class HealthCycles {
   }
 
   /**
-   * Returns the reading of a failed check. A plugin may choose any name for a check, but readings
-   * have rules.
+   * Returns the name of the reading that reports a failed check. A plugin may choose any check
+   * name, but reading names are restricted.
    */
   private static String failed(String check) {
     String legal = check.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "_");

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs this machine's health checks, all of a cycle in parallel, and its actions: one in each lane
- * at a time.
+ * Runs this machine's health checks and actions. The checks of a cycle run in parallel; each lane
+ * runs one action at a time.
  *
  * <p>A call that does not return in time counts as failed, and is not repeated before it has
  * returned: a disk or a network share may block a thread for ever.
@@ -39,7 +39,7 @@ public final class HostJobs implements Jobs {
 
   static final long REMEDY_SECONDS_MAX = 60;
 
-  /** Longest wait of a cycle for a check that hangs; less if the next cycle is due earlier. */
+  /** Maximum time that a cycle waits for a hanging check. A shorter health interval lowers it. */
   private static final long PATIENCE_MILLIS_MAX = 5_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(HostJobs.class);
@@ -52,17 +52,20 @@ public final class HostJobs implements Jobs {
   private final TimedCalls remedies = new TimedCalls("remedy");
   private final long remedyNanos;
 
-  /** Finds what runs an action. */
+  /** Looks up the handler of an action. */
   public interface Handlers {
     Optional<RemediationHandler> of(Action action, Job.RunRemedy job);
 
-    /** Returns what waits for an action that an earlier session gave to root's process. */
+    /**
+     * Returns a handler that waits for an action which an earlier session delegated to the root
+     * process.
+     */
     default RemediationHandler ofResumed(Job.RunRemedy job) {
       return (parameters, dryRun, deadlineNanos) -> new RootResults(Path.of("/")).await(job);
     }
   }
 
-  /** How an action ended. */
+  /** The result of an action. */
   record Result(Job.RunRemedy job, boolean done, String text, boolean untried) {
     Event event(Now now) {
       return new Event.RemedyFinished(
@@ -70,7 +73,7 @@ public final class HostJobs implements Jobs {
     }
   }
 
-  /** With the limits of a real node. */
+  /** Creates an instance with the default timeouts. */
   public HostJobs(
       Map<String, HealthCheck> checks,
       ActionCatalog catalog,
@@ -87,7 +90,7 @@ public final class HostJobs implements Jobs {
         TimeUnit.SECONDS.toNanos(REMEDY_SECONDS_MAX));
   }
 
-  /** With other limits than those of a real node. */
+  /** Creates an instance with custom timeouts. */
   public HostJobs(
       Map<String, HealthCheck> checks,
       ActionCatalog catalog,
@@ -120,7 +123,8 @@ public final class HostJobs implements Jobs {
         remedies.execute(() -> ended.accept(remedy(remedy, action)::event));
       }
     } else {
-      ZoneId unused = MachineZone.current(); // also for quiet hours and the times in messages
+      // Refreshes the time zone, which quiet hours and times in messages also use.
+      ZoneId unused = MachineZone.current();
       cycles.start(ended);
     }
   }
@@ -162,7 +166,10 @@ public final class HostJobs implements Jobs {
     return job.resumed() ? "run=earlier" : "run=scheduled";
   }
 
-  /** Needs no action: an upgrade may have removed the script that ran it. */
+  /**
+   * Waits for a job of an earlier session. Does not look up the action, because an upgrade may have
+   * removed its script.
+   */
   private String resume(Job.RunRemedy job) throws ExecutionException {
     return call(job, "resumed " + job.task(), handlers.ofResumed(job), 0);
   }
@@ -183,7 +190,8 @@ public final class HostJobs implements Jobs {
     if (!job.isScript()) {
       return TimedCalls.await(remedies.start(name, call), deadline);
     }
-    // A script is a process, which its handler ends in time. The job lasts until that is done.
+    // A script's handler enforces the timeout by ending the process, so the job waits for the
+    // handler.
     try {
       return call.call();
     } catch (Exception | Error e) {

@@ -11,12 +11,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
-/** Collects what one run of an action has to show beyond its result, and stores it for its task. */
+/**
+ * Collects the output and the machine report of one run of an action, and stores them for its task.
+ */
 public final class KeptOutput {
   private final TaskOutputs outputs;
   private final Job.RunRemedy job;
 
-  // the action's thread
+  // Confined to the action's thread.
   private Optional<Path> report = Optional.empty();
   private String text = "";
 
@@ -25,12 +27,12 @@ public final class KeptOutput {
     this.job = job;
   }
 
-  /** Takes the file with the state of the machine. */
+  /** Sets the file that contains the report on the machine's state. */
   public void report(Path file) {
     report = Optional.of(file);
   }
 
-  /** Takes the output of a script, or the state of a service before its restart. */
+  /** Sets the output of a script, or the state of a service before its restart. */
   public void text(String output) {
     text = output;
   }
@@ -48,9 +50,9 @@ public final class KeptOutput {
         failed = false;
         return result;
       } finally {
-        // An interrupt has stopped the script, and would close the file.
+        // Clear the interrupt that stopped the script: it would close the output file.
         boolean unused = Thread.interrupted();
-        // A schedule that works would wear the disk.
+        // Successful scheduled runs are not stored, to limit disk wear.
         if (!dryRun && (failed || job.term() != Job.RunRemedy.NO_TASK)) {
           store(restarts ? parameters.getOrDefault("service", "") : "");
         }
@@ -72,7 +74,7 @@ public final class KeptOutput {
     }
   }
 
-  /** Appends to a report; returns what it had before. */
+  /** Appends text to a report file and returns the file's previous content. */
   private static String extend(Path file, String more) {
     try {
       String before = Files.readString(file);

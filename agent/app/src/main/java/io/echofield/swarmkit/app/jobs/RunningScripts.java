@@ -17,16 +17,19 @@ import java.util.function.Supplier;
 
 /**
  * Runs the scripts of an agent. They outlive its node, so that new settings need not wait for them:
- * the next node resumes their jobs. Any thread.
+ * the next node resumes their jobs. Thread-safe.
  */
 public final class RunningScripts {
-  /** A script that is about to end needs no signal. */
+  /** Time that scripts get to finish at shutdown before they are interrupted. */
   private static final long LAST_MILLIS = 1_000;
 
-  /** The latest script of each lane, also after its end, which the node may have missed. */
+  /**
+   * The latest script of each lane. Finished scripts stay listed, since the node may have missed
+   * their result.
+   */
   private final List<Script> scripts = new ArrayList<>();
 
-  /** One attempt. Its thread is interrupted only if the agent ends it. */
+  /** One run of a script. Its thread is interrupted only if the agent stops the script. */
   private static final class Script {
     private final Job.RunRemedy job;
     private final boolean ofRoot;
@@ -42,7 +45,7 @@ public final class RunningScripts {
   }
 
   /**
-   * Starts a script, or awaits it if the job resumes one of this agent.
+   * Starts a script, or attaches to it if the job resumes a script that this agent already started.
    *
    * @param ofRoot whether {@code run} only waits for root's process
    * @param run returns within the script's timeout, or once an interrupt has ended the script
@@ -69,7 +72,8 @@ public final class RunningScripts {
             "script",
             () -> {
               HostJobs.Result result = run.get();
-              // The next agent reports it: as interrupted, or with the result of root's process.
+              // The next agent reports an abandoned script, as interrupted or with the root
+              // process's result.
               if (result.done() || !script.abandoned) {
                 script.end.complete(result::event);
               }
@@ -97,12 +101,18 @@ public final class RunningScripts {
             });
   }
 
-  /** Returns the jobs by which a new node awaits the scripts of earlier ones. */
+  /**
+   * Returns the jobs with which a restarted node resumes waiting for the scripts that were started
+   * before the restart.
+   */
   public synchronized List<Job.RunRemedy> resumable() {
     return scripts.stream().map(script -> script.job.asResumed()).toList();
   }
 
-  /** Ends all scripts but root's, with time to clean up. Their node must start no more. */
+  /**
+   * Stops all scripts except those run by root, giving them time to clean up. The node must not
+   * start further scripts.
+   */
   public void endAll() {
     List<Script> all;
     synchronized (this) {

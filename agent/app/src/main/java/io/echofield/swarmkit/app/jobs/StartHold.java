@@ -3,11 +3,14 @@ package io.echofield.swarmkit.app.jobs;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps an agent from starting or refusing any task while other settings are about to apply, since
- * these may give or withdraw consent. Any thread.
+ * Keeps an agent from starting or refusing any task while new settings are about to apply, since
+ * these may give or withdraw consent. Thread-safe.
  */
 public final class StartHold {
-  /** The command that was to bring the settings may have been killed. A join may take 2 minutes. */
+  /**
+   * Maximum duration of a hold, in case the command that changes the settings is killed. A join may
+   * take 2 minutes.
+   */
   private static final long NANOS_MAX = TimeUnit.MINUTES.toNanos(3);
 
   private volatile long endNanos = System.nanoTime();

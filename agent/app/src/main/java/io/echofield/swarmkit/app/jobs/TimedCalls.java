@@ -22,13 +22,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls foreign code that may never return, each call on its own thread, and one at a time for each
- * name. Any thread.
+ * Calls external code that may never return, each call on its own thread, and one at a time for
+ * each name. Thread-safe.
  */
 final class TimedCalls implements Executor {
   private static final Logger LOG = LoggerFactory.getLogger(TimedCalls.class);
 
-  /** Idle threads end soon: they are needed briefly, many seconds apart. */
+  /**
+   * Keep-alive time of idle threads. It is short because calls are brief and many seconds apart.
+   */
   private static final long IDLE_MILLIS_MAX = 1_000;
 
   /** Time for an interrupted call to end the programs that it started. */
@@ -78,14 +80,15 @@ final class TimedCalls implements Executor {
                 }
                 throw e;
               } finally {
-                // Before the caller, who waits for this, can start the next one.
+                // Free the name before the future completes, so the waiting caller can start the
+                // next call.
                 begunNanos.remove(name, now);
               }
             });
     threads.execute(
         () -> {
           task.run();
-          begunNanos.remove(name, now); // also if it was cancelled before it began
+          begunNanos.remove(name, now); // Covers a call that was cancelled before it started.
           if (task.isCancelled()) {
             LOG.info("call=\"{}\" state=ended-late after_s={}", name, secondsSince(now));
           }
@@ -94,7 +97,8 @@ final class TimedCalls implements Executor {
   }
 
   /**
-   * Logs an exception that the code did not mean to throw; not again if its next one is the same.
+   * Logs an unexpected exception, unless the previous one of this call had the same class and
+   * location.
    */
   private void logDefect(String name, Throwable defect) {
     String place =

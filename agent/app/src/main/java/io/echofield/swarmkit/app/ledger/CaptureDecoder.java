@@ -25,9 +25,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/**
- * Shows a captured frame or a bundle as text, with the keys of a member or with the recovery file.
- */
+/** Decodes a captured frame or a bundle to text, using a member's keys or the recovery file. */
 public record CaptureDecoder(
     SwarmId swarm,
     Function<Bytes, Decoded<String>> frames,
@@ -44,7 +42,7 @@ public record CaptureDecoder(
   /**
    * Returns a decoder for snapshots.
    *
-   * @throws KeyException if the text is no recovery file
+   * @throws KeyException if the text is not a recovery file
    */
   public static CaptureDecoder ofRecovery(String text) throws KeyException {
     RecoveryText recovery = RecoveryText.parse(text);
@@ -55,10 +53,10 @@ public record CaptureDecoder(
   }
 
   /**
-   * Passes on the text of a frame, of each frame in a file of a shared folder, or of each entry of
-   * a bundle.
+   * Decodes a frame, a frame file from a shared folder, or a bundle, and passes the text of each
+   * frame or entry to {@code out}.
    *
-   * @return why it could not be read to its end; empty if it was
+   * @return the reason why decoding failed; empty on success
    */
   public Optional<String> decode(InputStream source, Consumer<String> out) throws IOException {
     BufferedInputStream in = new BufferedInputStream(source);

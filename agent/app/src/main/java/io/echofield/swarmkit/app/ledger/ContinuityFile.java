@@ -31,16 +31,22 @@ import java.util.function.LongSupplier;
  * in it, it was copied or restored; a move within the file system changes neither. A new owner or
  * new permissions look the same, which costs a new epoch and a notice. It cannot detect a disk
  * image restored on the same machine, a snapshot of btrfs or zfs, or anything on a file system that
- * {@link FileIdentity} does not trust. Peers and brokers reveal those. One thread.
+ * {@link FileIdentity} does not trust. Peers and brokers reveal those. Not thread-safe.
  */
 public final class ContinuityFile implements ContinuityStore {
-  /** A file that was changed later than this after writing was touched by something else. */
+  /**
+   * Maximum gap between the recorded write time and the change time. A larger gap means that
+   * another program touched the file.
+   */
   static final long LATE_MILLIS = 2_000;
 
-  /** The time in a file is trusted if writing took at most this. */
+  /** Maximum duration of a write for which the recorded write time is trusted. */
   private static final long SETTLE_MILLIS = 1_000;
 
-  /** On a disk that is slower each time, the file gets no time of writing. */
+  /**
+   * Maximum number of attempts to write fast enough. After that, the file is written without a
+   * write time.
+   */
   private static final int TRIES = 3;
 
   private static final int ENTERED_BYTES_MAX = 64;
@@ -51,17 +57,17 @@ public final class ContinuityFile implements ContinuityStore {
   private final LongSupplier wallMillis;
   private final boolean live;
 
-  /** The host's name when the folder was new. */
+  /** The host name when the folder was created. */
   private Optional<String> host;
 
-  /** The node's last name. */
+  /** The node's most recent name. */
   private NodeId node;
 
   /**
-   * Does nothing yet.
+   * Creates the store without accessing the file.
    *
    * @param machine identifies the machine
-   * @param marks returns the file system's data about a path
+   * @param marks returns the inode number and change time of a path
    * @param host the name of the machine
    * @param node the name of the node
    * @param live whether an agent runs; a command that only opens the files does not rename the node
@@ -83,7 +89,7 @@ public final class ContinuityFile implements ContinuityStore {
     this.host = Optional.of(Texts.withoutControls(host)).filter(name -> !name.isBlank());
   }
 
-  /** Returns the file of a node on this machine. */
+  /** Returns the continuity file of a node on this machine. */
   public static ContinuityFile of(Path file, NodeId node, boolean live) {
     return new ContinuityFile(
         file,
@@ -107,7 +113,7 @@ public final class ContinuityFile implements ContinuityStore {
           ? Long.parseLong(PrivateText.read(entered, ENTERED_BYTES_MAX).strip())
           : 0;
     } catch (IOException | NumberFormatException e) {
-      return 0; // costs only a notice about entries that peers return
+      return 0; // The only effect is a needless notice when peers send this node's entries back.
     }
   }
 
@@ -186,7 +192,7 @@ public final class ContinuityFile implements ContinuityStore {
     return Place.SAME;
   }
 
-  /** Returns false if one of the two has no number. */
+  /** Whether two inode numbers are both known and differ. */
   private static boolean differ(Optional<String> said, Optional<String> has) {
     return said.isPresent() && has.isPresent() && !said.equals(has);
   }

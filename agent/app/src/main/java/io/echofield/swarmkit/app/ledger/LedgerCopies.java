@@ -90,10 +90,10 @@ public record LedgerCopies(LedgerFiles files, Path folder, Identity identity, Pr
   /**
    * Writes entries to one or more files that are carried to other nodes.
    *
-   * @param file the first file; the names of the others derive from it
+   * @param file the first output file; further file names are derived from it
    * @param overOthers whether to replace a file that is not a bundle
    * @param volumeBytesMax the size limit of each file
-   * @param arrivals which entries; empty: all
+   * @param arrivals the arrival numbers of the entries to export; empty for all
    * @throws AgentException if a file cannot be written, or the ledger is damaged
    */
   public BundleFiles.Written export(
@@ -149,7 +149,7 @@ public record LedgerCopies(LedgerFiles files, Path folder, Identity identity, Pr
     }
   }
 
-  /** A fault of the ledger's own files. */
+  /** Returns the error for a failure to read the ledger's files. */
   private static AgentException unreadable(UncheckedIOException e) {
     return new AgentException(Exit.FAILED, e.getCause().getMessage(), "echofield ledger verify", e);
   }

@@ -10,14 +10,17 @@ import io.echofield.swarmkit.wire.EntryWire;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Reads the files of a ledger, also beside the agent that uses them. */
+/** Reads the files of a ledger, even while an agent is using them. */
 record LedgerFiles(Path folder, EntryWire codec) {
-  /** How often reading starts again because the agent merged files. */
+  /** Maximum number of read attempts. An attempt fails if the agent merges files during it. */
   private static final int LOOKS_MAX = 5;
 
   /** Reads from the files of a ledger. */
   interface Look<T> {
-    /** Returns empty, or throws, if the agent may have changed the files meanwhile. */
+    /**
+     * Reads from the view. Returns empty, or throws, if the agent may have changed the files
+     * meanwhile.
+     */
     Optional<T> at(StoreView view) throws AgentException;
   }
 

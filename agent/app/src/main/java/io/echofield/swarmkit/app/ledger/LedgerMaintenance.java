@@ -32,7 +32,8 @@ import java.util.Optional;
 
 /**
  * Maintains a ledger from outside the node: checks, copies, repairs and compacts it. Checking and
- * copying work beside a running agent; repairing and compacting need exclusive use of the folder.
+ * copying work while an agent is running; repairing and compacting need exclusive use of the
+ * folder.
  */
 public final class LedgerMaintenance {
   private final Path folder;
@@ -53,7 +54,7 @@ public final class LedgerMaintenance {
    * Opens the ledger in a data folder.
    *
    * @param swarm the name of the swarm; the IDs of an open swarm depend on it
-   * @param holder names the caller in the message that other programs get meanwhile
+   * @param holder the caller's name, shown to other programs that find the folder locked
    * @throws AgentException if there is no ledger, or its keys cannot be read
    */
   public static LedgerMaintenance of(Path dataDir, String swarm, String holder)
@@ -84,24 +85,24 @@ public final class LedgerMaintenance {
         });
   }
 
-  /** Reads the archive of forgotten tasks, if this node has one; returns its faults. */
+  /** Verifies the archive of forgotten tasks, if there is one, and returns the errors found. */
   public List<String> verifyArchive(Progress progress) {
     return new ArchiveFolder(folder.getParent(), identity.swarm().swarmId(), identity.signer())
         .faults(progress);
   }
 
-  /** Returns what writes snapshots and exports of the ledger. */
+  /** Returns a writer for snapshots and exports of the ledger. */
   public LedgerCopies copies(Progress progress) {
     return new LedgerCopies(files, folder, identity, progress);
   }
 
   /**
-   * What a repair did.
+   * The result of a repair.
    *
-   * @param done sentences; empty if there was nothing to do
-   * @param entriesBefore entries that were readable before; -1 if they could not be counted
+   * @param done a sentence for each step taken; empty if there was nothing to do
+   * @param entriesBefore the number of readable entries before the repair; -1 if unknown
    * @param snapshotWhole false if the given snapshot is damaged or from another swarm
-   * @param after the check after the repair
+   * @param after the result of verifying the ledger after the repair
    */
   public record Repaired(
       List<String> done, long entriesBefore, boolean snapshotWhole, StoreCheck.Report after) {}
@@ -110,7 +111,7 @@ public final class LedgerMaintenance {
    * Repairs the ledger from the files in its folder and, if given, from a snapshot. Damaged files
    * are quarantined, not deleted; peers then supply what is still missing.
    *
-   * @param settings of the node whose ledger it is
+   * @param settings the settings of the node that owns the ledger
    * @throws AgentException if an agent uses the folder, or the disk fails
    */
   public Repaired repair(Settings settings, Optional<Path> snapshot, Progress progress)
@@ -132,7 +133,10 @@ public final class LedgerMaintenance {
     return new Repaired(done, before, whole, verify(progress));
   }
 
-  /** Returns whether the snapshot was intact to its end, and adds the result to {@code done}. */
+  /**
+   * Imports a snapshot and describes the outcome in {@code done}. Returns whether the entire
+   * snapshot was intact.
+   */
   private boolean from(Path snapshot, Agent node, List<String> done, Progress progress)
       throws AgentException {
     List<String> notes = new ArrayList<>();
@@ -159,7 +163,7 @@ public final class LedgerMaintenance {
   }
 
   /**
-   * Returns what shows captured frames and files of this node's swarm.
+   * Returns a decoder for captured frames and files of this node's swarm.
    *
    * @throws AgentException if the ledger cannot be read
    */
@@ -171,7 +175,7 @@ public final class LedgerMaintenance {
     try (StoreView view = StoreView.open(folder, codec, progress)) {
       return view.restored().logs().stream().mapToLong(LogState::count).sum();
     } catch (UncheckedIOException | StoreException e) {
-      return -1; // the next step reports the error
+      return -1; // The repair that follows reports the error.
     }
   }
 

@@ -35,8 +35,8 @@ import java.util.function.Function;
 
 /**
  * Writes and reads a snapshot: a bundle with every entry and the head signatures of all logs,
- * signed by its author. It contains nothing of the node itself: no counters, and no key but the
- * encrypted one that opens it.
+ * signed by its author. It contains no local state: no counters, and no keys except its own wrapped
+ * encryption key.
  */
 record SnapshotFile(Path file, Identity identity, Progress progress) {
   private static final int PAGE_ENTRIES = 512;
@@ -52,7 +52,7 @@ record SnapshotFile(Path file, Identity identity, Progress progress) {
   /**
    * Writes the file durably; it appears only once it is complete, and replaces an older one.
    *
-   * @return the number of entries in it
+   * @return the number of entries written
    */
   long write(StoreView view) throws IOException {
     try (AtomicFile draft = new AtomicFile(file.resolveSibling(file.getFileName() + ".tmp"))) {
@@ -111,8 +111,8 @@ record SnapshotFile(Path file, Identity identity, Progress progress) {
   /**
    * Reads the file up to the first damage.
    *
-   * @param keys finds the frame key if it is encrypted
-   * @return notes about faults, one sentence each; empty if the file is intact
+   * @param keys finds the frame key if the file is encrypted
+   * @return one sentence for each error; empty if the file is intact
    */
   List<String> read(Function<BundleHead, Optional<Bytes>> keys, Taker taker) throws IOException {
     Reading reading = new Reading(taker);

@@ -15,7 +15,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 
-/** The keys of a node, as its keys folder and its ledger on disk have them. */
+/** A node's keys, read from its keys folder and its ledger on disk. */
 record StoredKeys(Identity identity, KeyChain chain, boolean encrypts) {
   static StoredKeys of(Identity identity, StoreView view) {
     RosterState roster =
@@ -38,8 +38,8 @@ record StoredKeys(Identity identity, KeyChain chain, boolean encrypts) {
   }
 
   /**
-   * Returns the key for a snapshot, which this node's key or the recovery file opens without a
-   * ledger.
+   * Returns the encryption key for a snapshot, wrapped so that this node's key or the recovery file
+   * can unwrap it without a ledger.
    */
   Optional<BundleKey> forSnapshot() throws IOException {
     if (!encrypts) {

@@ -22,20 +22,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps computed task states on disk: the ledger's memory in one file, and the files of finished
- * tasks in a folder beside it.
+ * Keeps computed task states on disk: the ledger's in-memory state in one file, and the files of
+ * finished tasks in a folder beside it.
  *
  * <p>Every file begins with a table that has the position, length and CRC-32 of each of its parts.
- * Any thread.
+ * Thread-safe.
  */
 record TaskFileFolder(Path memoryFile, Path folder) implements TaskFiles {
   private static final Logger LOG = LoggerFactory.getLogger(TaskFileFolder.class);
   private static final int TABLE_ROW_BYTES = 3 * Integer.BYTES;
 
-  /** Disk space that is left to the store. */
+  /** Minimum free disk space, reserved for the store. */
   private static final long FREE_BYTES_MIN = 64L << 20;
 
-  /** More was not written by a node with this heap. */
+  /** Maximum size of a part. A node with this heap size cannot have written a larger one. */
   private static final long READ_BYTES_MAX =
       Math.min(Integer.MAX_VALUE, Runtime.getRuntime().maxMemory() / 3);
 
@@ -70,7 +70,7 @@ record TaskFileFolder(Path memoryFile, Path folder) implements TaskFiles {
     return read(path(file), firstPart, parts);
   }
 
-  /** Replaces the memory, once the new files that it refers to are durable. */
+  /** Replaces the saved in-memory state, after syncing the new task files that it refers to. */
   void save(ByteBuffer content, Collection<Long> newFiles) throws IOException {
     requireRoom();
     for (long file : newFiles) {
@@ -84,7 +84,7 @@ record TaskFileFolder(Path memoryFile, Path folder) implements TaskFiles {
     }
   }
 
-  /** Returns all files of finished tasks, also those that are no longer used. */
+  /** Returns all files of finished tasks, including those that are no longer used. */
   List<Path> list() throws IOException {
     return FolderListing.orEmpty(folder).stream().filter(Files::isRegularFile).toList();
   }
@@ -153,7 +153,10 @@ record TaskFileFolder(Path memoryFile, Path folder) implements TaskFiles {
     return ByteBuffer.wrap(content);
   }
 
-  /** Includes the position, so that a table of zeros does not pass for one of empty parts. */
+  /**
+   * Computes the CRC-32 of a part and its offset. The offset keeps a zero-filled table from looking
+   * like a valid table of empty parts.
+   */
   private static int checksum(int at, ByteBuffer part) {
     CRC32 checksum = new CRC32();
     checksum.update(ByteBuffer.allocate(Integer.BYTES).putInt(at).array());

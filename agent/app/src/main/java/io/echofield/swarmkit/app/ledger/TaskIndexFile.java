@@ -27,22 +27,27 @@ public final class TaskIndexFile implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TaskIndexFile.class);
   private static final long LOOK_SECONDS = 10;
 
-  /** Longest wait for the node's thread. */
+  /** Timeout for a query on the driver thread. */
   private static final long ASK_SECONDS_MAX = 5;
 
-  /** Fewer entries than this need no file: they take 0.1 s to compute. */
+  /**
+   * Minimum ledger size for which the file is written. Fewer entries take only 0.1 s to compute.
+   */
   private static final long ENTRIES_MIN = 1_000;
 
   /**
-   * While the node runs, also at least this fraction of the ledger must be new: the file has some
-   * megabytes.
+   * While the node runs, the file is rewritten once 1/N of the ledger is new, because it is several
+   * megabytes large.
    */
   private static final long PART_MIN = 20;
 
-  /** So many new entries are always enough: a start after a crash computes their tasks first. */
+  /**
+   * Number of new entries that always triggers a rewrite, because a start after a crash must
+   * compute their tasks first.
+   */
   private static final long ENTRIES_MAX = 4_000;
 
-  // fixed
+  // Set at construction.
   private final NodeDriver driver;
   private final TaskFileFolder files;
   private final ScheduledExecutorService thread = Daemons.timer("folded-tasks");
@@ -50,12 +55,13 @@ public final class TaskIndexFile implements AutoCloseable {
   private volatile Saved saved = new Saved(0, 0, 0, List.of(), false);
 
   /**
-   * What the file includes.
+   * The ledger state that the saved file reflects.
    *
-   * @param removed entries that floors have removed in this process
-   * @param standing with another one, the next process would refuse the file
-   * @param files the task files that it refers to
-   * @param hashed whether it leaves nothing to compute
+   * @param removed the number of entries that retention floors have removed in this process
+   * @param standing a fingerprint of the roster and verifiable signatures; the next process rejects
+   *     the file if it differs
+   * @param files the task files that the saved file refers to
+   * @param hashed whether all task hashes were computed
    */
   private record Saved(
       long arrivals, long removed, long standing, List<Long> files, boolean hashed) {
@@ -76,18 +82,21 @@ public final class TaskIndexFile implements AutoCloseable {
     }
   }
 
-  /** Does nothing yet. */
+  /** Creates the cache without accessing the file. */
   public TaskIndexFile(NodeDriver driver, Path file) {
     this.driver = driver;
     this.files = new TaskFileFolder(file, folderBeside(file));
   }
 
-  /** Returns the folder with the finished tasks that such a file refers to. */
+  /** Returns the folder with the finished tasks that an index file refers to. */
   public static Path folderBeside(Path file) {
     return file.resolveSibling(file.getFileName() + ".d");
   }
 
-  /** Call before the node starts, so that the node uses the file before anything else. */
+  /**
+   * Loads the saved task states. Call before the node starts, so that this is the first thing that
+   * it does.
+   */
   public void recall() {
     Future<Long> unused = driver.query(this::recall);
   }
@@ -98,25 +107,28 @@ public final class TaskIndexFile implements AutoCloseable {
     return saved.arrivals();
   }
 
-  /** Updates the file from now on, while the node runs. */
+  /** Starts updating the file periodically. */
   public void start() {
     Future<?> unused =
         thread.scheduleWithFixedDelay(
             () -> save(false), LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** Writes the file a last time before the node stops, if that is useful. */
+  /** Writes the file a last time before the node stops, if it is out of date. */
   @Override
   public void close() {
     thread.shutdownNow();
     save(true);
   }
 
-  /** Writes the file if it is old. Synchronised: {@link #close} does not wait for the thread. */
+  /**
+   * Writes the file if it is out of date. Synchronised: {@link #close} does not wait for the
+   * thread.
+   */
   private synchronized void save(boolean last) {
     try {
       if (ask(node -> isOld(node.ledger(), last))) {
-        // Listed first: the node may add files at any time.
+        // List the files before querying the node, which may add more at any time.
         List<Path> obsolete = new ArrayList<>(files.list());
         Folded folded = ask(Folded::of);
         folded.saved().files().forEach(file -> obsolete.remove(files.path(file)));
@@ -129,7 +141,10 @@ public final class TaskIndexFile implements AutoCloseable {
     }
   }
 
-  /** Deletes the obsolete files also after a failure, because they may be what fills the disk. */
+  /**
+   * Writes the file and deletes obsolete task files. Deletes them even if the write fails, because
+   * they may be filling the disk.
+   */
   private void write(Folded folded, List<Path> obsolete) throws IOException {
     List<Long> added = new ArrayList<>(folded.saved().files());
     added.removeAll(saved.files());

@@ -6,10 +6,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The detail of a member's answer to shared addresses (S-5).
+ * The detail field of a member's answer to a list of shared addresses (S-5).
  *
- * @param pins of the keys that its broker or hub serves, its own first
- * @param keepsEarlier whether it keeps an address of an earlier list
+ * @param pins the pins of the keys that the member's broker or hub serves, its own key first
+ * @param keepsEarlier whether the member still keeps an address from an earlier list
  */
 record AddressAnswer(List<String> pins, boolean keepsEarlier) {
   private static final String PIN = "pin=";

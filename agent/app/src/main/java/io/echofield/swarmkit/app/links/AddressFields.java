@@ -2,8 +2,11 @@ package io.echofield.swarmkit.app.links;
 
 import java.util.Optional;
 
-/** What {@link AddressWatch} adds to {@code link.list}, if this machine has lost an address. */
+/**
+ * The fields that {@link AddressWatch} adds to {@code link.list} if this machine has lost an IP
+ * address.
+ */
 public record AddressFields(Optional<Change> addressChanged) {
-  /** The lost address, and the first of the present ones. */
+  /** The lost IP address and the first of the current addresses. */
   public record Change(String before, String now) {}
 }

@@ -16,13 +16,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Notices that a node which others call has another address than before, and tells {@code doctor}.
- * The file {@code addresses} has its addresses, and in a second line when it lost which one.
+ * Detects that the IP address of a node that accepts connections has changed, and reports it to
+ * {@code doctor}. The first line of the file {@code addresses} lists the addresses; the second
+ * holds the time of the change and the lost address.
  */
 public final class AddressWatch implements Feature {
   private static final Duration PAUSE = Duration.ofMinutes(1);
 
-  /** A machine that is still missing after this time has other reasons. */
+  /**
+   * How long an address change is reported. A machine that is still unreachable after this time has
+   * some other problem.
+   */
   private static final long SHOWN_MILLIS = Duration.ofDays(7).toMillis();
 
   private static final Pattern CHANGE = Pattern.compile("([0-9]{1,15}) (\\S+)");
@@ -33,7 +37,10 @@ public final class AddressWatch implements Feature {
 
   private record Change(long wallMillis, String lost) {}
 
-  /** {@code addresses}: those of the machine now, the best first. */
+  /**
+   * Creates the feature. {@code addresses} supplies the machine's current addresses, the preferred
+   * one first.
+   */
   public AddressWatch(FeatureContext node, Supplier<List<String>> addresses) {
     this.node = node;
     this.addresses = addresses;
@@ -50,8 +57,8 @@ public final class AddressWatch implements Feature {
   }
 
   /**
-   * Records the present addresses, and returns the one that was lost in the last days. One that is
-   * missing without a new one in its place is an outage, not a move.
+   * Records the current addresses and returns the recently lost address, if any. An address that
+   * disappears without a replacement is treated as an outage, not as a change.
    */
   static synchronized Optional<String> look(Path file, List<String> now, long wallMillis)
       throws IOException {
@@ -96,7 +103,7 @@ public final class AddressWatch implements Feature {
                   lost ->
                       new AddressFields(Optional.of(new AddressFields.Change(lost, now.get(0)))));
     } catch (IOException e) {
-      return Optional.empty(); // the timer reports it
+      return Optional.empty(); // The periodic check reports the error.
     }
   }
 }

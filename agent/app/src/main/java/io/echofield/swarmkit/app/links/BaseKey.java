@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the key that a shared address without a pin stands for: that of the base. */
+/** Finds the base node's key, which is the default for a shared address without a pin. */
 final class BaseKey {
   private BaseKey() {}
 
   /**
-   * Returns the pin, if this node knows it. On the node's thread.
+   * Returns the pin of the base's key, if this node knows it. Must be called on the driver thread.
    *
-   * @param own the pin of this node's server for such addresses
-   * @param links this node's links of that kind
+   * @param own the pin of this node's own server for the address's transport
+   * @param links this node's links that use the address's transport
    */
   static Optional<String> find(
       SwarmNode node, Optional<String> own, List<LinkSetting> links, KnownAddresses known) {

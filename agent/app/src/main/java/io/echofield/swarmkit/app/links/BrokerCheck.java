@@ -27,7 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Tests a broker as this process reaches it, and reports whether a swarm can use it. */
+/** Connects to a broker from this process and reports whether a swarm can use it. */
 public final class BrokerCheck {
   private static final LinkName LINK = new LinkName("test");
 
@@ -89,7 +89,7 @@ public final class BrokerCheck {
     return new ApiAnswer(inside ? Exit.FAILED : Exit.UNAVAILABLE, answer.document());
   }
 
-  /** Returns the text for {@code --link}. */
+  /** Returns the address as a URL that {@code --link} accepts. */
   private static String address(String typed) {
     return WITH_SCHEME.matcher(typed).lookingAt() ? typed : "mqtt://" + typed;
   }

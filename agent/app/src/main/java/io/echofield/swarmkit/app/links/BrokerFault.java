@@ -5,7 +5,7 @@ import io.echofield.swarmkit.broker.BrokerException;
 import io.echofield.swarmkit.core.text.Reason;
 import io.echofield.swarmkit.machine.network.PortUser;
 
-/** Says why the node's own broker does not run. */
+/** Explains why the node's own broker is not running. */
 final class BrokerFault {
   private BrokerFault() {}
 
@@ -14,7 +14,8 @@ final class BrokerFault {
     if (user.pid() == 0) {
       return ProblemCode.BROKER_PORT_HIDDEN.reason().with("port", port);
     }
-    // A service may have started other programs, such as one for the ports of a container.
+    // Compare the names, because a service may start other programs, such as a container's port
+    // proxy.
     boolean isService = user.unit().filter((user.program() + ".service")::equals).isPresent();
     return (isService ? ProblemCode.BROKER_PORT_OF_SERVICE : ProblemCode.BROKER_PORT_TAKEN)
         .reason()
@@ -23,7 +24,7 @@ final class BrokerFault {
         .with("pid", user.pid());
   }
 
-  /** Returns the problem if no other program explains it. */
+  /** Returns the problem for a failed start when no other program is known to use the port. */
   static Reason of(Exception failure) {
     ProblemCode code =
         switch (failure instanceof BrokerException e ? e.reason() : BrokerException.Reason.FAILED) {

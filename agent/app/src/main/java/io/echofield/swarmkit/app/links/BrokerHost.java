@@ -58,7 +58,7 @@ public final class BrokerHost implements AutoCloseable {
   private static final long LOOK_SECONDS = 1;
   private static final int LOOKS_AN_ADDRESS = 60;
 
-  // fixed
+  // Set at construction.
   private final BrokerRunner runner;
   private final NodeDriver driver;
   private final Supplier<Bytes> accountKey;
@@ -71,7 +71,7 @@ public final class BrokerHost implements AutoCloseable {
   private final TakeoverWindow takeover;
   private final ScheduledExecutorService watch;
 
-  // by the watching thread
+  // Confined to the watcher thread.
   private int looks;
 
   private BrokerHost(
@@ -122,7 +122,7 @@ public final class BrokerHost implements AutoCloseable {
   /**
    * Starts the broker in the background, or continues with the one in the slot.
    *
-   * @param clients parts of this agent that connect to it
+   * @param clients the components of this agent that connect to the broker
    * @throws AgentException if this program has no broker, or its key cannot be used
    */
   public static BrokerHost start(
@@ -150,7 +150,7 @@ public final class BrokerHost implements AutoCloseable {
 
   private void connect(BrokerEndpoints at, LinkModule links, List<LocalClient> clients) {
     if (watch.isShutdown()) {
-      return; // the node was restarted while the broker started
+      return; // The node was restarted while the broker was starting.
     }
     try {
       driver.addLink(links.local(at.host(), at.port()));
@@ -171,7 +171,9 @@ public final class BrokerHost implements AutoCloseable {
     }
   }
 
-  /** Returns the names and addresses by which other machines and containers may call this one. */
+  /**
+   * Returns the names and addresses by which other machines and containers may reach this machine.
+   */
   static SortedSet<String> names() {
     SortedSet<String> names = new TreeSet<>(OwnAddresses.withBridges());
     String host = Surroundings.ofThisProcess().hostName();
@@ -185,7 +187,10 @@ public final class BrokerHost implements AutoCloseable {
     return certificate;
   }
 
-  /** Returns the links by which members reach this broker; none if it is not for other machines. */
+  /**
+   * Returns the links by which members reach this broker; empty if it does not listen for other
+   * machines.
+   */
   public List<String> links() {
     return certificate
         .map(key -> OwnAddresses.links("mqtts", network.orElseThrow(), key.pin()))
@@ -212,7 +217,10 @@ public final class BrokerHost implements AutoCloseable {
     return network.isPresent() && !runner.failed();
   }
 
-  /** Returns the broker as other machines reach it; empty until it listens for them. */
+  /**
+   * Returns the port and pin that other machines use; empty until the broker listens for remote
+   * connections.
+   */
   public Optional<NearbyBrokers.OwnBroker> reachable() {
     if (!runner.listening().isDone()) {
       return Optional.empty();
@@ -226,7 +234,7 @@ public final class BrokerHost implements AutoCloseable {
         : Optional.of(new NearbyBrokers.OwnBroker(plain.port(), Bytes.EMPTY));
   }
 
-  /** Describes the broker for people. */
+  /** Returns a human-readable status of the broker. */
   public String text() {
     if (network.isPresent() && !runner.failed()) {
       return "port " + network.get() + " for members, " + runner.text();
@@ -235,8 +243,8 @@ public final class BrokerHost implements AutoCloseable {
   }
 
   /**
-   * Returns why the broker does not run and what to do; empty if nobody needs to know. Reads files
-   * of the system, so do not call it on the node's thread.
+   * Returns why the broker is not running and what to do; empty if there is nothing to report.
+   * Reads system files, so do not call it on the driver thread.
    */
   public Optional<Reason> problem() {
     Optional<Exception> failure = runner.failure();
@@ -252,7 +260,7 @@ public final class BrokerHost implements AutoCloseable {
     return failure.map(BrokerFault::of);
   }
 
-  /** Whether it is this broker's own process, which does not answer yet. */
+  /** Returns whether the port is held by this broker's own process, which is still starting. */
   private static boolean isStarting(PortUser user) {
     return ProcessHandle.of(user.pid())
         .flatMap(ProcessHandle::parent)
@@ -260,7 +268,7 @@ public final class BrokerHost implements AutoCloseable {
         .isPresent();
   }
 
-  /** Updates immediately who may log in, if that changed. */
+  /** Applies any change of the broker's accounts immediately. */
   public synchronized void accessMayHaveChanged() {
     runner.admit(access());
   }
@@ -282,7 +290,7 @@ public final class BrokerHost implements AutoCloseable {
     long now = System.currentTimeMillis();
     List<BrokerAccess.Invited> invited = new ArrayList<>();
     RosterNow roster = driver.query(RosterNow::of).join();
-    // A removed node can let nobody in any more.
+    // A node that was removed from the swarm can no longer admit invited machines.
     String closed = roster.withoutSelf() ? Invitation.End.WITHDRAWN.text() : "";
     for (Invitation each : invitations.atTheDoor(now)) {
       invited.add(new BrokerAccess.Invited(Optional.empty(), each.accountKey(), closed));
@@ -301,7 +309,7 @@ public final class BrokerHost implements AutoCloseable {
   }
 
   /**
-   * What the roster says about the broker's nodes.
+   * A snapshot of the roster data that determines which nodes may log in to the broker.
    *
    * @param withoutSelf whether this node was removed
    */

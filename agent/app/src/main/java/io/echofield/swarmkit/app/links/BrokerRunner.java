@@ -18,8 +18,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Starts the node's own broker on its own thread.
  *
- * <p>Repeats a start that fails for a temporary reason. A broker that cannot start as configured
- * ends the first attempt with that reason.
+ * <p>Retries a start that fails for a temporary reason. If the broker cannot start as configured,
+ * {@link #firstStart} fails with the cause.
  */
 final class BrokerRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BrokerRunner.class);
@@ -40,7 +40,7 @@ final class BrokerRunner implements AutoCloseable {
   /** Host and port; empty before the first successful start. */
   private volatile String address = "";
 
-  /** With the latest accounts. Guarded by this object's monitor. */
+  /** The broker's settings, including the latest accounts. Guarded by {@code this}. */
   private BrokerSettings settings;
 
   BrokerRunner(LocalBroker broker, BrokerSettings settings) {
@@ -52,7 +52,10 @@ final class BrokerRunner implements AutoCloseable {
     thread.start();
   }
 
-  /** Takes over the accounts of these settings. Returns false if they need a new broker. */
+  /**
+   * Applies the accounts of the given settings to the running broker. Returns false if a new broker
+   * is needed.
+   */
   synchronized boolean continueWith(BrokerSettings wanted) {
     if (failure.isPresent() || restarting || !settingsWith(wanted.access()).equals(wanted)) {
       return false;
@@ -61,7 +64,7 @@ final class BrokerRunner implements AutoCloseable {
       admit(wanted.access());
       return true;
     } catch (UnsupportedOperationException e) {
-      return false; // this kind of broker reads its accounts only at its start
+      return false; // This kind of broker reads its accounts only at startup.
     }
   }
 
@@ -95,7 +98,7 @@ final class BrokerRunner implements AutoCloseable {
     return first;
   }
 
-  /** Returns whether the broker never listened and is not just starting. */
+  /** Returns whether the first start failed and the broker has not listened since. */
   boolean failed() {
     return address.isEmpty() && first.isCompletedExceptionally();
   }
@@ -105,12 +108,12 @@ final class BrokerRunner implements AutoCloseable {
     return failure;
   }
 
-  /** Returns whether the broker ended and did not start again yet. */
+  /** Returns whether the broker has exited and has not been restarted yet. */
   boolean isRestarting() {
     return restarting;
   }
 
-  /** Describes the broker for people: {@code 127.0.0.1:1883 running}. */
+  /** Returns a human-readable status, such as {@code 127.0.0.1:1883 running}. */
   String text() {
     return text;
   }
@@ -159,7 +162,7 @@ final class BrokerRunner implements AutoCloseable {
     }
   }
 
-  /** Also called when a broker ends that was stopped while it started. */
+  /** Records a state change. Also called when a broker exits after being stopped during startup. */
   private void changed(BrokerState state) {
     BrokerPhase phase =
         switch (state) {

@@ -5,7 +5,7 @@ import io.echofield.swarmkit.broker.BrokerSettings;
 import java.util.Optional;
 
 /**
- * Holds an agent's broker while its node restarts, so that members keep their links. Any thread.
+ * Holds an agent's broker while its node restarts, so that members keep their links. Thread-safe.
  */
 public final class BrokerSlot {
   private Optional<BrokerRunner> held = Optional.empty();

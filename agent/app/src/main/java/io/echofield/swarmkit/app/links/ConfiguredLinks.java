@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Knows to which brokers the configured links lead. */
+/** Determines whether a configured link already connects to a given broker. */
 final class ConfiguredLinks {
-  /** The broker of a link that is down for longer may have moved. */
+  /** Downtime of a link after which its broker may have moved to another address. */
   static final long DOWN_MILLIS_MAX = 10_000;
 
   private record Place(LinkName name, HostPort address, Optional<Bytes> pin) {}
@@ -44,7 +44,7 @@ final class ConfiguredLinks {
    *
    * @param host name of the broker's machine on the local network
    * @param pin empty if the broker has no key
-   * @param states of all links
+   * @param states the status of every link
    */
   boolean leadTo(
       List<HostPort> addresses,

@@ -18,17 +18,22 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Decides whether a node is cut off: its own links lead to no operator, or those of an operator to
- * nobody (N-7). Links that the node opens for that reason must not count, or the state would
+ * Decides whether a node is cut off: its regular links reach no operator or, if it is an operator,
+ * no member (N-7). Fallback links that the node opens while cut off are ignored, or the state would
  * oscillate.
  *
- * <p>The node's thread; times are monotonic milliseconds.
+ * <p>Confined to the driver thread. Times are monotonic milliseconds.
  */
 public final class Contact {
-  /** Longer than the restart of a base. */
+  /**
+   * Time without contact after which a node is cut off. Longer than a restart of the base takes.
+   */
   public static final long LOST_MILLIS = 20_000;
 
-  /** A base that comes and goes must not make all nodes open and close links each time. */
+  /**
+   * Time with contact after which a node is no longer cut off. Keeps a flapping base from making
+   * all nodes open and close links each time.
+   */
   public static final long REGAINED_MILLIS = 120_000;
 
   private final Predicate<LinkName> own;
@@ -38,12 +43,14 @@ public final class Contact {
   private long sinceMillis;
   private boolean cutOff;
 
-  /** {@code own}: the links that count, unless they are radios. */
+  /**
+   * Creates a tracker. {@code own} selects the regular links; radio links never provide contact.
+   */
   public Contact(Predicate<LinkName> own) {
     this.own = own;
   }
 
-  /** Returns whether a link is one over MQTT or HTTP that a node with these settings always has. */
+  /** Returns a predicate for the permanent MQTT and HTTP links of a node with these settings. */
   public static Predicate<LinkName> configured(Settings settings) {
     List<LinkName> names =
         settings.links().stream()
@@ -56,7 +63,7 @@ public final class Contact {
             || link.text().startsWith(BrokerSelection.PREFIX);
   }
 
-  /** Follows the node; call every few seconds. */
+  /** Updates the contact state from the node. Call this every few seconds. */
   public void update(SwarmNode node, long nowMillis) {
     boolean member = node.roster().member(node.self()).isPresent();
     boolean now =
@@ -73,7 +80,7 @@ public final class Contact {
         member && (present ? cutOff && lasted < REGAINED_MILLIS : cutOff || lasted >= LOST_MILLIS);
   }
 
-  /** Returns the members of which this node needs one. */
+  /** Returns the members of which this node must reach at least one to have contact. */
   public static Stream<Author> wanted(SwarmNode node) {
     boolean operates = node.ledger().operator(node.self());
     return node.roster().members().stream()
@@ -82,7 +89,7 @@ public final class Contact {
         .filter(member -> !member.equals(node.self()));
   }
 
-  /** Returns how many links are up that do not count. */
+  /** Returns the number of links that are up, excluding the regular links. */
   public long otherLinks(SwarmNode node) {
     return node.links().stream().filter(link -> link.up() && !own.test(link.name())).count();
   }
@@ -91,12 +98,14 @@ public final class Contact {
     return cutOff;
   }
 
-  /** Whether the node has had contact ever since {@link #REGAINED_MILLIS} ago. */
+  /**
+   * Returns whether the node has had uninterrupted contact for at least {@link #REGAINED_MILLIS}.
+   */
   public boolean isSteady(long nowMillis) {
     return present && nowMillis - sinceMillis >= REGAINED_MILLIS;
   }
 
-  /** Whether the node's own links lead to any member. */
+  /** Whether the node's regular links reach any member. */
   public boolean isLinked(SwarmNode node) {
     return node.links().stream()
         .filter(link -> link.up() && own.test(link.name()))
@@ -104,13 +113,15 @@ public final class Contact {
         .anyMatch(peer -> hears(node, peer));
   }
 
-  /** Whether a member's messages arrive on one of the node's own links. */
+  /** Whether a member's messages arrive on one of the node's regular links. */
   public boolean hears(SwarmNode node, Author member) {
     return node.hopTo(member, link -> own.test(link) && !node.isRadio(link)).isPresent()
         && present(node, member).isPresent();
   }
 
-  /** Whether a member is heard on one of the node's own links, or is behind one that is. */
+  /**
+   * Returns whether a member is reachable over a regular link, directly or through another member.
+   */
   public boolean reaches(SwarmNode node, Author member) {
     return hears(node, member)
         || present(node, member).flatMap(PeerView::via).filter(via -> hears(node, via)).isPresent();

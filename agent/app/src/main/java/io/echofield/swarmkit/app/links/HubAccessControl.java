@@ -25,7 +25,7 @@ import java.util.function.Supplier;
  * roster: either node may have missed the newest key.
  */
 public final class HubAccessControl implements HubAuthenticator {
-  /** Further unknown keys are refused during a takeover. */
+  /** Maximum number of unknown keys admitted during a takeover. Further ones are refused. */
   private static final int UNPROVEN_MAX = 4_096;
 
   private final Verifier verifier = new Ed25519Verifier();
@@ -36,7 +36,7 @@ public final class HubAccessControl implements HubAuthenticator {
   private volatile Fellows fellows;
   private volatile boolean takingOver;
 
-  /** The callers that were admitted only because this node takes over. */
+  /** The clients that were admitted only because a takeover is in progress. */
   private final Set<Author> unproven = ConcurrentHashMap.newKeySet();
 
   /** Members and former members of the swarm, from the roster. */
@@ -51,10 +51,10 @@ public final class HubAccessControl implements HubAuthenticator {
   /**
    * Guards the hub of a node in this swarm.
    *
-   * @param swarmKey the newest; in an open swarm its account key
+   * @param swarmKey supplies the newest swarm key, or the account key in an open swarm
    * @param guestKeys the account keys of the open invitations
-   * @param enrols for members who joined after the hub's roster: whether an entry is the
-   *     authority's, and makes a public key a member
+   * @param enrols tests whether an entry is from the authority and enrols a public key; admits
+   *     members that the hub's roster does not list yet
    */
   public HubAccessControl(
       Bytes swarmId,
@@ -73,7 +73,10 @@ public final class HubAccessControl implements HubAuthenticator {
     fellows = now;
   }
 
-  /** Sets whether any key passes that is not known as removed (K-22). */
+  /**
+   * Sets whether a takeover is in progress, during which any key is admitted unless it is known to
+   * be removed (K-22).
+   */
   void takesOver(boolean now) {
     takingOver = now;
   }

@@ -40,7 +40,7 @@ public final class HubHost implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HubHost.class);
   private static final int LOOKS_AN_ADDRESS = 60;
 
-  // fixed
+  // Set at construction.
   private final NodeDriver driver;
   private final HubAccessControl guard;
   private final Optional<BrokerCertificate> certificate;
@@ -48,13 +48,13 @@ public final class HubHost implements AutoCloseable {
   private final HttpHub hub;
   private final ScheduledExecutorService watch = Daemons.timer("hub-watch");
 
-  // the watching thread
+  // Confined to the watcher thread.
   private int looks;
 
   /**
    * Prepares the hub.
    *
-   * @throws AgentException if strangers could call, or the node's certificate cannot be used
+   * @throws AgentException if non-members could connect, or the node's certificate cannot be used
    */
   public HubHost(Settings settings, Identity identity, Invitations invitations, NodeDriver driver)
       throws AgentException {
@@ -120,7 +120,7 @@ public final class HubHost implements AutoCloseable {
         }
       }
     } catch (CompletionException e) {
-      // The store is down or the node has stopped: members stay as they are until it is back.
+      // The store is down or the node has stopped: keep the last known members until it is back.
     } catch (KeyException | RuntimeException e) {
       LOG.warn(
           "link={} members-or-certificate=unchanged reason=\"{}\"",

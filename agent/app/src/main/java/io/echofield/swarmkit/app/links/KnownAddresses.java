@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What a member remembers of shared addresses when their list is replaced: those that have worked,
- * and which members serve their keys (S-6). It is stored, because a restart must not strand the
- * member. Any thread.
+ * Remembers which shared addresses have worked and which members serve their keys, even after the
+ * shared list is replaced (S-6). The state is stored on disk, because a restart must not cut the
+ * member off. Thread-safe.
  */
 public final class KnownAddresses {
   /**
@@ -43,7 +43,7 @@ public final class KnownAddresses {
   private final Set<String> kept = new TreeSet<>();
   private final Map<String, List<String>> pinsByMember = new TreeMap<>();
 
-  // guarded by this
+  // Guarded by this.
   private String written;
   private boolean writeFails;
 
@@ -63,8 +63,8 @@ public final class KnownAddresses {
   }
 
   /**
-   * Follows the lists in the ledger, the newest first. An empty one drops all, even if another has
-   * followed it.
+   * Applies the address lists in the ledger, given newest first. A new empty list drops all kept
+   * addresses, even if a later list has replaced it.
    */
   synchronized void follow(List<StoredRecord<SharedAddresses>> lists) {
     if (lists.isEmpty()) {
@@ -80,8 +80,8 @@ public final class KnownAddresses {
   /**
    * Keeps the addresses that work, and drops those of earlier lists once a listed one does.
    *
-   * @param connected those with a link that is up; the list may have come over one of them
-   * @param working those of them that lead to an operator
+   * @param connected the addresses whose link is up; the list may have arrived over one of them
+   * @param working the connected addresses that reach an operator
    */
   synchronized void update(List<String> listed, List<String> connected, List<String> working) {
     kept.addAll(connected);

@@ -21,11 +21,11 @@ import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Publishes notices over the MQTT links of a node. Any thread. */
+/** Publishes alerts over the MQTT links of a node. Thread-safe. */
 public final class LinkAlerts {
   private static final Logger LOG = LoggerFactory.getLogger(LinkAlerts.class);
 
-  /** For notices that are sent again if no broker answers. */
+  /** Maximum wait for the brokers to acknowledge a queued alert, which is resent if none does. */
   private static final long QUEUED_ANSWER_SECONDS_MAX = 60;
 
   private final String topicRoot;

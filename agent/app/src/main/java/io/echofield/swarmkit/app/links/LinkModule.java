@@ -88,7 +88,7 @@ public final class LinkModule extends AbstractModule {
     return new LinkModule(settings, identity, login);
   }
 
-  /** Returns the publisher of notices, which uses every MQTT link made here. */
+  /** Returns the publisher of alerts, which uses every MQTT link made here. */
   public LinkAlerts notices() {
     return notices;
   }
@@ -106,7 +106,7 @@ public final class LinkModule extends AbstractModule {
     return heard(link(member(base(OwnLinks.LOCAL, near(host), port), Optional.empty())));
   }
 
-  /** Replaces an address that only listeners can use by loopback. */
+  /** Returns the loopback address for a wildcard address, and any other host unchanged. */
   public static String near(String host) {
     return switch (host) {
       case "0.0.0.0" -> "127.0.0.1";
@@ -118,10 +118,10 @@ public final class LinkModule extends AbstractModule {
   /**
    * Creates a link for a machine that is about to join a swarm and has none of its keys.
    *
-   * @param setting a link with the swarm's account logs in as {@code node} with {@code password},
-   *     any other one as configured
+   * @param setting the link; if it uses the swarm's account, it logs in as {@code node} with {@code
+   *     password}, otherwise as configured
    * @param node the name that the machine will have
-   * @param proxies may stand between this machine and the broker
+   * @param proxies the proxies to use for reaching the broker
    */
   public static Link invited(
       MqttLinkSetting setting,
@@ -144,7 +144,7 @@ public final class LinkModule extends AbstractModule {
     return withUser(base(setting, settings.topicRoot(), settings.cell(), "", proxies), setting);
   }
 
-  /** Returns what chooses the proxy for each connection of this node to others. */
+  /** Returns the proxy selector for this node's outgoing connections. */
   public static Proxies proxies(ProxySetting setting) {
     if (setting.server().equals(Optional.of(ProxySetting.NONE))) {
       return Proxies.NONE;
@@ -177,7 +177,10 @@ public final class LinkModule extends AbstractModule {
     return found(setting, Bytes.EMPTY);
   }
 
-  /** As {@link #found(LinkSetting)}; a hub is shown this node's entry in the roster. */
+  /**
+   * Like {@link #found(LinkSetting)}, but presents this node's roster entry when logging in to a
+   * hub.
+   */
   public Link found(LinkSetting setting, Bytes membership) {
     RecordingLink link =
         setting.fold(
@@ -195,7 +198,7 @@ public final class LinkModule extends AbstractModule {
     return link;
   }
 
-  /** Stops publishing notices over a link. */
+  /** Stops publishing alerts over a link. */
   public void forget(LinkName gone) {
     notices.remove(gone);
   }
@@ -254,7 +257,7 @@ public final class LinkModule extends AbstractModule {
         .orElse(plain);
   }
 
-  /** Distinguishes nodes with the same name by their keys. */
+  /** Returns a prefix of the node's key ID, which distinguishes nodes with the same name. */
   private String tag() {
     return identity.signer().author().toString().substring(0, TAG_CHARACTERS);
   }
@@ -343,7 +346,10 @@ public final class LinkModule extends AbstractModule {
             this::channelKey));
   }
 
-  /** Whoever holds a radio can read its channel's key, but learns no key of the swarm from it. */
+  /**
+   * Derives the radio channel's key. Anyone with access to a radio can read this key, so it must
+   * not reveal a swarm key.
+   */
   private Bytes channelKey() {
     byte[] purpose = "meshtastic channel v1".getBytes(StandardCharsets.US_ASCII);
     return Hashes.hmac(identity.keys().get().current(), purpose);
@@ -356,7 +362,8 @@ public final class LinkModule extends AbstractModule {
 
   /** Removes the data that a machine left on a stopped link under a temporary name. */
   public void tidy(LinkSetting link, NodeId past) {
-    // A broker retains nothing of a guest, and a hub soon forgets a stopped caller.
+    // Only shared folders need cleaning: brokers retain no guest data, and hubs soon forget stopped
+    // clients.
     if (link instanceof DropLinkSetting drop) {
       try {
         DropLink.remove(folder(settings, drop), past);
@@ -367,8 +374,8 @@ public final class LinkModule extends AbstractModule {
   }
 
   /**
-   * Removes what a stopped node wrote into shared folders with its old key. With the new one it
-   * would take that for another node's, and never replace it.
+   * Removes what a stopped node wrote into shared folders with its old key. With its new key, the
+   * node would treat these files as another node's and never replace them.
    */
   public static void forgetKey(Settings settings, Author oldKey) {
     for (LinkSetting link : settings.links()) {

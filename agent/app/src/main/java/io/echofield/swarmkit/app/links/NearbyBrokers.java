@@ -51,26 +51,29 @@ import org.slf4j.LoggerFactory;
  * Announces the node's broker on the local network, and connects to other brokers of the swarm that
  * are announced there.
  *
- * <p>One thread looks every second, another one examines new brokers. The node's start waits for
- * neither.
+ * <p>One thread polls every second, and another probes new brokers. Neither delays the node's
+ * startup.
  */
 public final class NearbyBrokers implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NearbyBrokers.class);
   private static final long LOOK_MILLIS = 1_000;
 
-  /** Announcements are renewed after this many looks: interfaces and keys change rarely. */
+  /** Number of polls between renewals of the announcement. Interfaces and keys change rarely. */
   private static final int LOOKS_A_REFRESH = 10;
 
-  /** A node without a peer asks for brokers again after this many looks. */
+  /** Number of polls between mDNS queries while the node has no peer. */
   private static final int LOOKS_A_QUERY = 60;
 
-  /** Addresses of one broker that are tried in one examination. */
+  /** Maximum number of a broker's addresses that one probe tries. */
   private static final int PLACES_MAX = 4;
 
-  /** Unused brokers that are listed, and that one run logs: anybody can announce any number. */
+  /**
+   * Maximum number of unused brokers that are listed, and logged per run, since anyone can announce
+   * any number.
+   */
   private static final int UNUSED_MAX = 16;
 
-  // fixed
+  // Set at construction.
   private final Settings settings;
   private final Identity identity;
   private final NodeDriver driver;
@@ -80,25 +83,28 @@ public final class NearbyBrokers implements AutoCloseable {
   private final ScheduledExecutorService watch = Daemons.timer("nearby");
   private final ScheduledExecutorService examiner = Daemons.timer("nearby-probe");
 
-  // the watching thread
+  // Confined to the watcher thread.
   private final Mdns mdns;
   private final BrokerSelection found;
   private final Map<LinkName, CompletableFuture<Void>> leaving = new TreeMap<>();
   private final Set<UnusedBroker> logged = new HashSet<>();
   private int looks;
 
-  // any thread reads
+  // Readable from any thread.
   private volatile List<DiscoveredBroker> sightings = List.of();
   private volatile List<UnusedBroker> unusedBrokers = List.of();
 
   /**
    * The node's own broker as others can reach it.
    *
-   * @param pin of its key; empty if it listens without TLS
+   * @param pin the pin of the broker's key; empty if it listens without TLS
    */
   public record OwnBroker(int port, Bytes pin) {}
 
-  /** {@code own} returns the node's broker; empty while no other machine can reach it. */
+  /**
+   * Creates the discovery service. {@code own} returns the node's broker; empty while no other
+   * machine can reach it.
+   */
   public NearbyBrokers(
       Settings settings,
       Identity identity,
@@ -117,12 +123,12 @@ public final class NearbyBrokers implements AutoCloseable {
 
   /** Starts in the background. */
   public void start() {
-    // Not immediately: small machines are busy while the node starts.
+    // Delay the first poll, because small machines are busy while the node starts.
     ScheduledFuture<?> unused =
         watch.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
   }
 
-  /** Returns the announced addresses of a broker whose key begins with {@code pin}. Any thread. */
+  /** Returns the announced addresses of a broker whose key begins with {@code pin}. Thread-safe. */
   public List<HostPort> placesOf(Bytes pin) {
     return placesOf(pin, sightings);
   }
@@ -137,7 +143,7 @@ public final class NearbyBrokers implements AutoCloseable {
         .toList();
   }
 
-  /** Returns the announced brokers that the node cannot use automatically. Any thread. */
+  /** Returns the announced brokers that the node cannot use automatically. Thread-safe. */
   public DiscoveryFields fields() {
     return new DiscoveryFields(unusedBrokers);
   }
@@ -255,7 +261,7 @@ public final class NearbyBrokers implements AutoCloseable {
         .map(claim -> row.apply(DiscoveryFields.OTHER_SWARM, ""));
   }
 
-  /** Joins two announcements of one broker on different networks. */
+  /** Merges two announcements of one broker on different networks. */
   private static Candidate both(Candidate one, Candidate other) {
     List<HostPort> places = new ArrayList<>(one.places());
     other.places().stream().filter(place -> !places.contains(place)).forEach(places::add);
@@ -378,7 +384,7 @@ public final class NearbyBrokers implements AutoCloseable {
     leaving.put(name, driver.removeLink(name));
   }
 
-  /** Keeps the links: they belong to the node. */
+  /** Stops discovery. The links stay open, because the node owns them. */
   @Override
   public void close() {
     examiner.shutdownNow();

@@ -26,14 +26,17 @@ public final class OwnAddresses {
     return OwnNetworks.now().forOthers().stream().map(OwnAddresses::literal).toList();
   }
 
-  /** Returns these and the addresses that only containers and virtual machines here can use. */
+  /**
+   * Returns the addresses of {@link #all}, plus those that only local containers and virtual
+   * machines can use.
+   */
   static List<String> withBridges() {
     return OwnNetworks.now().forEveryone().stream().map(OwnAddresses::literal).toList();
   }
 
   /**
-   * Returns whether a connection to this address would end at this machine itself. A host name is
-   * no address; no name server is asked.
+   * Returns whether a connection to this address would end at this machine itself. Host names are
+   * not resolved.
    */
   public static boolean isOwn(String address) {
     if (HostPort.isLoopback(address)) {

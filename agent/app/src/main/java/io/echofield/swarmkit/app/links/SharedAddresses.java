@@ -15,9 +15,10 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * The addresses that members dial while they are cut off, as an operator shared them (S-5).
+ * The fallback addresses, shared by an operator, to which members connect while they are cut off
+ * (S-5).
  *
- * @param replace whether one that works takes the place of a member's stored link
+ * @param replace whether a working address replaces a member's stored link
  */
 record SharedAddresses(List<String> urls, boolean replace) {
   static final int URLS_MAX = 4;
@@ -33,10 +34,16 @@ record SharedAddresses(List<String> urls, boolean replace) {
 
   private static final List<String> PARAMETERS = List.of("a", "b", "c", "d");
 
-  /** The newest tasks that are read; a floor forgets all but the one in force. */
+  /**
+   * Maximum number of recent tasks that are read. A retention floor discards all lists but the
+   * current one.
+   */
   private static final int TASKS_MAX = 256;
 
-  /** Without a user or any other option: neither a secret nor a file of the member can be named. */
+  /**
+   * Matches a URL that may be shared. It allows no user and no option but the pin, so it cannot
+   * refer to a member's secrets or files.
+   */
   private static final Pattern URL =
       Pattern.compile("(mqtts|https)://[A-Za-z0-9.:_/\\[\\]-]{1,120}\\?pin=[A-Za-z0-9_-]{43}");
 
@@ -44,7 +51,7 @@ record SharedAddresses(List<String> urls, boolean replace) {
     return URL.matcher(url).matches() && !new StoredLink(url).place().equals(url);
   }
 
-  /** Returns the lists in the ledger; the first is in force. */
+  /** Returns the address lists in the ledger, the current one first. */
   static List<StoredRecord<SharedAddresses>> lists(NodeClient client) {
     client.untilTrue(node -> node.ledger().index().recentNext());
     return client.ask(node -> TYPE.recent(node, TASKS_MAX));

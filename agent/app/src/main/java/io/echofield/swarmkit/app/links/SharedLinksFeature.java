@@ -35,22 +35,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Answers {@code link.share} and {@code link.shared}, and follows what operators have shared. It
- * has a thread only while there are such addresses, or entries arrive.
+ * Handles {@code link.share} and {@code link.shared}, and applies the addresses that operators
+ * share. Uses a thread only while shared addresses exist or entries arrive.
  */
 public final class SharedLinksFeature implements Feature {
   private static final String CALL = "link.share";
   private static final long LOOK_MILLIS = 2_000;
 
-  /** Between two looks at links to removed members. */
+  /** Interval between checks of the links to removed members. */
   private static final long SUSPEND_MILLIS = 10_000;
 
   /**
-   * The newest lists whose answers are read: a member that is away has answered only earlier ones.
+   * Maximum number of recent lists whose answers are read. An offline member has only answered
+   * earlier lists.
    */
   private static final int ANSWERED_LISTS_MAX = 8;
 
-  // fixed
+  // Set at construction.
   private final Settings settings;
   private final NodeDriver driver;
   private final NodeClient client;
@@ -58,12 +59,12 @@ public final class SharedLinksFeature implements Feature {
   private final KnownAddresses known;
   private final OnDemandTimer timer = new OnDemandTimer("shared-links", this::look);
 
-  // the timer's thread
+  // Confined to the timer's thread.
   private long arrivals = -1;
   private Optional<StoredRecord<SharedAddresses>> shared = Optional.empty();
   private Optional<MemberAnswer> answered = Optional.empty();
 
-  // guarded by this
+  // Guarded by this.
   private List<String> ownPins = List.of();
 
   /**
@@ -87,7 +88,7 @@ public final class SharedLinksFeature implements Feature {
     }
   }
 
-  /** Returns the addresses that are shared with a node. Not on its thread. */
+  /** Returns the addresses that are shared with a node. Must not be called on the driver thread. */
   public static List<String> urls(NodeDriver driver) {
     return urls(SharedAddresses.lists(new NodeClient(driver)).stream().findFirst());
   }
@@ -144,7 +145,8 @@ public final class SharedLinksFeature implements Feature {
             refuses ? State.REFUSED : State.APPLIED,
             new AddressAnswer(ownPins(), keepsEarlier).detail());
     if (!answered.equals(Optional.of(answer))) {
-      answer.give(list.key(), client); // a node that cannot write still dials
+      // If the answer cannot be written, the node still connects to the addresses.
+      answer.give(list.key(), client);
       answered = Optional.of(answer);
     }
   }
@@ -206,7 +208,10 @@ public final class SharedLinksFeature implements Feature {
         .with("dropped", urls(present).stream().filter(url -> !urls.contains(url)).toList());
   }
 
-  /** People type only the address: without a pin, it leads to the base. */
+  /**
+   * Adds the base's pin to an address that has none, and validates the result. Users normally enter
+   * only the address.
+   */
   private String pinned(String typed) {
     StoredLink bare = new StoredLink(typed);
     Optional<String> own = serves(bare.kind()) ? ownPins().stream().findFirst() : Optional.empty();
@@ -217,7 +222,7 @@ public final class SharedLinksFeature implements Feature {
     StoredLink link =
         client.ask(node -> BaseKey.find(node, own, links, known)).map(bare::withKey).orElse(bare);
     if (!SharedAddresses.isLegal(link.text())) {
-      // The text is not repeated, because it may hold a password.
+      // The error does not quote the address, because it may contain a password.
       throw new CallRefusal(
           Exit.USAGE,
           "a shared address must be mqtts://HOST[:PORT] or https://HOST:PORT, with no user"

@@ -32,13 +32,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Dials shared addresses while the node is cut off (S-6). Its own links keep trying meanwhile,
- * except for one to a removed member, which is itself a spare. One thread.
+ * Connects to shared addresses while the node is cut off (S-6). The configured links keep retrying
+ * meanwhile; a link to a removed member is itself treated as a fallback. Not thread-safe.
  */
 final class SpareLinks {
   private static final Logger LOG = LoggerFactory.getLogger(SpareLinks.class);
 
-  // fixed
+  // Set at construction.
   private final Settings settings;
   private final NodeDriver driver;
   private final LinkModule links;
@@ -46,12 +46,12 @@ final class SpareLinks {
   private final Contact contact;
   private final KnownAddresses known;
 
-  /** The node's own links, by address. */
+  /** The node's configured links, by address. */
   private final Map<String, LinkSetting> own = new TreeMap<>();
 
   private final Map<String, LinkName> dialled = new TreeMap<>();
 
-  /** The addresses of own links that are stopped. */
+  /** The addresses of the configured links that are suspended. */
   private final Set<String> suspended = new TreeSet<>();
 
   SpareLinks(
@@ -87,7 +87,8 @@ final class SpareLinks {
         valid,
         connected,
         connected.stream().filter(url -> hasContact(node, dialled.get(url)::equals)).toList());
-    // The key of a base passes to its successor, whose answer may still be on its way.
+    // Keep a removed base's address: its key passes to its successor, whose answer may not have
+    // arrived yet.
     known.drop(
         url -> isOwn(url) || removed.apply(url).filter(owner -> !owner.hasAuthority()).isPresent());
     return Stream.concat(valid.stream(), known.kept().stream()).distinct().toList();
@@ -106,8 +107,8 @@ final class SpareLinks {
    * Stops each stored link to a removed member while it is down and not needed. It stays stored,
    * because a new base may take over its address.
    *
-   * @param ownPins of the keys that this node serves
-   * @return whether there are such links; call again some seconds later then
+   * @param ownPins the pins of the keys that this node serves
+   * @return whether any link leads to a removed member; if so, call again in a few seconds
    */
   boolean suspendUnneeded(List<String> ownPins) throws AgentException {
     List<LinkSetting> orphans =
@@ -158,7 +159,10 @@ final class SpareLinks {
         .anyMatch(text -> new StoredLink(text).place().equals(link.address()));
   }
 
-  /** Begins and ends links; call every few seconds while there are addresses. */
+  /**
+   * Opens and closes the links to shared addresses. Call this every few seconds while such
+   * addresses exist.
+   */
   void look(List<String> urls, List<String> replacing) throws AgentException {
     long now = TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     boolean cutOff =
@@ -188,7 +192,10 @@ final class SpareLinks {
     }
   }
 
-  /** Another key at the same address is another machine, such as a new base. */
+  /**
+   * Returns whether a configured link already covers this URL. A different key at the same address
+   * means a different machine, such as a new base.
+   */
   private boolean isOwn(String url) {
     LinkSetting same = own.get(new StoredLink(url).place());
     return same != null && pinOf(same).map(pin -> url.endsWith("=" + pin)).orElse(true);
@@ -230,7 +237,10 @@ final class SpareLinks {
                     && node.hopTo(member.author(), link::equals).isPresent());
   }
 
-  /** Stores an address that works in place of the link to the same key, or to a removed member. */
+  /**
+   * Replaces a stored link with a working shared address, if that link has the same key or leads to
+   * a removed member.
+   */
   private void replaceBy(String url) throws AgentException {
     NodeFolders folders = new NodeFolders(settings.dataDir());
     StoredSettings stored = StoredSettings.read(folders);

@@ -19,18 +19,18 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Publishes task events to other programs. Looks every half second, on its own thread. */
+/** Publishes task events to other programs. Polls every half second, on its own thread. */
 public final class TaskEventPublisher implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TaskEventPublisher.class);
   private static final long LOOK_MILLIS = 500;
   private static final long ANSWER_SECONDS_MAX = 2;
 
-  // fixed
+  // Set at construction.
   private final NodeDriver driver;
   private final Consumer<Bytes> out;
   private final ScheduledExecutorService thread = Daemons.timer("task-events");
 
-  /** Empty until the node has answered once. Only one thread looks at a time. */
+  /** Tracks task changes; empty until the node has answered once. Guarded by {@code this}. */
   private Optional<TaskChanges> changes = Optional.empty();
 
   private TaskEventPublisher(NodeDriver driver, Consumer<Bytes> out) {
@@ -63,7 +63,7 @@ public final class TaskEventPublisher implements AutoCloseable {
         }
       } while (!all.isCurrent());
     } catch (IOException | RuntimeException e) {
-      // The store is down or the node is stopping: the next look continues here.
+      // The store is down or the node is stopping: the next poll resumes at the same position.
       LOG.debug("task-events=wait reason=\"{}\"", e.getMessage());
     }
   }
@@ -73,7 +73,7 @@ public final class TaskEventPublisher implements AutoCloseable {
         driver.query(question).orTimeout(ANSWER_SECONDS_MAX, TimeUnit.SECONDS));
   }
 
-  /** Publishes the last events; links still carry them. */
+  /** Stops polling and publishes the remaining events while the links are still open. */
   @Override
   public void close() {
     thread.shutdown();

@@ -10,9 +10,9 @@ import java.nio.file.Path;
 /** This node's invitations for machines, and accounts of other programs in its broker. */
 public record Admissions(Invitations invitations, ToolAccounts tools) {
   /**
-   * Reads both from the keys folder.
+   * Reads the invitations and accounts from the keys folder.
    *
-   * @throws AgentException if a file is damaged or open to others
+   * @throws AgentException if a file is damaged or accessible to other users
    */
   public static Admissions load(Path keys, String topicRoot) throws AgentException {
     try {

@@ -29,28 +29,31 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Changes the membership of a closed swarm, if this node has the authority's key. Any thread but
- * the node's.
+ * Changes the membership of a closed swarm, if this node has the authority's key. Thread-safe, but
+ * must not be called on the driver thread.
  */
 public final class Authority {
   /** Capabilities of the member that created the swarm or took it over. */
   public static final List<Capability> OPERATOR =
       List.of(Capability.R0, Capability.R1, Capability.R2, Capability.R3, Capability.OPERATOR);
 
-  /** The same, in the order that marks an operator without the authority's key. */
+  /**
+   * Capabilities of an operator without the authority key. Only their order distinguishes them from
+   * {@link #OPERATOR}.
+   */
   public static final List<Capability> SECOND_OPERATOR =
       List.of(Capability.OPERATOR, Capability.R0, Capability.R1, Capability.R2, Capability.R3);
 
   private static final List<Capability> MEMBER = List.of(Capability.R0, Capability.R1);
 
-  // fixed
+  // Set at construction.
   private final Path keys;
   private final Identity identity;
   private final NodeDriver driver;
 
   private volatile boolean refused;
 
-  // under this object's monitor
+  // Guarded by this object's monitor.
   private Optional<RosterWriter> writer = Optional.empty();
 
   public Authority(Path keys, Identity identity, NodeDriver driver) {
@@ -60,8 +63,8 @@ public final class Authority {
   }
 
   /**
-   * Returns whether this node was removed from its swarm: by the roster, or because a member's
-   * broker said so when it refused this node, which then gets no newer roster.
+   * Returns whether this node was removed from its swarm, according to the roster or to a member's
+   * broker that refused it. A refused node no longer receives roster updates.
    */
   public boolean hasLeft() {
     if (driver.links().stream()
@@ -73,7 +76,7 @@ public final class Authority {
   }
 
   /**
-   * Refuses a decision of a removed node: no member would accept it.
+   * Checks that this node is still a member. No member would accept changes from a removed node.
    *
    * @throws AgentException if this node was removed
    */
@@ -89,7 +92,7 @@ public final class Authority {
   /**
    * Returns the authority's key.
    *
-   * @throws AgentException if this node does not have it, or is not a member
+   * @throws AgentException if this node does not have the key, or is not a member
    */
   public Ed25519Signer signer() throws AgentException, KeyException {
     requireMember();
@@ -116,7 +119,8 @@ public final class Authority {
   }
 
   /**
-   * Returns the head of the newest floor; a new member starts no old task until it has that floor.
+   * Returns the head of the newest retention floor; a new member starts no old task until it has
+   * that floor.
    */
   public Optional<Entry> floorHead() {
     return driver.query(node -> node.ledger().floors().newestHead()).join();
@@ -132,7 +136,10 @@ public final class Authority {
     return find(each -> each.author().equals(author));
   }
 
-  /** Returns who uses the key of a member that asks for a new name, as {@link KeyUse#of} does. */
+  /**
+   * Returns whether another machine uses the key of a member that requests a new name; see {@link
+   * KeyUse#of}.
+   */
   KeyUse keyUse(Author author, Optional<Long> session, long watchedMillis) {
     if (author.equals(identity.signer().author())) {
       return KeyUse.ELSEWHERE;
@@ -154,7 +161,7 @@ public final class Authority {
         .isPresent();
   }
 
-  /** Records that a member has said that this node was removed. */
+  /** Records that a member has reported that this node was removed. */
   public void toldRemoved() {
     refused = true;
   }
@@ -180,7 +187,10 @@ public final class Authority {
     enter(name, publicKey, MEMBER);
   }
 
-  /** Makes a member an operator without the authority's key, durably, unless it is an operator. */
+  /**
+   * Durably makes a member an operator without the authority key. An existing operator is
+   * unchanged.
+   */
   public void appoint(Member member) throws AgentException, KeyException {
     enter(member.name(), member.publicKey(), SECOND_OPERATOR);
   }
@@ -198,7 +208,7 @@ public final class Authority {
             .map(Member::capabilities)
             .filter(has -> has.containsAll(least) && !least.equals(OPERATOR))
             .orElse(least);
-    // The latest item decides which holder of the authority key is the base.
+    // The latest roster item determines which holder of the authority key is the swarm's base node.
     boolean takesOver =
         least.equals(OPERATOR) && !driver.query(node -> node.roster().base()).join().equals(there);
     if (!takesOver
@@ -223,7 +233,7 @@ public final class Authority {
   /**
    * Removes a member and changes the swarm's key. Entries that the member wrote before stay valid.
    *
-   * @param lost whether its entries stay valid also if this node does not have them yet
+   * @param lost whether the member's entries that this node has not received yet also stay valid
    * @return the version of the roster
    */
   public long remove(Author author, boolean lost) throws AgentException, KeyException {
@@ -241,9 +251,9 @@ public final class Authority {
   }
 
   /**
-   * Lets the swarm encrypt for good, and returns the new version of the roster.
+   * Permanently enables encryption for the swarm, and returns the new roster version.
    *
-   * @param check runs on the node's thread with the roster that is changed; may throw
+   * @param check a precondition that runs on the driver thread before the roster changes; may throw
    */
   public long encrypt(Consumer<SwarmNode> check) throws AgentException, KeyException {
     return change(

@@ -36,7 +36,7 @@ public final class HubLogin implements HubCredentials {
     return new HubLogin(self, Bytes.EMPTY, () -> accountKey, Bytes.EMPTY);
   }
 
-  /** Returns credentials that also show this entry of the roster. */
+  /** Returns credentials that also present this roster entry as proof of membership. */
   public HubLogin showing(Bytes entry) {
     return new HubLogin(self, swarmId, secret, entry);
   }
@@ -52,7 +52,9 @@ public final class HubLogin implements HubCredentials {
     return new Proof(mac(secret.get(), covered), self.sign(covered), membership);
   }
 
-  /** {@code swarmId}: empty for a guest. */
+  /**
+   * Returns the bytes that the MAC and the signature cover. {@code swarmId} is empty for a guest.
+   */
   public static Bytes covered(Bytes swarmId, Bytes statement) {
     byte[] purpose = (PURPOSE + "\0").getBytes(StandardCharsets.US_ASCII);
     return Bytes.copyOf(purpose).concat(swarmId).concat(statement);

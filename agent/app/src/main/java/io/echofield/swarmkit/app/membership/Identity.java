@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * This node's key and the swarm that it belongs to, as the keys folder has them.
+ * This node's key and the swarm that it belongs to, as stored in the keys folder.
  *
  * @param closed the closed swarm as it was when this node joined; empty in an open swarm
  * @param keys the swarm's keys, which change while the node runs
@@ -70,13 +70,13 @@ public record Identity(
     }
   }
 
-  /** Returns all keys that this node has with this roster. */
+  /** Returns all swarm keys that this node can obtain from this roster. */
   public KeyChain keyChain(RosterState state) {
     return KeyChain.of(
         swarm, closed.map(ClosedSwarm::keyVersion).orElse(SwarmKeys.FIRST_VERSION), signer, state);
   }
 
-  /** Returns the authority's key in a keys folder, if it is that of this swarm. */
+  /** Returns the authority's key in a keys folder, if it belongs to this swarm. */
   public Optional<Ed25519Signer> authority(Path keysFolder) throws KeyException {
     return NewSwarm.authority(keysFolder)
         .filter(key -> swarm.authorityPublicKey().equals(Optional.of(key.publicKey())));

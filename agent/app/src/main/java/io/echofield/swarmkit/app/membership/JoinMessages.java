@@ -45,8 +45,8 @@ public final class JoinMessages {
   }
 
   /**
-   * Returns the request; empty if the sender does not know the invitation's secret or the key's
-   * owner did not sign it.
+   * Decrypts and verifies a request; empty if the sender does not know the invitation's secret or
+   * the key's owner did not sign it.
    */
   static Optional<EnrolMessage.Wish> wish(Invitation invitation, EnrolMessage.JoinRequest request) {
     return invitation
@@ -60,7 +60,9 @@ public final class JoinMessages {
                         wish.publicKey(), signed(invitation, wish.publicKey()), wish.signature()));
   }
 
-  /** Builds an answer that fits one request only, since a link may still hold old answers. */
+  /**
+   * Builds an answer that is valid for one request only, since a link may still hold old answers.
+   */
   public static Bytes answer(
       Invitation invitation,
       EnrolMessage.JoinRequest request,

@@ -54,14 +54,14 @@ public final class JoinResponder implements AutoCloseable {
           Daemons.named("join-responder"),
           new ThreadPoolExecutor.DiscardPolicy());
 
-  /** When each request for a new name first arrived, by its nonce. Used only on that thread. */
+  /** Arrival time of each rename request, by nonce. Confined to the executor's thread. */
   private final Map<Bytes, Long> firstAskedNanos = BoundedMap.fifo(WAITING_MAX);
 
   /**
-   * Answers requests from now on.
+   * Creates a responder that is ready for requests.
    *
-   * @param swarm with its present key
-   * @param links to this node's broker, as URIs for new members
+   * @param swarm supplies the swarm with its current key
+   * @param links supplies the URIs with which new members connect to this node's broker
    * @param post sends an answer
    * @param joined called before a new member is told that it has joined
    */
@@ -83,7 +83,7 @@ public final class JoinResponder implements AutoCloseable {
     thread.allowCoreThreadTimeOut(true);
   }
 
-  /** Answers a request, on a thread of its own, if it names an invitation of this node. */
+  /** Answers a request in the background if it refers to an invitation from this node. */
   public void requested(LinkName link, EnrolMessage.JoinRequest request) {
     if (invitations.named(request.invitation()).isPresent()) {
       thread.execute(() -> answer(link, request));
@@ -101,7 +101,7 @@ public final class JoinResponder implements AutoCloseable {
     try {
       KeyUse use = keyUse(invitation.get(), wish.get(), request.nonce());
       if (use == KeyUse.UNCLEAR) {
-        return; // the machine asks again
+        return; // The applicant will repeat its request.
       }
       grant = decide(invitation.get(), wish.get(), use);
     } catch (AgentException | KeyException | RuntimeException e) {
@@ -115,7 +115,8 @@ public final class JoinResponder implements AutoCloseable {
   }
 
   /**
-   * Looks for another user of the key only if a member would be renamed, which locks that one out.
+   * Checks whether another machine uses the applicant's key. Only a rename needs this check,
+   * because it would lock that machine out.
    */
   private KeyUse keyUse(Invitation invitation, EnrolMessage.Wish wish, Bytes nonce) {
     Author author = new Ed25519Verifier().author(wish.publicKey());
@@ -140,7 +141,8 @@ public final class JoinResponder implements AutoCloseable {
     Author author = new Ed25519Verifier().author(wish.publicKey());
     Optional<Invitation.End> end = invitation.end(System.currentTimeMillis());
     if (invitation.joined().contains(author)) {
-      // It repeats its request, or it was removed since.
+      // The machine has already used this invitation: it is repeating its request, or has since
+      // been removed.
       end =
           authority.member(author).isPresent()
               ? Optional.empty()
@@ -173,7 +175,8 @@ public final class JoinResponder implements AutoCloseable {
     }
     String wanted = invitation.node().map(NodeId::text).orElse(wish.name());
     boolean hasCopiedKey = wish.swarm().isEmpty() && otherName(author, wanted).isPresent();
-    // As a plain member, an operator's key would make all nodes drop what it shared and cancelled.
+    // If a former operator's key rejoined as an ordinary member, all nodes would discard its shared
+    // settings and cancellations.
     if (hasCopiedKey || authority.wasOperator(author)) {
       return EnrolMessage.Grant.refusedKey("upgrade this machine, then join with the same code");
     }

@@ -8,23 +8,27 @@ import java.util.Optional;
 
 /** Whether another machine uses the key of a member that asks for a new name. */
 enum KeyUse {
-  /** Only the machine that asks, as far as this node can see. */
+  /** Only the requesting machine uses the key, as far as this node can tell. */
   APPLICANT_ONLY,
   ELSEWHERE,
-  /** It is too early to say. */
+  /** The member has not been observed for long enough to decide. */
   UNCLEAR;
 
-  /** Two copies push each other off a broker, and each reconnects within 30 s. */
+  /**
+   * How long to watch for a duplicate node. Duplicates disconnect each other from a broker, and
+   * each reconnects within 30 s.
+   */
   static final long WATCH_MILLIS = 40_000;
 
-  /** By this uptime, a node has noticed its duplicate and reports it. */
+  /** Uptime after which a node would have detected and reported its duplicate. */
   private static final long NOTICED_SECONDS = 600;
 
   /**
-   * Judges by what this node hears of the member.
+   * Determines who uses the key from this node's view of the member.
    *
-   * @param session of the agent that asks, or 0 if none runs; earlier releases send none
-   * @param watchedMillis time since it first asked
+   * @param session the session of the requesting agent, or 0 if none is running; earlier releases
+   *     send none
+   * @param watchedMillis the time since the first request
    */
   static KeyUse of(PeerView member, Optional<Long> session, long watchedMillis) {
     boolean there = member.state().isThere();

@@ -20,7 +20,7 @@ public final class LostKeys {
   /**
    * Refuses a data folder that was used with a key that it no longer has. Changes nothing.
    *
-   * @param name under which the node is to start; empty for a command that only reads
+   * @param name the name under which the node will start; empty for a read-only command
    */
   public static void refuse(NodeFolders folder, Optional<NodeId> name) throws AgentException {
     Path keys = folder.keys();
@@ -39,7 +39,10 @@ public final class LostKeys {
     }
   }
 
-  /** A copy of a node gets its own identity by starting without the keys folder. */
+  /**
+   * Whether the folder belongs to the original node rather than a copy. A copy may start without
+   * the keys folder to get its own identity.
+   */
   private static boolean isSameNode(Path root, Optional<NodeId> name) {
     return ContinuityText.in(root)
         .filter(last -> last.path().equals(root.toString()))

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 
-/** Marks in a keys folder that the swarm's recovery file was written. */
+/** A marker file in the keys folder that shows that the swarm's recovery file was written. */
 public final class RecoveryMarker {
   public static final String NAME = "recovery.written";
 

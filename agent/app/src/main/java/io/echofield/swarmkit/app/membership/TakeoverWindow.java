@@ -10,18 +10,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 
 /**
- * The time in which a new machine that has taken over admits any node to its broker and hub (K-22).
- * Its recovery file may be older than the members, and their passwords can be checked only with the
- * roster that they bring.
+ * The period after a new machine takes over the swarm, during which its broker and hub admit any
+ * node (K-22). Members may have joined after the recovery file was written, and their passwords can
+ * be checked only against the roster that they supply.
  *
- * @param beginMillis by the wall clock; 0 if this node did not take over as a new machine
+ * @param beginMillis the wall-clock start time; 0 if this node did not take over as a new machine
  */
 public record TakeoverWindow(long beginMillis) {
   public static final String NAME = "takeover";
 
   private static final long OPEN_MILLIS = 3_600_000;
 
-  /** Reads when it began. */
+  /** Reads the window's start time from the keys folder. */
   public static TakeoverWindow read(Path keys) {
     try {
       return new TakeoverWindow(Long.parseLong(PrivateText.read(keys.resolve(NAME), 32).strip()));
@@ -30,7 +30,7 @@ public record TakeoverWindow(long beginMillis) {
     }
   }
 
-  /** Lets it begin now, for the next start of the node. */
+  /** Stores the current time as the window's start. Takes effect at the node's next start. */
   public static void begin(Path keys) throws KeyException {
     try {
       PrivateText.write(keys.resolve(NAME), System.currentTimeMillis() + "\n");
@@ -39,7 +39,10 @@ public record TakeoverWindow(long beginMillis) {
     }
   }
 
-  /** Returns whether it is open: for an hour, or until an earlier member has been heard. */
+  /**
+   * Returns whether the window is open. It closes after an hour, or when a message from an earlier
+   * member arrives.
+   */
   public boolean isOpen(NodeDriver driver, long nowMillis) {
     return beginMillis > 0
         && Math.abs(nowMillis - beginMillis) < OPEN_MILLIS

@@ -52,7 +52,8 @@ public final class ToolAccounts {
   /**
    * Creates an account, and returns its password, which is not stored.
    *
-   * @throws IllegalArgumentException if the account is not allowed, with one line for people
+   * @throws IllegalArgumentException if the account is not allowed; the message is one line for the
+   *     user
    * @throws IOException if it cannot be stored
    */
   public synchronized String add(String name, List<String> read, List<String> write)

@@ -1,5 +1,5 @@
 /**
- * Everything about who belongs to a swarm.
+ * Swarm membership: invitations, keys and the roster.
  *
  * <ul>
  *   <li>The commands are here: {@code SwarmCreation}, {@code SwarmInvite}, {@code SwarmJoin},
@@ -9,7 +9,7 @@
  *   <li>{@code roster} writes a new roster and brings the swarm's new key to every member.
  * </ul>
  *
- * <p>Signatures, certificates and private files are in {@code security}, which knows no members.
- * The core decides which roster is in force, in {@code core.ledger.RosterState}.
+ * <p>Signatures, certificates and private files are in {@code security}, which is independent of
+ * membership. The core decides which roster is in force, in {@code core.ledger.RosterState}.
  */
 package io.echofield.swarmkit.app.membership;

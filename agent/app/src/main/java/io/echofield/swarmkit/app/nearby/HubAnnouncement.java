@@ -10,14 +10,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * What a member that is cut off announces on its local networks (N-8). Its own key signs it, not
- * the swarm's, so that a member which missed a change of that key is still found.
+ * The announcement that a cut-off member broadcasts on its local networks (N-8). It is signed with
+ * the member's own key, so that a member that missed a rotation of the swarm key is still found.
  *
- * @param port of its hub
- * @param brokerPort of its embedded broker; 0 if that is not for other machines
- * @param pin of the key that both show
- * @param linked whether its own links lead to any member
- * @param served whether it reaches an operator in any way; false for an operator
+ * @param port the port of the member's hub
+ * @param brokerPort the port of the member's embedded broker; 0 if it does not listen for other
+ *     machines
+ * @param pin the pin of the TLS key that the hub and the broker present
+ * @param linked whether the member's regular links reach any other member
+ * @param served whether the member reaches an operator over any link; false for an operator
  */
 public record HubAnnouncement(
     Author member,
@@ -45,7 +46,7 @@ public record HubAnnouncement(
     return fields.concat(signer.sign(covered(swarm, fields, address)));
   }
 
-  /** Reads a datagram without checking its signature; empty if it is no notice. */
+  /** Reads a datagram without checking its signature; empty if it is not a valid announcement. */
   static Optional<HubAnnouncement> read(Bytes datagram) {
     if (datagram.size() != FIELD_BYTES + SIGNATURE_BYTES || !datagram.startsWith(MARK)) {
       return Optional.empty();

@@ -14,7 +14,10 @@ import java.util.Optional;
 public final class Membership {
   private Membership() {}
 
-  /** Returns this node's own entry; empty if it has none. The node's thread. */
+  /**
+   * Returns the roster entry that admitted this node; empty if there is none. Must be called on the
+   * driver thread.
+   */
   public static Bytes of(SwarmNode node) {
     return node.roster().ownAdmission(node.ledger().reader()).stream()
         .map(Entry::canonical)
@@ -22,7 +25,10 @@ public final class Membership {
         .orElse(Bytes.EMPTY);
   }
 
-  /** Whether the authority signed this entry for this swarm, and it makes a key a member. */
+  /**
+   * Whether the authority signed this entry for this swarm, and the entry admits the given public
+   * key as a member.
+   */
   public static boolean enrols(
       Bytes canonical, Bytes publicKey, SwarmHash hash, Bytes authorityKey) {
     return !canonical.isEmpty()

@@ -36,22 +36,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lets a node with the consent {@code nearby} sync with its neighbours, and adds what it hears of
- * them to {@code link.list}. One thread listens for notices, and looks at the node between them.
+ * Lets a node with the consent {@code nearby} sync with members on its local networks, and adds
+ * them to {@code link.list}. One thread receives announcements and polls the node in between.
  */
 public final class NearbyFeature implements Feature {
   private static final Logger LOG = LoggerFactory.getLogger(NearbyFeature.class);
 
   /**
-   * How often a node with contact reads the machine's networks; one that is cut off does always.
-   * Also the pause of a quiet node, so it must be shorter than {@link Contact#LOST_MILLIS}.
+   * Interval between scans of the machine's networks; a cut-off node scans at every poll. Also the
+   * poll interval of an idle node, so it must be shorter than {@link Contact#LOST_MILLIS}.
    */
   private static final long NETWORKS_MILLIS = 10_000;
 
   private static final int FILE_BYTES_MAX = Neighbours.CARRIED_MAX * (2 * Author.BYTES + 1);
   private static final Pattern KEY_ID = Pattern.compile("[0-9a-f]{" + 2 * Author.BYTES + "}");
 
-  // fixed
+  // Set at construction.
   private final Settings settings;
   private final Identity identity;
   private final NodeDriver driver;
@@ -60,8 +60,11 @@ public final class NearbyFeature implements Feature {
   private final Path carriedFile;
   private final Thread thread = Daemons.thread("neighbours", this::run);
 
-  // its thread
-  /** Anybody on the network can send datagrams; 250 hubs send 125 a second. */
+  // Confined to the listener thread.
+  /**
+   * Rate limit for incoming announcements. Anybody on the network can send datagrams; 250 hubs send
+   * 125 a second.
+   */
   private final TokenBucket datagrams = new TokenBucket(500, 250);
 
   private List<Author> carried = List.of();
@@ -69,7 +72,7 @@ public final class NearbyFeature implements Feature {
   private long announcedMillis;
   private long networksMillis;
 
-  // any thread
+  // Shared between threads.
   private volatile Optional<Broadcasts> socket = Optional.empty();
   private volatile boolean stopping;
   private volatile boolean cutOff;
@@ -78,7 +81,10 @@ public final class NearbyFeature implements Feature {
   private volatile List<NearbyFields.Unreachable> unreachable = List.of();
   private volatile String fault = "";
 
-  /** {@code brokerPort}: where the node's broker listens for other machines now; else 0. */
+  /**
+   * Creates the feature. {@code brokerPort} supplies the port on which the node's broker listens
+   * for other machines, or 0.
+   */
   public NearbyFeature(
       Settings settings,
       Identity identity,
@@ -176,7 +182,7 @@ public final class NearbyFeature implements Feature {
       cutOff = step.open();
       LOG.info("nearby={}", cutOff ? "cut-off" : "connected");
     }
-    // Each time, because a core that was rebuilt has forgotten it.
+    // Set the carried members at every poll, because a rebuilt core loses the list.
     if (!step.carried().isEmpty() || !carried.isEmpty() || cutOff) {
       driver.carry(step.carried());
     }
@@ -194,13 +200,13 @@ public final class NearbyFeature implements Feature {
     }
   }
 
-  /** Takes notices until the next look is due, or a new hub makes it due. */
+  /** Receives announcements until the next poll is due. A new hub brings that poll forward. */
   private void listen(Neighbours neighbours, Broadcasts network) throws IOException {
     long end = monoMillis() + (quiet ? NETWORKS_MILLIS : Neighbours.LOOK_MILLIS);
     for (long now = monoMillis(); now < end; now = monoMillis()) {
       Optional<Broadcasts.Heard> datagram = network.receive((int) (end - now));
       if (datagram.isPresent() && take(datagram.get(), neighbours)) {
-        // The same hub is about to be heard at its other addresses.
+        // Wait briefly for the same hub's announcements from its other addresses.
         end = Math.min(end, monoMillis() + Neighbours.LOOK_MILLIS / 10);
       }
     }
@@ -232,7 +238,10 @@ public final class NearbyFeature implements Feature {
     return Bytes.copyOf(address.getAddress());
   }
 
-  /** A van is often switched off between a station and the base. */
+  /**
+   * Reads the members whose reports this node carries. The list is stored because a mobile node is
+   * often switched off before it reaches the base.
+   */
   private List<Author> readCarried() {
     return KernelFiles.text(carriedFile, FILE_BYTES_MAX).stream()
         .flatMap(String::lines)
@@ -261,7 +270,10 @@ public final class NearbyFeature implements Feature {
             Optional.of(new NearbyFields.Search(cutOff, networks, heard, fault, unreachable))));
   }
 
-  /** Keeps the links, which belong to the node, but adds none after its return. */
+  /**
+   * Stops the search. Existing links stay open, because the node owns them, but none is added after
+   * this returns.
+   */
   @Override
   public void stop() {
     stopping = true;

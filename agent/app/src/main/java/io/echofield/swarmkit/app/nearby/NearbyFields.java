@@ -3,13 +3,13 @@ package io.echofield.swarmkit.app.nearby;
 import java.util.List;
 import java.util.Optional;
 
-/** What the search for neighbours adds to {@code link.list}, if it is on. */
+/** The fields that neighbour discovery adds to {@code link.list}, if it is enabled. */
 public record NearbyFields(Optional<Search> nearby) {
   /**
-   * The state of the search.
+   * The state of neighbour discovery.
    *
    * @param heard the members whose announcements arrive
-   * @param fault empty if it works
+   * @param fault the latest error; empty if discovery works
    */
   public record Search(
       boolean cutOff,
@@ -18,6 +18,6 @@ public record NearbyFields(Optional<Search> nearby) {
       String fault,
       List<Unreachable> unreachable) {}
 
-  /** A member that is heard, but cannot be called at the TCP port that it announces. */
+  /** A member whose announcements arrive, but whose announced TCP port is unreachable. */
   public record Unreachable(String node, String host, int port) {}
 }

@@ -33,12 +33,15 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens and closes the hub and the calls that {@link Neighbours} wants. One thread. */
+/**
+ * Opens and closes the node's hub and its outgoing links, as {@link Neighbours} decides. Not
+ * thread-safe.
+ */
 final class NeighbourLinks {
   private static final Logger LOG = LoggerFactory.getLogger(NeighbourLinks.class);
   private static final String NAME = "nearby";
 
-  // fixed
+  // Set at construction.
   private final Settings settings;
   private final Identity identity;
   private final NodeDriver driver;
@@ -62,7 +65,10 @@ final class NeighbourLinks {
     this.neighbours = neighbours;
   }
 
-  /** Returns the first free name: the store remembers every name that a link ever had. */
+  /**
+   * Returns the first free link name. Names are reused because the store remembers every name that
+   * a link ever had.
+   */
   static LinkName name(Settings settings, Set<LinkName> taken) {
     return IntStream.iterate(1, number -> number + 1)
         .mapToObj(number -> new LinkName(NAME + "-" + number))
@@ -132,7 +138,7 @@ final class NeighbourLinks {
     return new Open(hub, guard, key.pin());
   }
 
-  /** Returns the usual port, or 0 for any free one if that is taken. */
+  /** Returns the default port, or 0 for any free one if that is taken. */
   private static int port() {
     try (ServerSocket trial = new ServerSocket(Broadcasts.PORT)) {
       return trial.getLocalPort();
@@ -160,7 +166,7 @@ final class NeighbourLinks {
     driver.addLink(links.found(setting, driver.query(Membership::of).join()));
   }
 
-  /** Returns when another link may have the name. */
+  /** Closes a link and waits until its name can be reused. */
   private void end(LinkName link) {
     LOG.info("link={} found=no-more", link);
     links.forget(link);

@@ -19,57 +19,70 @@ import java.util.TreeSet;
 import java.util.function.BiFunction;
 
 /**
- * Decides when a node opens its hub, which announced hubs it calls, and whose health it carries
- * (N-7 to N-12). All nodes prefer the same hubs, so they meet without an election.
+ * Decides when a node opens its hub, which announced hubs it connects to, and whose health reports
+ * it forwards (N-7 to N-12). All nodes prefer the same hubs, so they meet without an election.
  *
- * <p>Callers pass the time in monotonic milliseconds, and carry out the steps. The node's thread.
+ * <p>Callers pass the time in monotonic milliseconds, and carry out the steps. Confined to the
+ * driver thread.
  */
 public final class Neighbours {
-  /** Interval between two looks. */
+  /** Interval between calls of {@link #look}. */
   public static final long LOOK_MILLIS = 2_000;
 
-  /** An unchanged notice is repeated after this time. */
+  /** Interval at which an unchanged announcement is repeated. */
   public static final long NOTICE_MILLIS = 4_000;
 
-  /** Most calls at a time, on all networks together. */
+  /** Maximum number of simultaneous outgoing connections, across all networks. */
   public static final int CALLS_MAX = 6;
 
-  /** On each network one hub to meet at, and a spare one. */
+  /** Number of preferred hubs per network: one as the meeting point, and one spare. */
   private static final int PREFERRED = 2;
 
-  /** A hub is gone after this time without a notice: Wi-Fi loses many broadcasts. */
+  /**
+   * Time without an announcement after which a hub is forgotten. It is long because Wi-Fi loses
+   * many broadcasts.
+   */
   private static final long GONE_MILLIS = 21_000;
 
-  /** How long a call may be down, and a hub unreachable through the preferred ones. */
+  /**
+   * Maximum time that a connection may be down, or that a hub may be unreachable through the
+   * preferred hubs.
+   */
   private static final long PATIENCE_MILLIS = 12_000;
 
   private static final long REST_MILLIS = 2_000;
   private static final long REST_MILLIS_MAX = 30_000;
 
-  /** Longer than a rest and the next call; after that the node no longer needs this hub. */
+  /**
+   * How long a connection failure is reported. It exceeds a backoff plus the next attempt, so an
+   * older failure means that the hub is no longer needed.
+   */
   private static final long FAILURE_SHOWN_MILLIS = 2 * (REST_MILLIS_MAX + PATIENCE_MILLIS);
 
-  /** Metered nodes wait up to this time, so that mostly one of them pays for a neighbour. */
+  /**
+   * Maximum delay before a metered node connects, so that usually only one such node pays for a
+   * neighbour's traffic.
+   */
   private static final long METERED_WAIT_MILLIS = 20_000;
 
-  /** Addresses of one hub, and members whose health is carried; further ones are ignored. */
+  /** Maximum number of addresses per hub. Further ones are ignored. */
   private static final int PLACES_MAX = 8;
 
   /** Maximum number of members whose health reports are carried. Further ones are ignored. */
   static final int CARRIED_MAX = 256;
 
-  /** Where a hub was heard: the name of an interface of this machine, and the hub's address. */
+  /** The source of a hub's announcement: the local interface's name and the hub's address. */
   public record Place(String network, String host) {}
 
   /** A link to a member's hub, or to its broker. */
   public record Call(LinkName link, HubAnnouncement hub, String host, boolean broker) {}
 
   /**
-   * What to do now.
+   * The changes to the hub and the links that the caller must apply after a poll.
    *
    * @param open whether the node's own hub runs and is announced
-   * @param linked for {@link HubAnnouncement#linked}
-   * @param served for {@link HubAnnouncement#served}
+   * @param linked the value to announce as {@link HubAnnouncement#linked}
+   * @param served the value to announce as {@link HubAnnouncement#served}
    * @param again whether to introduce the node again on all links
    * @param carried the members whose last reports the node passes on
    */
@@ -83,7 +96,7 @@ public final class Neighbours {
       List<Author> carried) {}
 
   private static final class Hub {
-    /** When each was last heard; IPv4 first. */
+    /** The time of the last announcement from each address, IPv4 addresses first. */
     final SortedMap<Place, Long> places =
         new TreeMap<>(
             Comparator.comparing((Place place) -> place.host().contains(":"))
@@ -97,7 +110,9 @@ public final class Neighbours {
     long restUntilMillis = Long.MIN_VALUE;
     int failures;
 
-    /** When a call to the hub itself last failed; empty once any call is up. */
+    /**
+     * When a connection to the hub (not its broker) last failed; empty once any connection is up.
+     */
     OptionalLong failedMillis = OptionalLong.empty();
 
     Author member() {
@@ -108,23 +123,23 @@ public final class Neighbours {
   private static final Comparator<Hub> BROKERS_THEN_LOWEST_KEY =
       Comparator.comparing((Hub hub) -> hub.notice.brokerPort() == 0).thenComparing(Hub::member);
 
-  // fixed
+  // Set at construction.
   private final Contact contact;
   private final boolean metered;
   private final BiFunction<Author, Set<LinkName>, LinkName> naming;
 
-  // while the node runs; both have only members
+  // In-memory state. Both maps contain only members.
   private final SortedMap<Author, Hub> hubs = new TreeMap<>();
   private final SortedMap<Author, Long> metMillis = new TreeMap<>();
   private long linksUp;
   private long watchedEventMono;
 
   /**
-   * Creates the decisions of a node that has just started.
+   * Creates the state for a node that has just started.
    *
-   * @param metered whether one of its own links is
-   * @param carried as in the last step before the start
-   * @param naming returns the name of a link to a member, which is none of the given ones
+   * @param metered whether any of the node's configured links is metered
+   * @param carried the members whose reports the node carried before it was restarted
+   * @param naming returns a name for a link to a member that is not among the given names
    */
   public Neighbours(
       Contact contact,
@@ -138,12 +153,12 @@ public final class Neighbours {
     carried.forEach(member -> metMillis.put(member, nowMillis));
   }
 
-  /** Whether no step can be due unless a hub is heard or contact is lost. */
+  /** Returns whether there is nothing to do until a hub is announced or contact is lost. */
   public boolean isQuiet(long nowMillis) {
     return contact.isSteady(nowMillis) && hubs.isEmpty() && metMillis.isEmpty() && linksUp == 0;
   }
 
-  /** Notes the moment at which a quiet node loses contact, between its rare looks. */
+  /** Records when an idle node loses contact between its infrequent polls. */
   public void watch(SwarmNode node, long nowMillis) {
     if (isQuiet(nowMillis) && node.now().monoMillis() != watchedEventMono) {
       watchedEventMono = node.now().monoMillis();
@@ -151,7 +166,7 @@ public final class Neighbours {
     }
   }
 
-  /** Takes a notice that another member has signed; returns whether its hub is new. */
+  /** Records another member's verified announcement, and returns whether its hub is new. */
   public boolean heard(HubAnnouncement notice, Place place, long nowMillis) {
     Hub hub = hubs.computeIfAbsent(notice.member(), any -> new Hub());
     boolean isNew = hub.notice == null;
@@ -171,7 +186,7 @@ public final class Neighbours {
     return List.copyOf(hubs.keySet());
   }
 
-  /** Returns the hubs that are heard although calls to them fail. */
+  /** Returns the hubs whose announcements arrive, but to which connections fail. */
   List<NearbyFields.Unreachable> unreachable(SwarmNode node, long nowMillis) {
     return hubs.values().stream()
         .filter(hub -> hub.failedMillis.isPresent())
@@ -183,7 +198,10 @@ public final class Neighbours {
         .toList();
   }
 
-  /** Returns what to do now. {@code ownBroker}: whether this node would announce a broker. */
+  /**
+   * Decides which links to open and close. {@code ownBroker} is whether this node would announce a
+   * broker.
+   */
   public Step look(SwarmNode node, boolean ownBroker, long nowMillis) {
     contact.update(node, nowMillis);
     List<LinkName> end = new ArrayList<>();
@@ -205,7 +223,8 @@ public final class Neighbours {
         begin.add(call);
       }
     }
-    // What neighbours reported has displaced the feed's reports, which the feed would not repeat.
+    // Reintroduce a metered node when a fallback link closes: neighbours' reports have replaced the
+    // feed's, which the feed would not resend.
     long before = linksUp;
     linksUp = contact.otherLinks(node);
     boolean again = metered && linksUp < before && contact.isLinked(node);
@@ -218,7 +237,10 @@ public final class Neighbours {
         open, open && contact.isLinked(node), served, again, end, begin, carried(node, nowMillis));
   }
 
-  /** Updates what is known of a hub; returns its link if that has failed or leads nowhere. */
+  /**
+   * Updates a hub's state. Returns the link to close if the connection has timed out or the hub has
+   * no address left.
+   */
   private Optional<LinkName> follow(Hub hub, SwarmNode node, long now) {
     Optional<Call> up =
         hub.call.filter(
@@ -230,7 +252,8 @@ public final class Neighbours {
       hub.failures = 0;
       hub.failedMillis = OptionalLong.empty();
     }
-    // A broker stops announcing itself once its callers have ended its own isolation.
+    // Keep the addresses of a connected broker: it stops announcing itself once its clients have
+    // restored its contact.
     if (up.filter(Call::broker).isEmpty() || !contact.isCutOff()) {
       hub.places.values().removeIf(heard -> now - heard > GONE_MILLIS);
     }
@@ -247,7 +270,8 @@ public final class Neighbours {
       metMillis.put(hub.member(), now);
     }
     if (hub.call.isPresent() && now - hub.upMillis >= PATIENCE_MILLIS) {
-      // A neighbour that has left stopped announcing itself when the call went down.
+      // Report a failure only if announcements continued after the link went down; otherwise the
+      // neighbour has simply left.
       boolean stillHeard =
           hub.places.values().stream().anyMatch(heard -> heard - hub.upMillis > NOTICE_MILLIS);
       if (stillHeard && !hub.call.get().broker()) {
@@ -280,7 +304,7 @@ public final class Neighbours {
         preferred |= before.merge(network, 1, Integer::sum) <= PREFERRED;
       }
       boolean broker = hub.notice.brokerPort() != 0;
-      // Of two hubs only one calls the other.
+      // If both nodes run a hub, only one of them connects to the other.
       boolean callsHere =
           contact.isCutOff()
               && (broker == ownBroker ? node.self().compareTo(hub.member()) < 0 : ownBroker);
@@ -288,7 +312,8 @@ public final class Neighbours {
         (preferred && !callsHere ? wanted : others).add(hub);
       }
     }
-    // Such as one with an old roster, which does not know the preferred hubs.
+    // Also connect to one hub that is otherwise unreachable, for example because its old roster
+    // lacks the preferred hubs.
     others.stream()
         .filter(hub -> isLeftOut(hub, node, now))
         .min(Comparator.comparing(hub -> hub.call.isEmpty()))
@@ -296,13 +321,16 @@ public final class Neighbours {
     return wanted.subList(0, Math.min(CALLS_MAX, wanted.size()));
   }
 
-  /** Whether a call would add anything to this node's own links, and is worth its price. */
+  /**
+   * Returns whether connecting to a hub would add reachability beyond the regular links, and is
+   * worth any metered traffic.
+   */
   private boolean needs(Hub hub, SwarmNode node, long now) {
     Author member = hub.member();
     if (hub.call.isPresent()) {
       return !(hub.notice.linked() && contact.hears(node, member));
     }
-    // Each caller uploads what it hears from the hub.
+    // Every node that connects uploads what it receives from the hub.
     boolean pays = metered && !contact.isCutOff() && !node.ledger().operator(member);
     long waitMillis =
         Long.remainderUnsigned(node.rank(member.bytes(), node.self()), METERED_WAIT_MILLIS);
@@ -319,12 +347,15 @@ public final class Neighbours {
         .orElse(now - hub.reachedMillis >= PATIENCE_MILLIS);
   }
 
-  /** After a failure it tries the next address, and the hub in place of the broker. */
+  /**
+   * Plans a connection to a hub. After a failure, it uses the next address, and the hub instead of
+   * the broker.
+   */
   private static Call call(Hub hub, LinkName link, SwarmNode node, long now) {
     List<Place> places = List.copyOf(hub.places.keySet());
     String host = places.get(hub.failures % places.size()).host();
-    // A broker admits only the members of its own roster, and its links take no address with a
-    // zone.
+    // A broker admits only the members of its own roster, and MQTT links do not support IPv6 zone
+    // IDs.
     boolean broker =
         !host.contains("%")
             && hub.notice.brokerPort() != 0
@@ -336,7 +367,10 @@ public final class Neighbours {
     return call;
   }
 
-  /** A report has been delivered once the node has had steady contact after the meeting. */
+  /**
+   * Returns the members whose reports are still carried. A report counts as delivered once the node
+   * has had steady contact after receiving it.
+   */
   private List<Author> carried(SwarmNode node, long now) {
     metMillis.keySet().removeIf(member -> node.roster().member(member).isEmpty());
     metMillis

@@ -65,15 +65,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The node inside an agent, from its keys to its links and its broker, as long as it belongs to one
- * swarm: an agent that changes its swarm stops one and starts another.
+ * The node inside an agent, with its keys, links and broker. An instance belongs to one swarm; to
+ * change swarms, the agent stops it and starts another.
  */
 public final class AgentNode implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(AgentNode.class);
   private static final Key<Optional<BrokerFactory>> BROKERS = new Key<>() {};
   private static final long STOP_GRACE_MILLIS = 3_000;
 
-  // fixed
+  // Set at construction.
   private final boolean live;
   private final Identity identity;
   private final Admissions admissions;
@@ -81,7 +81,7 @@ public final class AgentNode implements AutoCloseable {
   private final AgentJobs jobs;
   private final Timers timers = new Timers();
 
-  /** Empty for a node that does not run. */
+  /** The components of a live node; empty for an offline node. */
   private final Optional<NodeComposition> parts;
 
   private final Optional<SettingsReloader> reloader;
@@ -92,10 +92,10 @@ public final class AgentNode implements AutoCloseable {
   private final FeatureSet features;
   private final List<Reason> tolerated;
 
-  // set while it starts
+  // Set during startup.
   private final List<LocalClient> brokerClients = new ArrayList<>();
 
-  /** Closes the parts that nobody asks for and that are independent of each other. */
+  /** Close actions for independent components that need no field of their own. */
   private final List<Runnable> closers = new ArrayList<>();
 
   private volatile Optional<BrokerHost> broker = Optional.empty();
@@ -104,7 +104,7 @@ public final class AgentNode implements AutoCloseable {
   private Optional<TaskIndexFile> foldedTasks = Optional.empty();
   private boolean running;
 
-  // changed by shared settings
+  // Replaced when shared settings change.
   private volatile List<SharedText> sharedTexts;
   private volatile Settings settings;
   private volatile ActionCatalog catalog;
@@ -145,7 +145,7 @@ public final class AgentNode implements AutoCloseable {
             () -> broker.map(BrokerHost::text).orElse(""),
             this::problems,
             injector.getInstance(DataUseSource.class));
-    // Commands must be quick, so they leave out the actions of plugins: loading takes a while.
+    // Offline commands omit the actions of plugins, which are slow to load.
     KnownActions actions =
         new KnownActions(
             new ActionCatalog(catalog.withoutOrders().actions(), () -> this.catalog.orders()),
@@ -156,7 +156,10 @@ public final class AgentNode implements AutoCloseable {
     this.features = new FeatureSet(injector.getInstance(NodeComposition.FEATURES));
   }
 
-  /** What this machine accepts is known before it has answered. */
+  /**
+   * Whether a shared script is on its way to a target. For this node, the local settings already
+   * show whether it will be accepted.
+   */
   private boolean isArriving(SwarmNode node, Author target, ActionName script) {
     SharingSetting sharing = settings.remediation().sharing();
     boolean takesScripts = sharing.scripts() && !sharing.keeps("remediation");
@@ -184,9 +187,9 @@ public final class AgentNode implements AutoCloseable {
    * the caller holds the lock of the data folder and has finished any move to another swarm there.
    *
    * @param brokerSlot holds the broker, which outlives the node; the caller stops it
-   * @param jobs has the scripts, which outlive it too
-   * @param stop what a call to stop the agent does
-   * @throws AgentException if it cannot start; nothing else is left running then
+   * @param jobs holds the running scripts, which also outlive the node
+   * @param stop the callback for a request to stop the agent
+   * @throws AgentException if the node cannot start; nothing else is left running
    */
   public static AgentNode start(
       Settings configured,
@@ -202,7 +205,7 @@ public final class AgentNode implements AutoCloseable {
   /**
    * Opens the store of a node that does not run, without links, checks or tasks.
    *
-   * @throws AgentException if an agent holds it, or it cannot be opened
+   * @throws AgentException if another agent has locked the store, or it cannot be opened
    */
   public static AgentNode offline(Settings configured, List<FeatureModule> modules, Runnable stop)
       throws AgentException {
@@ -231,7 +234,7 @@ public final class AgentNode implements AutoCloseable {
     }
   }
 
-  /** Starts what other nodes and programs connect to. */
+  /** Starts the task event publisher, broker, mDNS discovery and hub, as configured. */
   private void listen(LinkModule links) throws AgentException {
     if (settings.tools().taskEvents()) {
       closers.add(TaskEventPublisher.start(driver, links.notices()::tellTask)::close);
@@ -265,7 +268,7 @@ public final class AgentNode implements AutoCloseable {
     }
   }
 
-  /** See {@link NodeConfiguration#use}. One thread. */
+  /** Applies shared settings; see {@link NodeConfiguration#use}. Not thread-safe. */
   boolean use(List<SharedText> texts) {
     Settings next = SharedLayers.over(settings.own(), texts);
     boolean used = next.equals(settings) || reloader.orElseThrow().to(next);
@@ -282,18 +285,24 @@ public final class AgentNode implements AutoCloseable {
   }
 
   /**
-   * Whether an action runs that a restart of the node would end. None does while its store is down.
+   * Whether an action is running that a restart would interrupt. Returns false while the store is
+   * unavailable.
    */
   public boolean acts() {
     return driver.acts().exceptionally(refused -> false).join();
   }
 
-  /** Returns the shared settings with which the node runs or would start, the last on top. */
+  /**
+   * Returns the shared settings with which the node runs or would start, with later ones taking
+   * precedence.
+   */
   public List<SharedText> sharedTexts() {
     return sharedTexts;
   }
 
-  /** Over TLS a broker knows members by their keys; an open swarm has none. */
+  /**
+   * Rejects a TLS broker in an open swarm, which has no member keys to authenticate clients with.
+   */
   private static void requireClosedSwarmForTls(Settings settings, Identity identity)
       throws AgentException {
     if (settings.broker().tls().isPresent() && identity.closed().isEmpty()) {
@@ -304,7 +313,10 @@ public final class AgentNode implements AutoCloseable {
     }
   }
 
-  /** The configuration with the settings that commands keep in the data folder, and shared ones. */
+  /**
+   * Returns the effective settings: the configuration, the settings stored in the data folder, and
+   * shared settings.
+   */
   public Settings settings() {
     return settings;
   }
@@ -313,7 +325,7 @@ public final class AgentNode implements AutoCloseable {
     return identity;
   }
 
-  /** The closed swarm that it belongs to; empty in an open one. */
+  /** Returns the node's closed swarm; empty if its swarm is open. */
   public Optional<ClosedSwarm> closed() {
     return identity.closed();
   }
@@ -356,7 +368,7 @@ public final class AgentNode implements AutoCloseable {
     return features;
   }
 
-  /** Returns a part that a module binds as a singleton. */
+  /** Returns a component that a Guice module binds as a singleton. */
   public <T> T part(Class<T> type) {
     return injector.getInstance(type);
   }
@@ -370,12 +382,12 @@ public final class AgentNode implements AutoCloseable {
     return live;
   }
 
-  /** Empty for a node that does not run. */
+  /** Returns the link module; empty for an offline node. */
   Optional<LinkModule> links() {
     return parts.map(NodeComposition::links);
   }
 
-  /** Lets a feature into the broker, which starts after the features. */
+  /** Registers a feature as a client of the broker, which starts after the features. */
   void admit(LocalClient client) {
     brokerClients.add(client);
   }
@@ -388,7 +400,7 @@ public final class AgentNode implements AutoCloseable {
 
   /** Stops the node. Unless that is {@code planned}, its peers expect it back. */
   public void close(boolean planned) {
-    // First: features may take seconds to stop, and no machine must join meanwhile.
+    // Run these first: features may take seconds to stop, and no machine may join in the meantime.
     closers.forEach(Runnable::run);
     timers.close();
     features.stop();
@@ -422,7 +434,7 @@ public final class AgentNode implements AutoCloseable {
     }
   }
 
-  /** For new members: each address at which others can reach this node, with its full key. */
+  /** Returns the link URIs for new members: each address of this node, with its full key pin. */
   List<String> ownLinks() {
     List<String> links = new ArrayList<>();
     broker.ifPresent(here -> links.addAll(here.links()));

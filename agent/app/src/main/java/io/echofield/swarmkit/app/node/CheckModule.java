@@ -11,7 +11,7 @@ import io.echofield.swarmkit.feature.ExecutionHook;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The checks of this machine, by name. */
+/** Binds this machine's health checks by name. */
 record CheckModule(Settings settings) implements Module {
 
   @Override

@@ -64,7 +64,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The core with its codecs, and the loop that drives it. */
+/** Provides the node's core, its codecs and its driver. */
 public final class CoreModule extends AbstractModule {
   @Override
   protected void configure() {
@@ -177,7 +177,9 @@ public final class CoreModule extends AbstractModule {
         .toList();
   }
 
-  /** With this node's name as a label, unless the configuration gives that label another value. */
+  /**
+   * Returns the node's labels, including its name unless the configuration overrides that label.
+   */
   private static SortedMap<String, String> labels(Settings settings) {
     SortedMap<String, String> labels = new TreeMap<>(settings.labels());
     labels.putIfAbsent(Settings.NODE_LABEL, settings.nodeId().text());
@@ -210,7 +212,7 @@ public final class CoreModule extends AbstractModule {
                   gate,
                   new SecureRandom(),
                   Optional.of(profile)),
-              // Links that a node found by itself begin anew at each start.
+              // The saved state of automatically discovered links is discarded at each start.
               restored.withLinks(
                   link ->
                       settings.links().contains(link)
@@ -233,7 +235,7 @@ public final class CoreModule extends AbstractModule {
     return new PrefetchVerifier(new Ed25519Verifier(), Runtime.getRuntime().availableProcessors());
   }
 
-  /** Empty in an open swarm, whose key never changes. */
+  /** Provides the roster watch; empty in an open swarm, whose key never changes. */
   @Provides
   @Singleton
   Optional<RosterWatch> rosterWatch(

@@ -51,8 +51,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Binds the context of features, and the ports through which some reach what only the composition
- * knows: released settings records, membership, links and the broker.
+ * Binds the feature context, and the interfaces through which features access the node's settings
+ * records, membership, links and broker.
  */
 final class FeaturePorts extends AbstractModule {
   private final AgentNode node;
@@ -166,7 +166,7 @@ final class FeaturePorts extends AbstractModule {
               ? Optional.of(node.authority().signer())
               : Optional.empty();
         } catch (AgentException | KeyException e) {
-          return Optional.empty(); // the commands that need the key report it
+          return Optional.empty(); // Commands that need the authority key report this error.
         }
       }
 

@@ -9,7 +9,7 @@ import io.echofield.swarmkit.wire.HealthJson;
 import java.util.Optional;
 
 /**
- * The health documents that a node writes: its own, and as a gateway those of others. Any thread.
+ * Renders the JSON health documents of this node and, on a gateway, of relayed nodes. Thread-safe.
  */
 record HealthDocuments(NodeId self, String version) implements HealthText {
 

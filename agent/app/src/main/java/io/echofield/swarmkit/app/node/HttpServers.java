@@ -31,7 +31,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 
-/** An agent's HTTP server, with the handlers that features add to it. Any thread. */
+/** An agent's HTTP server, with the handlers that features add to it. Thread-safe. */
 public final class HttpServers implements AutoCloseable {
   private final ApiServer server;
   private final List<Runnable> closers = new ArrayList<>();
@@ -43,8 +43,8 @@ public final class HttpServers implements AutoCloseable {
   /**
    * Starts the server.
    *
-   * @param driver of the node that runs now
-   * @throws AgentException if an address is taken, or the secrets cannot be written; nothing
+   * @param driver supplies the driver of the current node
+   * @throws AgentException if an address is in use, or the secrets cannot be written; nothing
    *     listens then
    */
   public static HttpServers open(
@@ -93,7 +93,10 @@ public final class HttpServers implements AutoCloseable {
     return server.port();
   }
 
-  /** Browsers of other machines know this node by the key of its broker. */
+  /**
+   * Returns the dashboard's remote listener, if configured. With TLS it uses the broker's
+   * certificate.
+   */
   private static Optional<HttpContext.Remote> remote(Settings settings) throws AgentException {
     if (settings.tools().page().isEmpty()) {
       return Optional.empty();
@@ -123,7 +126,7 @@ public final class HttpServers implements AutoCloseable {
       try {
         return ApiServer.start(http.host(), last, api, token.hex());
       } catch (BindException e) {
-        // Another process has it by now.
+        // Another process now uses the previous port; fall back to any free one.
       }
     }
     return ApiServer.start(http.host(), http.port(), api, token.hex());
@@ -141,7 +144,9 @@ public final class HttpServers implements AutoCloseable {
     }
   }
 
-  /** The handlers of features are closed first: their event streams never end. */
+  /**
+   * Stops the server. Closes the features' handlers first, because their event streams never end.
+   */
   @Override
   public void close() {
     closers.forEach(Runnable::run);

@@ -19,16 +19,16 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** All checks of this machine, for a look without an agent. */
+/** Creates this machine's health checks, so that they can also run without an agent. */
 public final class LocalChecks {
   private static final Key<Map<String, HealthCheck>> CHECKS = new Key<>() {};
 
   private LocalChecks() {}
 
   /**
-   * Those of the machine itself, of the configuration, and of plugins.
+   * Returns the built-in, configured and plugin checks by name.
    *
-   * @param folder on the disk of the node's data
+   * @param folder a folder on the disk that holds the node's data
    */
   public static SortedMap<String, HealthCheck> all(Path folder, Settings settings) {
     SortedMap<String, HealthCheck> own = configured(folder, settings);
@@ -51,7 +51,7 @@ public final class LocalChecks {
     return new TreeMap<>(all);
   }
 
-  /** Those of the machine itself and of the configuration, and those that only rules ask for. */
+  /** Returns the built-in and configured checks, plus those whose readings only rules use. */
   static SortedMap<String, HealthCheck> configured(Path folder, Settings settings) {
     SortedMap<String, HealthCheck> checks = HostChecks.all(folder, settings.checks());
     for (ResourceUsage.Resource resource : ResourceUsage.Resource.values()) {
@@ -60,7 +60,8 @@ public final class LocalChecks {
               .flatMap(rule -> rule.terms().stream())
               .anyMatch(term -> term.reading().equals(resource.reading()));
       if (isRead && !checks.containsKey(resource.key())) {
-        // Not by the key, which the check of a plugin may have.
+        // Register under the reading's name, because a plugin's check may already use the resource
+        // key.
         checks.put(
             resource.reading(),
             new ResourceUsage(resource, Optional.empty()).check(resource.key()));

@@ -22,14 +22,17 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
- * Reports deleted files that the next start needs. The node works on from memory and open files, so
- * nothing else would show the loss in time. There is no reading while nothing is lost.
+ * Reports deleted files that the next start needs. The node keeps working from memory and open
+ * files, so nothing else would show the loss in time. There is no reading while nothing is lost.
  */
 final class LostFilesCheck implements HealthCheck {
   private final NodeStore store;
   private final List<Path> keys;
 
-  /** A node has only some of them, and gets others while it runs. */
+  /**
+   * The key files that have existed during this run. A node has only some, and may create others
+   * later.
+   */
   private final Set<Path> seen = ConcurrentHashMap.newKeySet();
 
   @Inject
@@ -55,7 +58,10 @@ final class LostFilesCheck implements HealthCheck {
     return look(deadlineNanos).readings();
   }
 
-  /** Lost keys hide a lost ledger, whose remedy is a restart that would fail. */
+  /**
+   * Reports lost files. Lost keys take priority over a lost ledger, because the restart that
+   * repairs the ledger would fail without them.
+   */
   @Override
   public Findings look(long deadlineNanos) {
     noteKeys();

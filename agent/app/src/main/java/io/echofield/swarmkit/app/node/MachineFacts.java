@@ -9,22 +9,28 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Reads the operating system, addresses and boot for the profile of one run of a node. */
+/**
+ * Reads the operating system, IP addresses and the machine's uptime at node start, for the node's
+ * profile.
+ */
 final class MachineFacts {
   private static final long FRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
   private static final int ADDRESSES_MAX = 4;
   private static final int SYSTEM_BYTES_MAX = 64;
   private static final String NAME_KEY = "PRETTY_NAME=";
 
-  // fixed
+  // Set at construction.
   private final Path root;
   private final long startSeconds;
 
-  // guarded by this
+  // Guarded by this object's monitor.
   private NodeProfile.Machine facts;
   private long readNanos;
 
-  /** Call when the node starts. {@code root} contains {@code etc} and {@code proc}. */
+  /**
+   * Records the current uptime, so call it when the node starts. {@code root} contains {@code etc}
+   * and {@code proc}.
+   */
   MachineFacts(Path root) {
     this.root = root;
     String seconds = KernelFiles.whole(root.resolve("proc/uptime")).split("\\.", 2)[0];
@@ -36,7 +42,8 @@ final class MachineFacts {
       readNanos = System.nanoTime();
       List<String> addresses =
           OwnAddresses.all().stream().limit(ADDRESSES_MAX).map(MachineFacts::shortened).toList();
-      // The node's thread asks too, and must not wait for a disk.
+      // Read the system name only once: the driver thread also calls this, and must not block on a
+      // disk.
       facts =
           new NodeProfile.Machine(
               facts == null ? system() : facts.system(), addresses, startSeconds);
@@ -49,7 +56,7 @@ final class MachineFacts {
     return address.replaceFirst("(:0){2,}(:|$)", "::");
   }
 
-  /** Source: os-release(5). */
+  /** Returns the operating system's name from os-release(5), and the CPU architecture. */
   private String system() {
     String name =
         KernelFiles.text(root.resolve("etc/os-release"))

@@ -8,12 +8,13 @@ import io.echofield.swarmkit.wire.BundleKey;
 import java.util.Optional;
 
 /**
- * The keys of a running node for carried files. They are computed again only when the roster grows.
+ * Supplies a running node's keys for exported and imported bundles. They are recomputed only when
+ * the roster grows.
  */
 final class NodeCarryKeys implements CarryKeys {
   private final AgentNode node;
 
-  // the node's thread
+  // Confined to the driver thread.
   private int rosterItems = -1;
   private Optional<KeyChain> chain = Optional.empty();
 

@@ -26,10 +26,10 @@ record NodeComposition(LinkModule links, RemedyModule.Memory memory, Injector in
   static final Key<Set<Feature>> FEATURES = new Key<>() {};
 
   /**
-   * Composes a node that runs.
+   * Creates the components of a live node.
    *
    * @param features the modules of all features, and of their ports
-   * @param plugins modules of other jars
+   * @param plugins the modules of plugins
    */
   static NodeComposition live(
       Stage stage,
@@ -62,7 +62,7 @@ record NodeComposition(LinkModule links, RemedyModule.Memory memory, Injector in
     return new NodeComposition(links, memory, injector(stage, settings, identity, modules));
   }
 
-  /** Composes a node that does not run, of which only the store is open. */
+  /** Creates the components of an offline node, which only opens its store. */
   static Injector offline(Settings settings, Identity identity, Module features) {
     return injector(
         Stage.PRODUCTION,

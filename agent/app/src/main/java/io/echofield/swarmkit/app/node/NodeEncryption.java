@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Shows a node's keys, authority and links to the feature that switches encryption on. */
+/** Exposes a node's keys, authority and links to the feature that switches encryption on. */
 record NodeEncryption(AgentNode node) implements EncryptionSwitch {
   @Override
   public boolean isOn() {
@@ -27,7 +27,7 @@ record NodeEncryption(AgentNode node) implements EncryptionSwitch {
     try {
       return node.authority().isHere() && !node.authority().hasLeft();
     } catch (KeyException e) {
-      return false; // the commands that need the key report it
+      return false; // Commands that need the authority key report this error.
     }
   }
 
@@ -55,7 +55,7 @@ record NodeEncryption(AgentNode node) implements EncryptionSwitch {
         settings.links().stream().filter(one -> one.name().equals(name)).findFirst();
     String health = "health, with names of checks and schedules and their values, in ";
     if (link.isEmpty()) {
-      // The node's own broker, or one that it found.
+      // An unconfigured link may lead to the embedded broker or to a discovered one.
       boolean isBroker =
           node.driver().links().stream()
               .anyMatch(one -> one.name().equals(name) && one.status().kind().equals("mqtt"));

@@ -19,12 +19,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Shows a node to its features. */
+/** The context through which features access their node. */
 record NodeFeatureContext(AgentNode node, SettingValues values, Timers timers)
     implements FeatureContext {
   /**
-   * Returns the values of all settings of features. Some are components of released records, which
-   * programs may have created themselves.
+   * Returns the values of all feature settings. Some come from the public settings records, which
+   * an embedding program may have built itself.
    */
   static SettingValues values(Settings settings) {
     NoticeSetting notices = settings.notices();

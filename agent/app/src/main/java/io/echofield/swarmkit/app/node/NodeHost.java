@@ -7,52 +7,56 @@ import io.echofield.swarmkit.app.SettingsResult;
 import io.echofield.swarmkit.core.id.NodeId;
 import java.util.Optional;
 
-/** What calls need of an agent: its settings, the node that runs now, and a way to restart it. */
+/**
+ * The agent as seen by API call handlers: its settings, its current node, and methods to restart
+ * that node.
+ */
 public interface NodeHost {
-  /** A change to the data folder of a node that is stopped for it. */
+  /** A change to the data folder that is applied while the node is stopped. */
   interface Change<T> {
     T make() throws AgentException;
   }
 
   /**
-   * Stops the node, changes its folder, and starts the node again from it. The agent keeps
-   * answering.
+   * Stops the node, changes its folder, and starts the node again from it. The agent's API stays
+   * up.
    *
    * @param from the node that the change was prepared for
-   * @throws AgentException if another one runs by now, or as the change throws it; the node runs
-   *     again then. If it cannot start again, the agent ends.
+   * @throws AgentException if the node has been replaced in the meantime, or if the change fails.
+   *     After a failed change the node is restarted; if that fails too, the agent stops.
    */
   <T> T change(AgentNode from, Change<T> change) throws AgentException;
 
-  /** Returns what reads options and files again; empty if a program made the settings. */
+  /** Returns the source for reloading the settings; empty if an embedding program built them. */
   Optional<SettingsSource> settingsSource();
 
   /**
    * Restarts the node with other settings, as {@link #change} does.
    *
-   * @throws AgentException if it cannot start with them; it runs with the old ones then
+   * @throws AgentException if the node cannot start with the new settings; it then runs with the
+   *     old ones
    */
   void restartWith(AgentNode from, SettingsResult.Loaded next) throws AgentException;
 
-  /** Lets calls wait until some steps are done, so that none of them changes a task in between. */
+  /** Runs steps while API calls are blocked, so that no call changes a task in between. */
   <T> T withoutCalls(Change<T> steps) throws AgentException;
 
   /** The node's name: in a closed swarm the one by which its members know it. */
   NodeId name();
 
-  /** The node that runs now. */
+  /** Returns the current node. */
   AgentNode node();
 
-  /** Whether links run; false for a store that was opened by a command. */
+  /** Whether the node is running with its links; false if a command has only opened its store. */
   boolean isLive();
 
-  /** Whether this program can run a broker. */
+  /** Returns the broker factory; empty if this program cannot run a broker. */
   Optional<BrokerFactory> brokers();
 
   /** Returns the configuration, without the settings that commands keep in the data folder. */
   Settings configured();
 
-  /** The settings that it was started with, and their origins; empty if a program made them. */
+  /** Returns the loaded settings with their origins; empty if an embedding program built them. */
   Optional<SettingsResult.Loaded> loaded();
 
   /** Whether this user runs other agents too, so that a command must name the one it means. */

@@ -8,7 +8,7 @@ import io.echofield.swarmkit.remedy.Action;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows the schedules of a node's current settings to their feature. */
+/** Supplies a node's currently configured schedules to the schedules feature. */
 record NodeSchedules(AgentNode node) implements ScheduleSource {
   @Override
   public List<ScheduledAction> schedules() {

@@ -11,7 +11,7 @@ import io.echofield.swarmkit.core.id.NodeId;
 import io.echofield.swarmkit.core.node.SwarmNode;
 import java.util.stream.Stream;
 
-/** Gives the calls about tasks what the features and the membership of a node know. */
+/** Supplies the task API with information from a node's features and membership. */
 record NodeTaskSources(AgentNode node) implements TaskSources {
   @Override
   public TaskArchive archive() {

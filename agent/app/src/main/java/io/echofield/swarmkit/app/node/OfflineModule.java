@@ -24,8 +24,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * For a command that opens the store while no agent runs: no links, no checks, nothing is carried
- * out.
+ * Bindings for a command that opens the store while no agent is running. They run no links, checks
+ * or actions.
  */
 final class OfflineModule extends AbstractModule {
   @Override
@@ -33,7 +33,7 @@ final class OfflineModule extends AbstractModule {
     Multibinder.newSetBinder(binder(), Link.class);
   }
 
-  /** Without those of plugins, which take a while to load. */
+  /** Provides the action catalogue without the actions of plugins, which are slow to load. */
   @Provides
   @Singleton
   ActionCatalog catalog(Settings settings) {
@@ -50,7 +50,10 @@ final class OfflineModule extends AbstractModule {
         return new Wait(WaitCode.WAIT_NO_AGENT.reason());
       }
 
-      /** Root's orders run on without an agent, so a command must not call them interrupted. */
+      /**
+       * Returns the orders that run as root. They continue without an agent, so a command must not
+       * mark them as interrupted.
+       */
       @Override
       public List<Job.RunRemedy> resumable() {
         return new RootResults(Path.of("/"))
@@ -65,12 +68,12 @@ final class OfflineModule extends AbstractModule {
     return new Jobs() {
       @Override
       public void start(Job job, Consumer<Function<Now, Event>> ended) {
-        // a stored ledger is looked at, nothing is done with it
+        // An offline node runs no jobs.
       }
 
       @Override
       public void stop(long graceMillis) {
-        // nothing was started
+        // An offline node has no jobs to stop.
       }
     };
   }

@@ -15,7 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Describes this node to others: facts that rarely change. */
+/** Builds the profile that this node sends to its peers: facts that rarely change. */
 final class ProfileBuilder implements Supplier<NodeProfile> {
   private static final List<String> WILDCARDS = List.of("0.0.0.0", "::");
 
@@ -24,14 +24,14 @@ final class ProfileBuilder implements Supplier<NodeProfile> {
   private final boolean open;
   private final MachineFacts facts;
 
-  // guarded by this
+  // Guarded by this object's monitor.
   private List<Action> orders;
   private NodeProfile.Machine machine;
   private NodeProfile profile;
 
   /**
-   * {@code open}: the swarm is. Anybody can read the profile, and nobody else may ask for an
-   * action.
+   * Creates a builder. In an {@code open} swarm, anyone can read the profile, and other nodes
+   * cannot request actions.
    */
   ProfileBuilder(Settings settings, ActionCatalog catalog, boolean open, MachineFacts facts) {
     this.settings = settings;
@@ -40,7 +40,10 @@ final class ProfileBuilder implements Supplier<NodeProfile> {
     this.facts = facts;
   }
 
-  /** Returns as much as a beacon may have. Only orders and addresses change while a node runs. */
+  /**
+   * Returns the profile, trimmed to fit in a beacon. Only orders and addresses change while a node
+   * runs.
+   */
   @Override
   public synchronized NodeProfile get() {
     List<Action> now = catalog.orders().actions();
@@ -66,7 +69,9 @@ final class ProfileBuilder implements Supplier<NodeProfile> {
             machine));
   }
 
-  /** Empty if it takes any free port, or if only this machine reaches it. */
+  /**
+   * Returns the dashboard's URL; empty if it uses an ephemeral port or listens only on loopback.
+   */
   private static String page(HostPort listens) {
     boolean any = WILDCARDS.contains(listens.host());
     Optional<String> host =

@@ -57,13 +57,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The allow-list, the gate in front of it, and the handlers by name. */
+/** Binds the allow-list of actions, the safety gate that guards it, and the handlers by name. */
 final class RemedyModule extends AbstractModule {
   private final Settings settings;
   private final Memory memory;
   private final RootActions rootActions;
 
-  /** What a node has learnt about its machine. It outlasts a change of the settings. */
+  /** State that a node has collected about its machine. It survives a change of settings. */
   record Memory(Interfaces interfaces, Mounts mounts, MachineBusy busy, AgentJobs jobs) {
     Memory(Settings settings, AgentJobs jobs) {
       this(
@@ -126,7 +126,10 @@ final class RemedyModule extends AbstractModule {
         .anyMatch(List.of(RestartHandler.NAME, CleanDirectoryHandler.NAME)::contains);
   }
 
-  /** What handlers must know from better days: routes of a link, and the disk below a folder. */
+  /**
+   * Records state that handlers need after a failure: the routes of a network interface, and the
+   * disk that holds a folder.
+   */
   private List<Reading> remember(long deadlineNanos) throws CheckException {
     for (Action action : settings.remediation().actions()) {
       try {
@@ -203,7 +206,8 @@ final class RemedyModule extends AbstractModule {
           @Override
           public RemediationHandler ofResumed(Job.RunRemedy job) {
             RemediationHandler waiting = HostJobs.Handlers.super.ofResumed(job);
-            // The job no longer names the service whose consent its report would need.
+            // Keep only a script's output: a resumed job no longer names the service, so consent to
+            // report on it cannot be checked.
             return job.isScript() ? output(job).around(waiting, false) : waiting;
           }
         };
@@ -225,7 +229,7 @@ final class RemedyModule extends AbstractModule {
     RemediationHandler diagnostics =
         new CollectDiagnosticsHandler(
             settings.dataDir(), InstantSource.system(), this::summary, output::report);
-    // Not among the handlers by name: a plugin may have one of its own with that name.
+    // The script handler is not registered by name, because a plugin may use the same name.
     boolean isScript = job.order() && action.handler().equals(Orders.SCRIPT);
     boolean restarts = action.handler().equals(RestartHandler.NAME);
     return Optional.ofNullable(isScript ? script(job, output) : handlers.get(action.handler()))
@@ -265,7 +269,7 @@ final class RemedyModule extends AbstractModule {
     return hooked;
   }
 
-  /** Returns a handler of reboots after which orders wait for the next start. */
+  /** Wraps the reboot handler so that, after it runs, orders wait until the next start. */
   private RemediationHandler noted(RemediationHandler reboot) {
     return (parameters, dryRun, deadlineNanos) -> {
       String result = reboot.run(parameters, dryRun, deadlineNanos);

@@ -27,8 +27,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Gives a running node other checks, limits and rules. Its links, its broker and its store stay,
- * and so do the objects that plugins have made. One thread.
+ * Replaces the checks, limits and rules of a running node. Its links, broker, store and plugin
+ * objects are kept. Not thread-safe.
  */
 final class SettingsReloader {
   private static final Key<Map<String, HealthCheck>> CHECKS = new Key<>() {};
@@ -56,7 +56,7 @@ final class SettingsReloader {
    * Creates the new parts and swaps them in.
    *
    * @return false if nothing was changed, because an action runs
-   * @throws RuntimeException if the parts cannot be made; the node is as before then
+   * @throws RuntimeException if the components cannot be created; the node is then unchanged
    */
   boolean to(Settings settings) {
     Injector next = injector(settings, ofPlugins());
@@ -76,7 +76,8 @@ final class SettingsReloader {
             next.getInstance(ExecutionGate.class),
             profile);
     Jobs fresh = next.getInstance(Jobs.class);
-    // Not interruptible: the driver takes the jobs whether or not anybody waits.
+    // The wait is uninterruptible, because the driver adopts the new jobs even if this thread stops
+    // waiting.
     NodeDriver driver = first.getInstance(NodeDriver.class);
     if (!driver.reload(factory, fresh).join()) {
       fresh.stop(0);
@@ -99,7 +100,9 @@ final class SettingsReloader {
         more);
   }
 
-  /** Returns what plugins and features have added to the checks and actions of the settings. */
+  /**
+   * Returns a module with the checks, handlers and actions that plugins and features have added.
+   */
   private Module ofPlugins() {
     Injector bare = injector(first.getInstance(Settings.class), Modules.EMPTY_MODULE);
     return binder -> {
@@ -120,7 +123,7 @@ final class SettingsReloader {
         .forEach(
             (name, part) -> {
               if (!own.contains(name)) {
-                // A provider, since Guice would inject the members of an instance again.
+                // Bind a provider, since Guice would inject the members of an instance again.
                 Provider<T> same = () -> part;
                 to.addBinding(name).toProvider(same);
               }

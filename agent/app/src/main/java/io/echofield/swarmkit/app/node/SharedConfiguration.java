@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 
-/** Reads shared texts with the parser of the configuration file, and applies them to a node. */
+/** Parses shared settings with the configuration file parser, and applies them to a node. */
 record SharedConfiguration(AgentNode node) implements NodeConfiguration {
   @Override
   public SortedMap<String, String> labels() {

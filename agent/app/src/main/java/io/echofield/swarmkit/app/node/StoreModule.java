@@ -17,9 +17,9 @@ final class StoreModule extends AbstractModule {
   private final boolean live;
 
   /**
-   * For one node.
+   * Creates the store bindings for one node.
    *
-   * @param live whether it runs, or a command opens its files
+   * @param live true for a running node; false if a command only opens its files
    */
   StoreModule(boolean live) {
     this.live = live;

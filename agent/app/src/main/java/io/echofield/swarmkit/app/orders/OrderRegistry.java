@@ -20,29 +20,32 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the orders of a running node current and logs their changes. It reads the folder of scripts
- * when it is asked, so it needs no thread. Any thread.
+ * Supplies the orders that a running node currently offers, and logs changes. It reads the scripts
+ * folder on demand, so it needs no thread. Thread-safe.
  */
 public final class OrderRegistry implements Supplier<Orders> {
   private static final Logger LOG = LoggerFactory.getLogger(OrderRegistry.class);
 
-  /** A listing is cached this long: a node asks once for each of thousands of waiting tasks. */
+  /**
+   * How long a folder listing is cached. A node queries it for each of possibly thousands of
+   * waiting tasks.
+   */
   private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   private final Settings settings;
   private final List<Action> others;
 
-  // guarded by this
+  // Guarded by this object's monitor.
   private Orders last = Orders.NONE;
   private long readNanos = System.nanoTime() - FRESH_NANOS;
 
-  /** {@code others}: the actions whose names no script may have. */
+  /** Creates a registry. No script may have the name of an action in {@code others}. */
   public OrderRegistry(Settings settings, List<Action> others) {
     this.settings = settings;
     this.others = List.copyOf(others);
   }
 
-  /** Reads the orders of a node without plugins once. */
+  /** Reads a node's orders once, ignoring plugins. */
   public static Orders read(Settings settings) {
     return read(settings, settings.remediation().actions());
   }
@@ -61,8 +64,9 @@ public final class OrderRegistry implements Supplier<Orders> {
   }
 
   /**
-   * Returns what tasks may name. That includes commands, which neither a schedule nor root's
-   * process runs. An owner's script or action of the same name keeps it.
+   * Returns the orders that tasks may request. They include the remote command action, which
+   * schedules and the root process do not run. A local script or action with that name takes
+   * precedence.
    */
   public static Orders offered(Settings settings, List<Action> others) {
     Orders orders = read(settings, others);
@@ -75,20 +79,29 @@ public final class OrderRegistry implements Supplier<Orders> {
     return new Orders(orders.accepted(), all, orders.faults());
   }
 
-  /** No script from elsewhere stands in for a local one, not even for one that has a mistake. */
+  /**
+   * Whether a local script or action has this name. A shared script never replaces a local one,
+   * even an invalid one.
+   */
   private static boolean isTaken(ActionName name, Orders local, List<Action> others) {
     return local.action(name).isPresent()
         || local.fault(name).isPresent()
         || others.stream().anyMatch(action -> action.name().equals(name));
   }
 
-  /** A rule may run the same script as a command, which gives its action the script's name. */
+  /**
+   * Whether a script's name conflicts with an action. A rule that runs the same script as its
+   * command shares the name without conflict.
+   */
   private static boolean clashes(Action action, Path script) {
     return action.name().text().equals(ScriptFolder.actionOf(script))
         && !(action.ownRulesOnly() && script.toString().equals(action.fixed().get("command")));
   }
 
-  /** Returns the scripts that are not run, as one problem with the first reason. */
+  /**
+   * Returns one problem that summarises all unusable scripts, with the first reason; none if all
+   * are usable.
+   */
   public static List<Reason> problems(Orders orders) {
     return orders.faults().values().stream()
         .limit(1)

@@ -41,19 +41,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The jars of others on the class path, each with a {@link SwarmPlugin}.
+ * The third-party jars on the class path, each of which provides a {@link SwarmPlugin}.
  *
- * <p>What is broken is left out, since a machine without its agent is worse off than one without a
- * plugin. A check that fails then names the jar and the reason.
+ * <p>A broken plugin is skipped, since running without a plugin is better than running no agent. A
+ * failing health check then names the jar and the reason.
  *
- * <p>They are looked for as {@link java.util.ServiceLoader} does, which does not report the jar of
- * a provider that cannot be loaded.
+ * <p>Plugins are declared as for {@link java.util.ServiceLoader}. That class is not used because it
+ * does not report the jar of a provider that fails to load.
  */
 public final class Plugins {
-  /** The folder from which the start script takes jars. */
+  /** The system property that names the folder from which the start script loads plugin jars. */
   static final String FOLDER_PROPERTY = "echofield.plugins";
 
-  /** No check of a configuration can have this name. */
+  /**
+   * Name of the health check that reports broken plugins. No configured check can have this name.
+   */
   private static final String CHECK = "plugin jars";
 
   private static final String PROVIDERS = "META-INF/services/" + SwarmPlugin.class.getName();
@@ -68,12 +70,12 @@ public final class Plugins {
 
   private final List<Plugin> plugins = new ArrayList<>();
 
-  /** Reasons by the names of jars. */
+  /** The reason why each skipped jar failed, by jar name. */
   private final SortedMap<String, String> broken = new TreeMap<>();
 
   private Plugins() {}
 
-  /** Whether there are any on the class path; loads none. */
+  /** Returns whether the class path contains any plugin, without loading one. */
   public static boolean areInstalled() {
     return loader().getResource(PROVIDERS) != null;
   }
@@ -83,7 +85,7 @@ public final class Plugins {
         .orElseGet(ClassLoader::getSystemClassLoader);
   }
 
-  /** Loads those of the class path, which takes a while. */
+  /** Loads the plugins on the class path. This is slow. */
   public static Plugins find() {
     Plugins found = new Plugins();
     Optional.ofNullable(System.getProperty(FOLDER_PROPERTY)).map(Path::of).ifPresent(found::open);
@@ -108,8 +110,8 @@ public final class Plugins {
   }
 
   /**
-   * Whether the class path has more than the program's own jars. To look into all of those costs
-   * 1.5 MB, since Java keeps a list of what is in each jar that it ever opened.
+   * Whether the class path has more than the program's own jars. Scanning all of those costs 1.5
+   * MB, since Java keeps a list of what is in each jar that it ever opened.
    */
   private static boolean mayBeThere() {
     String home = System.getProperty("echofield.home");
@@ -118,7 +120,7 @@ public final class Plugins {
             .anyMatch(entry -> !entry.isEmpty() && !entry.startsWith(home));
   }
 
-  /** Java skips a jar that it cannot read, without an error. */
+  /** Records the unreadable jars in a folder, which Java would skip silently. */
   private void open(Path folder) {
     try (DirectoryStream<Path> jars = Files.newDirectoryStream(folder, "*.jar")) {
       for (Path jar : jars) {
@@ -162,7 +164,7 @@ public final class Plugins {
     return !plugins.isEmpty() || !broken.isEmpty();
   }
 
-  /** What tasks may name, and rules of the configuration file too. */
+  /** Returns the plugins' actions, which tasks and configured rules may use. */
   public List<Action> actions() {
     return plugins.stream().flatMap(plugin -> plugin.actions().stream()).toList();
   }
@@ -172,11 +174,13 @@ public final class Plugins {
   }
 
   /**
-   * Makes something with all plugins that fit.
+   * Builds an object from the modules of all compatible plugins.
    *
-   * @param known actions that are there without them
-   * @param trial throws what Guice does if a plugin does not fit to those before it; makes nothing
-   * @param maker makes it with these modules; called again without a plugin that fails only then
+   * @param known the actions that exist without plugins
+   * @param trial validates modules without building anything; throws Guice's exception if a plugin
+   *     conflicts with earlier ones
+   * @param maker builds the object from the modules; called again without a plugin that fails only
+   *     at this stage
    */
   public <T> T with(
       List<Action> known, Consumer<List<Module>> trial, Function<List<Module>, T> maker) {
@@ -191,7 +195,10 @@ public final class Plugins {
     }
   }
 
-  /** Without the one plugin that fails, or without all if there is not just one. */
+  /**
+   * Builds the object without the failing plugin, or without any plugin if omitting one is not
+   * enough.
+   */
   private <T> T without(List<Fitting> fitting, Throwable failure, Function<List<Module>, T> maker) {
     for (Fitting one : fitting) {
       try {
@@ -200,7 +207,7 @@ public final class Plugins {
         leaveOut(one.jar(), failure);
         return made;
       } catch (CreationException | ProvisionException | LinkageError e) {
-        // Another one fails.
+        // The build also fails without this plugin, so try omitting the next one.
       }
     }
     fitting.forEach(one -> leaveOut(one.jar(), failure));
@@ -227,7 +234,10 @@ public final class Plugins {
     return fitting;
   }
 
-  /** Its module as a recording: what it does besides binding happens once, not at each trial. */
+  /**
+   * Returns a recorded copy of the plugin's module, so that its side effects happen once and not at
+   * each validation.
+   */
   private static Module module(Plugin plugin, Set<ActionName> taken) {
     for (Action action : plugin.actions()) {
       if (taken.contains(action.name())) {
@@ -272,7 +282,9 @@ public final class Plugins {
         .toList();
   }
 
-  /** What a jar gives; if it fails, it is left out. */
+  /**
+   * Runs a loading step for a jar. If the step fails, marks the jar as skipped and returns empty.
+   */
   private <T> Optional<T> attempt(String jar, Callable<T> work) {
     try {
       return Optional.of(work.call());

@@ -1,2 +1,2 @@
-/** Finds and loads the jars of others. */
+/** Finds and loads third-party plugin jars. */
 package io.echofield.swarmkit.app.plugins;

@@ -8,16 +8,18 @@ import io.echofield.swarmkit.security.KeyException;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Converts between the exceptions with which keys, the agent and its calls refuse something. */
+/** Converts between {@code KeyException}, {@code AgentException} and {@code CallRefusal}. */
 public final class RefusalMapper {
   private RefusalMapper() {}
 
-  /** Work of the agent. {@code E}: what else it throws. */
+  /** An operation that may throw the agent's exceptions, or one more of type {@code E}. */
   public interface Work<T, E extends Exception> {
     T run() throws AgentException, KeyException, E;
   }
 
-  /** Does work for a call, which ends with a {@link CallRefusal} if the agent refuses. */
+  /**
+   * Runs an operation for an API call, converting the agent's exceptions to {@link CallRefusal}.
+   */
   public static <T, E extends Exception> T inCall(Work<T, E> work) throws E {
     try {
       return work.run();
@@ -36,7 +38,7 @@ public final class RefusalMapper {
     return new AgentException(Exit.CANNOT_CREATE, e.getMessage(), "", e);
   }
 
-  /** Returns the failure to write a file or folder, with the advice that fits its disk. */
+  /** Returns the error for a failed write, with advice that depends on the state of the disk. */
   public static AgentException cannotWrite(Path file, IOException e) {
     return new AgentException(
         Exit.CANNOT_CREATE,

@@ -23,7 +23,7 @@ final class AllServices {
 
   private final Settings settings;
 
-  /** The actions that the machine's own files give, by name. */
+  /** The actions that the machine's own files define, by name. */
   private final SortedMap<String, Optional<Action>> known = new TreeMap<>();
 
   AllServices(Settings settings) {
@@ -33,14 +33,16 @@ final class AllServices {
   }
 
   /**
-   * Whether root's process cannot know an action of a rule, so that a request names its service.
+   * Returns whether a rule's action is unknown to the root process, so that the request must name
+   * the service.
    */
   boolean lacks(ActionName action) {
     return OwnServices.acceptsAll(settings) && !known.containsKey(action.text());
   }
 
   /**
-   * Returns the restart that such a request asks for, unless the machine keeps shared rules out.
+   * Returns the restart action for a request that names a service; empty if the machine does not
+   * accept that repair from shared rules.
    */
   Optional<Action> asked(RootRequest request) {
     return Optional.ofNullable(request.values().get(SERVICE))
@@ -50,7 +52,8 @@ final class AllServices {
   }
 
   /**
-   * Refuses a restart that only {@code repairs=*} could allow, unless that covers the service now.
+   * Checks a restart that depends on {@code repairs=*}, and refuses it if the wildcard does not
+   * currently cover the service.
    *
    * @return the action whose rate limits apply: an alias of a service has none of its own
    */
@@ -74,7 +77,10 @@ final class AllServices {
     }
   }
 
-  /** In dry-run mode, naming a service in the machine's own file allows only orders. */
+  /**
+   * Returns whether only {@code repairs=*} could allow this restart. In dry-run mode, naming a
+   * service in the machine's own file allows only orders.
+   */
   private boolean needsAll(Action action, String service, boolean order) {
     boolean isOwn =
         known.containsKey(action.name().text()) || OwnServices.names(settings).contains(service);

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Names one run of a task's action. */
+/** Identifies one run of a task's action. */
 record Attempt(TaskId task, int gen, int term) {
   private static final Pattern TEXT = Pattern.compile("([0-9a-f]{32}) ([0-9]{1,10}) ([0-9]{1,10})");
 

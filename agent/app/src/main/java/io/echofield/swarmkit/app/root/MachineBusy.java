@@ -22,26 +22,35 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Detects states of this machine that a restart would damage: an update, a shutdown, or whatever
- * its owner marks with a file.
+ * Detects states of this machine that a restart would damage: an update, a shutdown, or a hold file
+ * created by its owner.
  */
 public final class MachineBusy implements SafetyGate.Machine {
-  /** Minimum uptime before a restart: with less a machine might restart for ever. */
+  /** Minimum uptime before a restart, which prevents a reboot loop. */
   static final long UPTIME_MILLIS_MIN = TimeUnit.MINUTES.toMillis(10);
 
-  /** logind writes it as soon as a shutdown is planned, which may be days ahead. */
+  /** The file that logind writes when a shutdown is scheduled, which may be days ahead. */
   private static final String SHUTDOWN_PLAN = "run/systemd/shutdown/scheduled";
 
-  /** Unlike /etc/nologin, which an administrator may keep, it does not outlast a reboot. */
+  /**
+   * The file that blocks logins during a shutdown. Unlike /etc/nologin, which an administrator may
+   * keep, it does not survive a reboot.
+   */
   private static final String NO_LOGIN = "run/nologin";
 
-  /** Actions wait this close to a planned shutdown; logind refuses logins for as long. */
+  /**
+   * Actions are deferred within this time of a scheduled shutdown. logind refuses logins for the
+   * same period.
+   */
   private static final long SHUTDOWN_NEAR_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
-  /** Locked while a script runs as root, which outlives the agent that asked for it. */
+  /**
+   * The file that is locked while a script runs as root. Such a script can outlive the agent that
+   * requested it.
+   */
   public static final String SCRIPT_LOCK = "run/echofield-root-script.lock";
 
-  /** A machine that has not gone down so long after a reboot was ordered will stay. */
+  /** Time after which a requested reboot is assumed not to happen. */
   private static final long REBOOT_NANOS_MAX = TimeUnit.MINUTES.toNanos(3);
 
   private final Path root;
@@ -53,7 +62,7 @@ public final class MachineBusy implements SafetyGate.Machine {
   /**
    * Watches one machine.
    *
-   * @param root the folder where its file system begins
+   * @param root the root directory of the machine's file system
    * @param hold files with which the owner holds actions back
    */
   public MachineBusy(Path root, List<Path> hold) {
@@ -86,7 +95,8 @@ public final class MachineBusy implements SafetyGate.Machine {
 
   @Override
   public Optional<String> refusal(Action action, Precautions precautions) {
-    // The owner's file defers tasks on purpose, perhaps until long after the limit.
+    // Do not refuse while a hold file exists: it may defer the task until long after the rate limit
+    // has expired.
     if (!isService || !RootActions.needsRoot(action) || hold.stream().anyMatch(Files::exists)) {
       return Optional.empty();
     }
@@ -97,7 +107,10 @@ public final class MachineBusy implements SafetyGate.Machine {
         .map(limit -> RootUsageCounter.refusal(action.name(), limit));
   }
 
-  /** Call when a reboot was asked for: it would interrupt the next order. Any thread. */
+  /**
+   * Records that a reboot was requested, so that orders are deferred rather than interrupted.
+   * Thread-safe.
+   */
   public void reboots() {
     rebootNanos = System.nanoTime();
   }
@@ -130,8 +143,8 @@ public final class MachineBusy implements SafetyGate.Machine {
   }
 
   /**
-   * A line of {@code /proc/locks} names a file by its device and inode: {@code 08:01:1234}. A file
-   * of another disk or of a container may have the same inode.
+   * Returns whether a file is locked. A line of {@code /proc/locks} names a file by its device and
+   * inode: {@code 08:01:1234}. A file of another disk or of a container may have the same inode.
    */
   private boolean locked(Path file, String locks) {
     try {
@@ -139,11 +152,14 @@ public final class MachineBusy implements SafetyGate.Machine {
       String end = ":" + inode + " ";
       return locks.contains(end) && locks.contains(device(file) + end);
     } catch (IOException | UnsupportedOperationException e) {
-      return false; // this package manager is not installed
+      return false; // This package manager is not installed.
     }
   }
 
-  /** From the mounts, since stat(2) reports another device on Btrfs. Empty if it is unknown. */
+  /**
+   * Returns a file's device number, or an empty string if unknown. Uses the mount table, since
+   * stat(2) reports a different device on Btrfs.
+   */
   private String device(Path file) throws IOException {
     return MountTable.now(root.resolve("proc"))
         .of(file.toRealPath())

@@ -20,9 +20,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** Gives an action to the process with root's rights if it needs them and this one lacks them. */
+/**
+ * Delegates actions that need root privileges to the root process, unless this process runs as
+ * root.
+ */
 public final class RootActions {
-  /** These change the machine itself, so only root can do them. */
+  /** The handlers that change the machine itself and therefore need root. */
   private static final List<String> OF_ROOT =
       List.of(RestartHandler.NAME, PowerHandler.REBOOT, PowerHandler.POWEROFF);
 
@@ -36,19 +39,22 @@ public final class RootActions {
   private final AllServices all;
 
   /**
-   * @param mounts knows which disk folders were on; the other process does not live long enough
+   * @param mounts remembers which disk each folder was on; the root process is too short-lived to
+   *     do so
    */
   public RootActions(Settings settings, Mounts mounts) {
     this.all = new AllServices(settings);
     this.mounts = mounts;
   }
 
-  /** Whether an action needs root's rights, by its nature or because its setting says so. */
+  /**
+   * Returns whether an action needs root privileges, because of its handler or its configuration.
+   */
   public static boolean needsRoot(Action action) {
     return OF_ROOT.contains(action.handler()) || ProgramHandler.isAsRoot(action.fixed());
   }
 
-  /** Whether this process gives an action to root's. */
+  /** Returns whether this process delegates the action to the root process. */
   public static boolean isHandedOver(Action action) {
     return needsRoot(action) && !ThisUser.isRoot();
   }
@@ -70,10 +76,10 @@ public final class RootActions {
   }
 
   /**
-   * Returns what runs an action.
+   * Returns the handler that runs an action, as root if necessary.
    *
-   * @param job for which it runs
-   * @param plain runs it with the rights of this process
+   * @param job the job that the action belongs to
+   * @param plain the handler that runs the action with this process's privileges
    */
   public RemediationHandler handler(Action action, Job.RunRemedy job, RemediationHandler plain) {
     RemediationHandler local =
@@ -83,7 +89,8 @@ public final class RootActions {
     }
     return (parameters, dryRun, deadlineNanos) -> {
       if (dryRun) {
-        // Only root may see what such an action names.
+        // A dry run cannot inspect the files of an as-root action, which only root may be able to
+        // read.
         return ProgramHandler.isAsRoot(action.fixed())
             ? "would run " + action.name() + " as root"
             : local.run(parameters, true, deadlineNanos);
@@ -106,7 +113,10 @@ public final class RootActions {
     };
   }
 
-  /** Without root's process, this one decides what {@code repairs=*} covers. */
+  /**
+   * Wraps a restart handler with the {@code repairs=*} check, for restarts that do not go through
+   * the root process.
+   */
   private RemediationHandler checked(Action action, Job.RunRemedy job, RemediationHandler restart) {
     return (parameters, dryRun, deadlineNanos) -> {
       Action unused = dryRun ? action : all.check(action, parameters, job.order(), deadlineNanos);
@@ -115,13 +125,16 @@ public final class RootActions {
   }
 
   private static String read(String answer, Action action) throws RemedyException {
-    // A reboot may end the other process before it answers.
+    // A reboot may end the root process before it answers.
     return answer.isEmpty() && POWER.contains(action.handler())
         ? "asked for " + action.handler()
         : RootAnswer.read(answer);
   }
 
-  /** Some systems let other users do it, such as members of the group docker. */
+  /**
+   * Tries the action without root. Some systems allow that, for example to members of the docker
+   * group.
+   */
   private static String withoutRoot(
       RemediationHandler local, SortedMap<String, String> parameters, long deadlineNanos)
       throws RemedyException {

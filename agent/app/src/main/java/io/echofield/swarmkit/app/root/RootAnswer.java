@@ -4,12 +4,12 @@ import io.echofield.swarmkit.remedy.RemedyException;
 import java.util.Locale;
 
 /**
- * What became of a request.
+ * The root process's response to a request.
  *
- * @param text for people; only the output of a script has several lines
+ * @param text a human-readable result; only a script's output has several lines
  */
 record RootAnswer(End end, String text) {
-  /** How it ended. */
+  /** The outcome of a request. */
   enum End {
     DONE,
     FAILED,
@@ -27,10 +27,10 @@ record RootAnswer(End end, String text) {
   }
 
   /**
-   * Returns the text of an action that is done.
+   * Parses a response and returns its text if the action succeeded.
    *
-   * @param line the last line that the other side wrote
-   * @throws RemedyException with the text of any other end
+   * @param line the last line that the root process wrote
+   * @throws RemedyException with the response's text if the action failed or was not tried
    */
   static String read(String line) throws RemedyException {
     for (End end : End.values()) {

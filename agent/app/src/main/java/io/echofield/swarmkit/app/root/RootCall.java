@@ -18,23 +18,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Calls {@link RootProcess}: by the socket that systemd holds, or by sudo where there is none. */
+/** Calls {@link RootProcess} through its systemd socket, or through sudo if there is no socket. */
 record RootCall(boolean hasSocket) {
-  /** Only the service's user may write to it. */
+  /** The root process's socket. Only the service's user may write to it. */
   private static final Path SOCKET = Path.of("/run/echofield-root.sock");
 
   private static final int ANSWER_BYTES_MAX = 4_096;
   private static final List<String> SUDO = List.of("/usr/bin/sudo", "-n");
   private static final List<String> COMMAND = List.of("/usr/bin/echofield", RootSetup.COMMAND);
 
-  /** Returns the way that this process may use; empty if it has none. */
+  /** Returns a client that uses the socket or sudo; empty if this process may use neither. */
   static Optional<RootCall> find(long deadlineNanos) {
     boolean hasSocket = Files.isWritable(SOCKET);
     boolean hasWay = hasSocket || maySudo(deadlineNanos);
     return hasWay ? Optional.of(new RootCall(hasSocket)) : Optional.empty();
   }
 
-  /** Sends a request that is no action, and returns the text of its answer. */
+  /** Sends a control request, such as a probe or a stop, and returns the text of the response. */
   static String askNow(String request, long deadlineNanos) throws RemedyException {
     RootCall call =
         find(deadlineNanos).orElseThrow(() -> new RemedyException("cannot call root's process"));
@@ -63,14 +63,14 @@ record RootCall(boolean hasSocket) {
   private static String bySocket(String text) throws IOException {
     try (SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(SOCKET))) {
       Channels.newOutputStream(channel).write(text.getBytes(UTF_8));
-      channel.shutdownOutput(); // the other side reads to the end
+      channel.shutdownOutput(); // The root process reads until end of stream.
       InputStream answer = Channels.newInputStream(channel);
       return new String(answer.readNBytes(ANSWER_BYTES_MAX), UTF_8).strip();
     }
   }
 
   private static boolean maySudo(long deadlineNanos) {
-    // Other users have nodes of their own, with other configurations.
+    // Only the service user may use sudo here: other users' nodes have their own configurations.
     if (!ThisUser.name().equals(RootSetup.CALLER) || !Files.isExecutable(Path.of(SUDO.get(0)))) {
       return false;
     }

@@ -4,17 +4,18 @@ import io.echofield.swarmkit.machine.Daemons;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends the process with root's rights if a caller or an action hangs, so that it does not keep one
- * of the few connections from repairs. The unit cannot do that: it must allow the longest script.
+ * Terminates the root process if a caller or an action hangs, so that it does not occupy one of the
+ * few connections that repairs need. The systemd unit cannot do that, because it must allow for the
+ * longest script.
  *
- * <p>Delays the end if the machine shuts down, so that an action which asked for that still gets
+ * <p>Delays the exit during a shutdown, so that the action that requested the shutdown still gets
  * its result.
  */
 final class RootLifetime implements AutoCloseable {
-  /** For the request and any action but a script. */
+  /** Time limit for reading the request and running any action other than a script. */
   private static final long SECONDS_MAX = 90;
 
-  /** Less than {@code TimeoutStopSec} of the unit. */
+  /** Maximum delay of the exit during a shutdown. Less than {@code TimeoutStopSec} of the unit. */
   private static final long SHUTDOWN_MILLIS_MAX = 8_000;
 
   private final Thread thread = Daemons.thread("lifetime", this::watch);
@@ -30,7 +31,7 @@ final class RootLifetime implements AutoCloseable {
     return lifetime;
   }
 
-  /** Allows so much more time. One thread. */
+  /** Extends the deadline by the given time. Not thread-safe. */
   void extend(long nanos) {
     long end = endNanos;
     endNanos = end + nanos;
@@ -43,7 +44,7 @@ final class RootLifetime implements AutoCloseable {
       }
       Runtime.getRuntime().halt(1);
     } catch (InterruptedException e) {
-      Thread.currentThread().interrupt(); // it has answered
+      Thread.currentThread().interrupt(); // The request has been answered.
     }
   }
 

@@ -18,8 +18,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Reads the logs of services, by root's process where there is one: the journal is closed to
- * others.
+ * Reads service logs, through the root process if available, because other users cannot read the
+ * journal.
  */
 public final class RootLogs implements LogSource {
   private static final String KIND = "logs";
@@ -29,7 +29,10 @@ public final class RootLogs implements LogSource {
   private static final String TITLE = "title";
   private static final Path ROOT = Path.of("/");
 
-  /** Less than root's process lives, with the time to end a program. */
+  /**
+   * Timeout for reading a log. Leaves time to stop the reader program before the root process's own
+   * limit.
+   */
   private static final long SECONDS_MAX = 45;
 
   @Override
@@ -62,14 +65,17 @@ public final class RootLogs implements LogSource {
     return new ServiceLog(ROOT).lines(service, sinceSeconds, lines, deadline);
   }
 
-  /** Whether a request asks for logs. An action of that name comes with an attempt. */
+  /**
+   * Whether a request asks for logs. Unlike a request for an action of the same name, it has no
+   * attempt.
+   */
   static boolean isAsked(RootRequest request) {
     return request.action().equals(TransferKind.LOGS.action())
         && request.attempt().isEmpty()
         && request.values().keySet().equals(Set.of(SERVICE, SINCE, LINES, TITLE));
   }
 
-  /** Serves such a request in root's process, if the machine's own files accept it. */
+  /** Serves a log request in the root process, if the machine's own configuration allows it. */
   static String serve(RootRequest request, Settings settings, UserPrincipal caller)
       throws IOException {
     Map<String, String> values = request.values();

@@ -52,8 +52,8 @@ import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs one action with root's rights, if the configuration of the service names it or it is a
- * script of the service that says so.
+ * Runs one action as root, provided that the service's configuration defines it, or it is one of
+ * the service's scripts and is marked to run as root.
  *
  * <p>Reads a {@link RootRequest} and writes a {@link RootAnswer}. Loads no plugins, and reads
  * nothing that the agent can write.
@@ -62,7 +62,10 @@ public final class RootProcess {
   /** The request that only asks whether this process can work. */
   static final String PROBE = "can you work\n";
 
-  /** Less than the agent waits, so that it gets the reason. */
+  /**
+   * Timeout of an action. Shorter than the agent's timeout, so that the agent receives the reason
+   * for a failure.
+   */
   private static final long SECONDS_MAX = 55;
 
   private static final Path STATE = Path.of("/", RootUsageCounter.FOLDER);
@@ -90,7 +93,7 @@ public final class RootProcess {
   private void serve(InputStream in, PrintStream out, RootLifetime lifetime) throws IOException {
     byte[] bytes = in.readNBytes(RootRequest.BYTES_MAX);
     String text = new String(bytes, StandardCharsets.UTF_8);
-    // Before it acts: a reboot may end this process at once.
+    // Log the request first, because a reboot may end this process immediately.
     log.println("asked: " + text.strip().replaceAll("\\p{Cc}+", " "));
     if (new RootStop(Path.of("/")).take(text)) {
       out.println(new RootAnswer(RootAnswer.End.DONE, "stopping").line());
@@ -107,7 +110,8 @@ public final class RootProcess {
     }
     pending.ifPresent(result -> store(result, answer));
     log.println(answer.line());
-    out.writeBytes((answer.line() + "\n").getBytes(StandardCharsets.UTF_8)); // in any locale
+    // UTF-8 in every locale.
+    out.writeBytes((answer.line() + "\n").getBytes(StandardCharsets.UTF_8));
     out.flush();
   }
 
@@ -120,7 +124,10 @@ public final class RootProcess {
     }
   }
 
-  /** Each lane has its own files and process, so only root's own schedules can add one. */
+  /**
+   * Rejects a parallel request unless root's configuration has a parallel schedule for it, since
+   * each lane has its own files and process.
+   */
   private Decoded<RootRequest> checkLane(RootRequest request) {
     try {
       boolean allowed =
@@ -138,7 +145,10 @@ public final class RootProcess {
     }
   }
 
-  /** An action also runs if its result cannot be stored: it may be the repair of a full disk. */
+  /**
+   * Creates the result file for a request. The action runs even if this fails, since it may be the
+   * repair of a full disk.
+   */
   private Optional<RootResults.Pending> begin(RootRequest request) {
     if (request.attempt().isEmpty()) {
       return Optional.empty();
@@ -268,7 +278,7 @@ public final class RootProcess {
       }
       try {
         count(action, precautions);
-        Program.endLeftovers(); // of a process like this one that was killed
+        Program.endLeftovers(); // End programs left behind by a root process that was killed.
         return new RootStop(Path.of("/"))
             .around(request.attempt(), new ScriptHandler(text -> output = text))
             .run(action.fixed(), false, deadlineNanos);
@@ -278,7 +288,9 @@ public final class RootProcess {
     }
   }
 
-  /** The program could read such a value as an option. */
+  /**
+   * Refuses parameter values that start with a hyphen, which the program could mistake for options.
+   */
   private static void refuseOptions(Action action, SortedMap<String, String> parameters)
       throws RemedyException {
     for (Parameter parameter : action.variable()) {
@@ -295,9 +307,10 @@ public final class RootProcess {
       over = uses(STATE).add(action.name(), precautions.limits());
     } catch (IOException e) {
       if (precautions.restarts()) {
-        throw e; // the count must outlive a restart of the machine
+        throw e; // The usage count must survive a reboot.
       }
-      // A full disk must not keep repairs from a service, or from the disk itself.
+      // Count in memory instead: a full disk must not block the repair of a service or of the disk
+      // itself.
       over = uses(STATE_IN_MEMORY).add(action.name(), precautions.limits());
     }
     if (over.isPresent()) {

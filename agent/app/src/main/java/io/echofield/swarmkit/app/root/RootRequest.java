@@ -12,14 +12,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What the agent asks for: an action of the configuration, and a value for each of its parameters
- * that tasks may set. A restart that only {@code repairs=*} allows has its service as a value.
+ * A request from the agent to the root process: a configured action, and a value for each of its
+ * parameters that tasks may set. A restart that only {@code repairs=*} allows has its service as a
+ * value.
  *
- * <p>As text, the first line is the name, for an order after the word {@code order} or {@code
- * parallel}, and each further line is {@code parameter=value}. The attempt is in the last line.
+ * <p>In the text form, the first line is the action's name, prefixed with {@code order} or {@code
+ * parallel} for an order. Each further line is {@code parameter=value}, and the last line holds the
+ * attempt.
  *
- * @param attempt under which the result is {@linkplain RootResults stored}; earlier releases name
- *     none
+ * @param attempt the attempt under which the result is {@linkplain RootResults stored}; earlier
+ *     releases send none
  */
 record RootRequest(
     ActionName action,
@@ -27,7 +29,7 @@ record RootRequest(
     boolean parallel,
     SortedMap<String, String> values,
     Optional<Attempt> attempt) {
-  /** Longest text. */
+  /** Maximum size of a request. */
   static final int BYTES_MAX = 16_384;
 
   private static final int VALUES_MAX = 32;
@@ -55,7 +57,7 @@ record RootRequest(
     return text.toString();
   }
 
-  /** Reads a text that anybody may have written. */
+  /** Parses a request from untrusted text. */
   static Decoded<RootRequest> read(String text) {
     boolean parallel = text.startsWith(PARALLEL);
     boolean order = parallel || text.startsWith(ORDER);

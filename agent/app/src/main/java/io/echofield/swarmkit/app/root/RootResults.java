@@ -30,24 +30,24 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Stores the results of root's process for the next agent, because an action may restart the agent
- * that asked for it.
+ * Stores the results of the root process for the next agent, because an action may restart the
+ * agent that asked for it.
  *
  * <p>An agent runs one job in each lane at a time, so there is one file for the latest of each. Its
- * first line names the {@link Attempt} and the action, its second is the {@link RootAnswer}. Root's
- * process locks the file while it works, and never reads it.
+ * first line names the {@link Attempt} and the action, its second is the {@link RootAnswer}. The
+ * root process locks the file while it works, and never reads it.
  *
- * @param root contains var and run
+ * @param root the file system root, which contains {@code var} and {@code run}
  */
 public record RootResults(Path root) {
-  /** The second one serves while the disk is full. */
+  /** The result folders. The second is the fallback while the disk is full. */
   private static final List<String> FOLDERS =
       List.of("var/lib/echofield-results", "run/echofield-results");
 
   private static final int BYTES_MAX = 8_192;
   private static final String TEXT = ".txt";
 
-  /** The file of an action that runs. */
+  /** The locked result file of a running action. */
   record Pending(FileChannel file) implements Closeable {
     void end(RootAnswer answer) throws IOException {
       append(file, answer.line());
@@ -60,7 +60,7 @@ public record RootResults(Path root) {
   }
 
   /**
-   * Notes that root's process works on a request, which must name its attempt.
+   * Creates and locks the result file for a request, which must name its attempt.
    *
    * @param reader the only user besides root who may read the result
    */
@@ -81,7 +81,7 @@ public record RootResults(Path root) {
   private static Pending begin(Path file, String title, UserPrincipal reader) throws IOException {
     AtomicFile.createFolders(file.getParent());
     Files.setPosixFilePermissions(file.getParent(), PosixFilePermissions.fromString("rwxr-xr-x"));
-    // A new file, so that no reader's lock can hold root up.
+    // Create a new file, so that a reader's lock cannot block the root process.
     Path fresh = file.resolveSibling(file.getFileName() + ".new");
     Files.deleteIfExists(fresh);
     FileChannel channel = FileChannel.open(fresh, CREATE_NEW, WRITE);
@@ -102,10 +102,10 @@ public record RootResults(Path root) {
 
   private static void append(FileChannel file, String line) throws IOException {
     Channels.newOutputStream(file).write((line + "\n").getBytes(UTF_8));
-    file.force(true); // the action may have begun a reboot
+    file.force(true); // Sync now, because the action may have started a reboot.
   }
 
-  /** Stores a text that is too long for an answer, in place of the last one of this kind. */
+  /** Stores a text that is too long for a response, replacing the previous text of this kind. */
   void store(String kind, String title, String text, UserPrincipal reader) throws IOException {
     List<Path> files = files(kind + TEXT);
     try (Pending file = begin(files, title, reader)) {
@@ -130,7 +130,10 @@ public record RootResults(Path root) {
         : text(job.lane(), Attempt.of(job).text());
   }
 
-  /** Returns the latest attempts that root began for this user, whether or not they have ended. */
+  /**
+   * Returns the latest attempts that the root process started for this user, whether or not they
+   * have ended.
+   */
   public List<Job.RunRemedy> latest() {
     List<Job.RunRemedy> jobs = new ArrayList<>();
     for (String folder : FOLDERS) {
@@ -148,12 +151,12 @@ public record RootResults(Path root) {
       return Optional.empty();
     }
     try (FileChannel channel = FileChannel.open(file)) {
-      // Root may run a node of its own beside the service.
+      // Check the owner, because root may run its own node alongside the service.
       return Files.getOwner(file).equals(ThisUser.principal())
           ? job(lines(channel), lane)
           : Optional.empty();
     } catch (IOException e) {
-      return Optional.empty(); // its task ends with an unknown outcome
+      return Optional.empty(); // The task will end with an unknown outcome.
     }
   }
 
@@ -178,9 +181,9 @@ public record RootResults(Path root) {
   }
 
   /**
-   * Waits until root's process has ended one of the {@link #latest} attempts.
+   * Waits until the root process has finished one of the {@link #latest} attempts.
    *
-   * @return the text of an action that is done
+   * @return the result text of the successful action
    * @throws RemedyException if it failed, or has no result
    */
   public String await(Job.RunRemedy job) throws RemedyException {
@@ -191,7 +194,8 @@ public record RootResults(Path root) {
     for (Path file : files(job.lane())) {
       if (job(file, job.lane()).filter(job::isSameAttempt).isPresent()) {
         try (FileChannel channel = FileChannel.open(file)) {
-          FileLock unused = channel.lock(0, Long.MAX_VALUE, true); // until the channel closes
+          // The lock is held until the channel closes.
+          FileLock unused = channel.lock(0, Long.MAX_VALUE, true);
           List<String> lines = lines(channel);
           if (lines.size() > 1 && job(lines, job.lane()).filter(job::isSameAttempt).isPresent()) {
             return RootAnswer.read(lines.get(1));

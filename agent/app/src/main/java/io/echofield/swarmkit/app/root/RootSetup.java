@@ -3,15 +3,15 @@ package io.echofield.swarmkit.app.root;
 import io.echofield.swarmkit.machine.ThisUser;
 import java.nio.file.Path;
 
-/** What the package sets up so that the service can have actions run as root. */
+/** Names and paths that the package installs so that the service can run actions as root. */
 public final class RootSetup {
-  /** How a command line calls it; only root needs to know. */
+  /** The internal command that starts the root process. */
   public static final String COMMAND = "act-as-root";
 
-  /** The user of the service, which alone may call it. */
+  /** The service's user, which is the only one allowed to call the root process. */
   public static final String CALLER = ThisUser.OF_SERVICE;
 
-  /** Decides what root may do. */
+  /** The configuration file that defines what the root process may do. */
   static final Path CONFIG = Path.of("/etc/echofield/service.yaml");
 
   private RootSetup() {}

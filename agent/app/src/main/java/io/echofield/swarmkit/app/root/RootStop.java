@@ -17,31 +17,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops a script that runs as root, to which the agent can send no signal.
+ * Stops a script that runs as root, which the agent cannot signal.
  *
- * <p>The agent sends {@code stop ATTEMPT}. Root's process for that request adds the attempt to a
- * file, which the process of the script watches. So a stop also works before the script has
- * started, and from a later agent.
+ * <p>The agent sends {@code stop ATTEMPT}. The root process that serves this request adds the
+ * attempt to a file, which the process running the script polls. So a stop also works before the
+ * script has started, and from a later agent.
  */
 public final class RootStop {
   private static final String REQUEST = "stop ";
   private static final long LOOK_MILLIS = 250;
   private static final long AGAIN_MILLIS = 30_000;
 
-  /** A larger file is started again. */
+  /** Size above which the file of stop requests is truncated. */
   private static final long BYTES_MAX = 4_096;
 
   private static final Logger LOG = LoggerFactory.getLogger(RootStop.class);
 
   private final Path file;
 
-  /** {@code root} contains run. */
+  /** Creates an instance that keeps its file in {@code run} under the given file system root. */
   RootStop(Path root) {
     this.file = root.resolve("run/echofield-root-stopped");
   }
 
   /**
-   * Asks root's process to stop a job, and repeats that until the thread that waits for it has
+   * Asks the root process to stop a job, and retries until the thread that waits for the job has
    * ended.
    */
   public static void ask(Job.RunRemedy job, Thread waiting) {
@@ -64,7 +64,9 @@ public final class RootStop {
     }
   }
 
-  /** Serves a request in root's process; returns false if it is no stop. */
+  /**
+   * Handles a stop request in the root process. Returns false if the request is of another kind.
+   */
   boolean take(String request) throws IOException {
     Optional<Attempt> attempt =
         request.startsWith(REQUEST)
@@ -81,7 +83,7 @@ public final class RootStop {
     return attempt.isPresent();
   }
 
-  /** Returns a handler that is interrupted once its attempt is to be stopped. */
+  /** Returns a handler that is interrupted when a stop of its attempt is requested. */
   RemediationHandler around(Optional<Attempt> attempt, RemediationHandler handler) {
     return (parameters, dryRun, deadlineNanos) -> {
       FutureTask<String> run =
@@ -102,7 +104,7 @@ public final class RootStop {
   }
 
   private boolean isAsked(Attempt attempt) {
-    // A file that cannot be read is read again in a moment.
+    // An unreadable file is treated as empty; the next poll reads it again.
     return KernelFiles.whole(file).lines().anyMatch(attempt.text()::equals);
   }
 }

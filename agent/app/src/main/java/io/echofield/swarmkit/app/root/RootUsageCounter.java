@@ -23,29 +23,32 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Counts how often each action ran with root's rights, in a folder that only root can change. The
- * agent observes the same limits, but it may have been taken over.
+ * Counts how often each action ran as root, in a folder that only root can change. The agent
+ * enforces the same rate limits, but it may be compromised.
  */
 public record RootUsageCounter(Path folder, InstantSource clock) {
-  /** Where the counts are, below the machine's root folder. */
+  /** The folder of the usage counts, relative to the file system root. */
   public static final String FOLDER = "var/lib/echofield-root";
 
-  /** More than any limit needs within a day. */
+  /**
+   * Maximum number of timestamps kept per action, which is more than any limit needs within a day.
+   */
   private static final int KEPT_MAX = 1_000;
 
   /**
-   * Counts one more use, on the disk before the action begins, so that a reboot counts too.
+   * Records a use on disk before the action starts, so that reboots are counted too.
    *
    * @return the limit that forbids the use, which is then not counted
    */
   Optional<Allowance> add(ActionName action, List<Allowance> limits) throws IOException {
     PrivateText.folder(folder);
-    // No action has this name, and only root can open it: a reader's lock would hold root up.
+    // The lock file cannot clash with an action's name. Only root can open it, because a reader's
+    // lock would block the root process.
     Path mutex = folder.resolve(".lock");
     try (FileChannel lock =
         FileChannel.open(
             mutex, Set.of(CREATE, WRITE), UnixPermissions.forNew(mutex, "rw-------"))) {
-      FileLock unused = lock.lock(); // until the channel closes
+      FileLock unused = lock.lock(); // The lock is held until the channel closes.
       Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
       Path file = folder.resolve(action.text());
       List<Long> uses = uses(file);
@@ -76,7 +79,7 @@ public record RootUsageCounter(Path folder, InstantSource clock) {
     try {
       return reached(uses(folder.resolve(action.text())), limits, clock.millis() + delayMillis);
     } catch (IOException e) {
-      return Optional.empty(); // root's process decides when it is asked
+      return Optional.empty(); // The root process still enforces the limit when it is called.
     }
   }
 
@@ -86,7 +89,7 @@ public record RootUsageCounter(Path folder, InstantSource clock) {
   }
 
   private static Optional<Allowance> reached(List<Long> uses, List<Allowance> limits, long millis) {
-    // A clock without a battery jumps back, so an earlier use may lie ahead.
+    // A clock without a battery jumps back, so an earlier use may appear to be in the future.
     return limits.stream()
         .filter(
             limit ->
@@ -99,7 +102,7 @@ public record RootUsageCounter(Path folder, InstantSource clock) {
     List<Long> uses = new ArrayList<>();
     if (Files.exists(file)) {
       for (String line : Files.readAllLines(file, ISO_8859_1)) {
-        // A power failure may have left anything.
+        // Skip lines that a power failure has corrupted.
         if (line.matches("[0-9]{1,18}")) {
           uses.add(Long.parseLong(line));
         }

@@ -28,7 +28,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Reads where notices go. Most addresses are secrets, so no fault line shows one. */
+/** Reads the alert destinations. Most addresses are secrets, so error messages never quote them. */
 record AlertSettingReader(Section notices, Function<String, Decoded<Path>> paths) {
   private static final List<String> KINDS =
       List.of("webhook", "topic", "program", Destination.MAIL);
@@ -38,7 +38,7 @@ record AlertSettingReader(Section notices, Function<String, Decoded<Path>> paths
   private static final int HEADER_CHARACTERS_MAX = 1_024;
   private static final Pattern HEADER_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,63}");
 
-  /** Headers that belong to the connection. */
+  /** Headers that the HTTP client manages and that users cannot set. */
   private static final List<String> OWN_HEADERS =
       List.of("connection", "content-length", "expect", "host", "transfer-encoding", "upgrade");
 
@@ -97,7 +97,10 @@ record AlertSettingReader(Section notices, Function<String, Decoded<Path>> paths
         });
   }
 
-  /** A file that this user cannot read is no fault: others run the node. */
+  /**
+   * Returns one destination per address in a file. An unreadable file is not an error, because the
+   * node may run as another user.
+   */
   private Decoded<List<Destination>> ofFile(String text) {
     return Decoding.map(
         UrlReader.file(text, paths),
@@ -137,7 +140,7 @@ record AlertSettingReader(Section notices, Function<String, Decoded<Path>> paths
     Optional<List<Destination>> found =
         switch (kind) {
           case "webhook" -> webhook(one);
-          // The whole settings tell which topics are the swarm's.
+          // Conflicts with the swarm's own topics are checked later, when all settings are known.
           case "topic" ->
               one.given(kind, ValueReader::someText)
                   .map(topic -> List.of(Destination.of(Kind.TOPIC, topic)));

@@ -18,24 +18,27 @@ import java.util.Optional;
 /**
  * A configuration file that was found.
  *
- * @param label as the user knows it, for fault lines
- * @param path absolute
+ * @param label the file's name as the user knows it, for error messages
+ * @param path the absolute path
  */
 public record ConfigFile(String label, Path path) {
-  /** The environment's variable that names a file. */
+  /** The environment variable that names the configuration file. */
   static final String VARIABLE = "ECHOFIELD_CONFIG";
 
-  /** What messages call that file, if it was generated: the container image names its source. */
+  /**
+   * The environment variable that overrides the file's name in messages. The container image sets
+   * it to the source of a generated file.
+   */
   private static final String LABEL_VARIABLE = "ECHOFIELD_CONFIG_LABEL";
 
   public static final String NAME = "echo_config.yaml";
 
-  /** A longer file is refused unread. */
+  /** Maximum size of a configuration file. A larger one is rejected. */
   static final int BYTES_MAX = 65_536;
 
   /**
-   * The file to read: the one that a flag or the environment names, which must be there, else the
-   * first of those in the working folder and the system's.
+   * Finds the configuration file. A file named by an option or the environment must exist;
+   * otherwise the working directory is tried, then the system location.
    */
   public static Optional<ConfigFile> find(
       AgentFlags flags, Surroundings surroundings, Faults faults) {
@@ -75,7 +78,9 @@ public record ConfigFile(String label, Path path) {
     return path.map(file -> new ConfigFile(text, file));
   }
 
-  /** Reads the settings; empty, with a fault, if the file cannot be used as a whole. */
+  /**
+   * Reads the settings; reports an error and returns empty if the file cannot be read or parsed.
+   */
   public Optional<Layer> read(Surroundings surroundings, Faults faults, List<String> notices) {
     Optional<String> text = text(faults);
     if (text.filter(String::isBlank).isPresent()) {

@@ -33,11 +33,9 @@ public final class ConfigTemplate {
   }
 
   /**
-   * The sample with the node id and the data folder that these flags name, in the places of its
-   * examples.
+   * Returns the sample with its example node ID and data folder replaced by those in the options.
    *
-   * @throws IllegalArgumentException if one of them is not legal; the message is a line for the
-   *     user
+   * @throws IllegalArgumentException if either value is invalid; the message is meant for the user
    */
   public static String text(AgentFlags flags, Surroundings surroundings) {
     Faults faults = new Faults();
@@ -54,7 +52,7 @@ public final class ConfigTemplate {
 
   private static String withValue(String text, SettingKey<?> key, String value) {
     try {
-      // What is legal in JSON is so in YAML.
+      // A JSON string is also a valid YAML string.
       String line = key.name() + ": " + JSON.std.asString(value);
       return Pattern.compile("^#" + key.name() + ": .*$", Pattern.MULTILINE)
           .matcher(text)
@@ -65,10 +63,10 @@ public final class ConfigTemplate {
   }
 
   /**
-   * Writes a text of the sample.
+   * Writes the sample to a new file.
    *
-   * @throws FileAlreadyExistsException if there is a file already, which is left as it is; its
-   *     message is a line for the user
+   * @throws FileAlreadyExistsException if the file exists, in which case it is left unchanged; the
+   *     message is meant for the user
    * @throws IOException if it cannot be written
    */
   public static void write(Path file, String text) throws IOException {

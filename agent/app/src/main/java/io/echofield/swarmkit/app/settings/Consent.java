@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the owner of a machine accepts from operators, in the words of {@code --accept}.
+ * The permissions that a machine's owner grants to operators, in the syntax of {@code --accept}.
  *
  * @param grants one word for each flag and for each item of a list: {@code orders}, {@code
  *     repairs=nginx}
@@ -36,31 +36,39 @@ import java.util.stream.Stream;
 public record Consent(SortedSet<String> grants) {
   public static final Consent NONE = new Consent(new TreeSet<>());
 
-  /** Holds the word {@code nearby} in the settings of a node. */
+  /** The setting that records whether a node accepts {@code nearby}. */
   public static final Setting<Boolean> ACCEPTS_NEARBY =
       Setting.flag(SettingKey.ACCEPT_NEARBY.name(), false);
 
-  /** Most items in a list. */
+  /** Maximum number of items in a consent list. */
   public static final int ITEMS_MAX = 64;
 
-  /** Holds the words that the shared settings of a node need, and that it has not accepted. */
+  /**
+   * The setting that lists the grants which a node's shared settings need but the node has not
+   * accepted.
+   */
   public static final Setting<List<String>> NEEDS = new Setting.Derived<>("accept.needs");
 
-  /** What {@code manage} stands for. Only these words are stored, so each can be taken back. */
+  /**
+   * The grants that {@code manage} expands to. They are stored individually, so each can be
+   * revoked.
+   */
   private static final String MANAGE =
       "orders,scripts,nearby,repairs=*,logs=*,files=/srv/echofield";
 
-  /** A profile must keep room for actions. */
+  /**
+   * Maximum number of missing grants in a node's profile, which must leave room for its actions.
+   */
   private static final int TOLD_NEEDS_MAX = 8;
 
   private static final int TOLD_NEED_CHARACTERS_MAX = 140;
 
-  /** The words that name nothing. */
+  /** The grants that take no value. */
   private static final List<String> FLAGS = List.of("orders", "scripts", "nearby");
 
-  /** The kinds of consent that name what they apply to. */
+  /** The kinds of consent that take a list of values. */
   public enum Listed {
-    /** The services that shared rules restart also in the mode dry-run. */
+    /** The services that shared rules may restart even in dry-run mode. */
     REPAIRS,
     /** The services and files whose last lines operators may fetch. */
     LOGS,
@@ -125,7 +133,9 @@ public record Consent(SortedSet<String> grants) {
             });
   }
 
-  /** Returns the consent with these flags, by their words, and these lists. */
+  /**
+   * Builds a consent from a predicate that selects the flags by name, and the items of each list.
+   */
   public static Consent of(Predicate<String> flag, Function<Listed, Collection<String>> items) {
     return of(
         Stream.concat(
@@ -139,7 +149,10 @@ public record Consent(SortedSet<String> grants) {
     return new Consent(grants.collect(Collectors.toCollection(TreeSet::new)));
   }
 
-  /** Returns what the profile of a node tells: long lists cut short, and no keys of upgrades. */
+  /**
+   * Returns the consent as published in a node's profile, with long lists truncated and upgrade
+   * keys omitted.
+   */
   public static NodeProfile.Consent told(Settings settings) {
     return new NodeProfile.Consent(
         of(settings).words().stream()
@@ -168,7 +181,8 @@ public record Consent(SortedSet<String> grants) {
    * Reads arguments such as {@code orders,scripts} and {@code repairs=nginx,gpsd}. Within a list,
    * {@code manage} is the name of a service.
    *
-   * @throws IllegalArgumentException with the wrong word and what to write
+   * @throws IllegalArgumentException if a grant is invalid; the message names it and suggests a
+   *     correction
    */
   public static Consent parse(List<String> arguments) {
     SortedSet<String> grants = new TreeSet<>();
@@ -225,15 +239,18 @@ public record Consent(SortedSet<String> grants) {
   }
 
   /**
-   * Takes back what these arguments name; a word such as {@code repairs} alone means its whole
-   * list.
+   * Returns this consent without the named grants. A bare kind such as {@code repairs} removes its
+   * whole list.
    */
   public Consent minus(List<String> arguments) {
     List<String> less = named(arguments);
     return of(grants.stream().filter(one -> !less.contains(one) && !less.contains(kindOf(one))));
   }
 
-  /** Returns those words of the arguments of {@link #minus} that take nothing back. */
+  /**
+   * Returns the grants named in the arguments that this consent lacks, and that {@link #minus}
+   * would therefore ignore.
+   */
   public List<String> lacking(List<String> arguments) {
     return named(arguments).stream()
         .filter(
@@ -248,7 +265,7 @@ public record Consent(SortedSet<String> grants) {
         .toList();
   }
 
-  /** Returns its words, which {@link #parse} reads. */
+  /** Returns this consent as arguments that {@link #parse} accepts. */
   public List<String> words() {
     Stream<String> lists =
         Stream.of(Listed.values())

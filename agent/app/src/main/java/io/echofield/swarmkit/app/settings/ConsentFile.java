@@ -36,27 +36,28 @@ import java.util.stream.Stream;
  * The file in which {@code join} and {@code config accept} store consent and labels. It adds to the
  * configuration file, which no command rewrites.
  *
- * <p>That of the installed service lies beside its configuration, and applies only if nobody but
- * root can change it. Any other node has one in its data folder: such a node has no rights beyond
+ * <p>The installed service's file is next to its configuration, and is ignored if anyone but root
+ * can change it. Any other node has one in its data folder: such a node has no privileges beyond
  * those of its user, who owns that folder.
  *
- * @param ofRoot whether it is that of the installed service
+ * @param ofRoot whether this is the root-owned file of the installed service
  */
 public record ConsentFile(Path path, boolean ofRoot) {
   private static final String NAME = "accept.yaml";
   private static final List<SettingKey<Boolean>> FLAGS =
       List.of(SettingKey.ACCEPT_ORDERS, SettingKey.ACCEPT_SCRIPTS, SettingKey.ACCEPT_NEARBY);
 
-  /** What the file has. */
+  /** The consent and labels stored in the file. */
   public record Content(Consent consent, SortedMap<String, String> labels) {
     public Content {
       labels = Collections.unmodifiableSortedMap(new TreeMap<>(labels));
     }
 
     /**
-     * Returns it with these labels, each written as {@code site=north}.
+     * Returns a copy with these labels added, each written as {@code site=north}.
      *
-     * @throws IllegalArgumentException with the wrong label and what to write
+     * @throws IllegalArgumentException if a label is invalid or there are too many; the message is
+     *     meant for the user
      */
     public Content withLabels(List<String> given) {
       SortedMap<String, String> all = new TreeMap<>(labels);
@@ -80,7 +81,7 @@ public record ConsentFile(Path path, boolean ofRoot) {
     return new ConsentFile(Path.of(Orders.FOLDER).resolveSibling(NAME), true);
   }
 
-  /** Returns the file of any other node. */
+  /** Returns the consent file in the data folder of a node other than the installed service. */
   public static ConsentFile in(Path dataDir) {
     return new ConsentFile(dataDir.resolve(NAME), false);
   }
@@ -91,7 +92,7 @@ public record ConsentFile(Path path, boolean ofRoot) {
     return config.map(Path::normalize).equals(Optional.of(service)) ? ofService() : in(dataDir);
   }
 
-  /** Reads the file; {@code notices} gets what is ignored. */
+  /** Reads the file, and adds a warning to {@code notices} for anything that is ignored. */
   public Content read(List<String> notices) {
     Layer stored = layer(notices);
     SortedMap<String, String> labels = new TreeMap<>();
@@ -104,7 +105,8 @@ public record ConsentFile(Path path, boolean ofRoot) {
   }
 
   /**
-   * Adds the file to what the configuration file has. Of two labels with one name, its own wins.
+   * Merges this file into the settings of the configuration file. If both define a label, this file
+   * wins.
    */
   void addTo(Layer own, List<String> notices) {
     Layer stored = layer(notices);
@@ -133,7 +135,10 @@ public record ConsentFile(Path path, boolean ofRoot) {
             });
   }
 
-  /** A mistake gives less consent, but never keeps an unattended node from starting. */
+  /**
+   * Parses the file. An error reduces the consent, but never prevents an unattended node from
+   * starting.
+   */
   private Layer layer(List<String> notices) {
     if (!Files.exists(path)) {
       return new Layer();
@@ -177,7 +182,8 @@ public record ConsentFile(Path path, boolean ofRoot) {
       PrivateText.write(
           path,
           temporary -> {
-            // The node may run as another user, who may own the folder and put a link here.
+            // Do not follow symbolic links: the node may run as another user, who may own the
+            // folder and plant one.
             if (UnixPermissions.areKnown(temporary)) {
               Files.getFileAttributeView(
                       temporary, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
@@ -201,7 +207,8 @@ public record ConsentFile(Path path, boolean ofRoot) {
         .formatted(
             consent.grants().contains("orders"),
             consent.grants().contains("scripts"),
-            // Only if accepted: earlier releases warn of a key that they do not know.
+            // Write "nearby" only if it is accepted, because earlier releases warn about unknown
+            // keys.
             consent.grants().contains("nearby") ? "  nearby: true\n" : "",
             Stream.of(Consent.Listed.values())
                 .filter(kind -> !consent.items(kind).isEmpty())

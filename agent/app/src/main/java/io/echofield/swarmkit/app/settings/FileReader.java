@@ -50,9 +50,9 @@ final class FileReader {
   }
 
   /**
-   * The settings of a file.
+   * Returns the settings in a parsed file.
    *
-   * @param base where relative paths begin
+   * @param base the directory against which relative paths are resolved
    */
   static Layer read(Yaml.Mapping file, Path base, Path home, Faults faults) {
     FileReader reader = new FileReader(new Section("", file, faults), base, home, faults);
@@ -120,7 +120,10 @@ final class FileReader {
         .ifPresent(given -> layer.put(setting, given.value(), given.origin()));
   }
 
-  /** The first release took any name for its data folder, and created the folder. */
+  /**
+   * Parses a path leniently, because the first release accepted any name for its data folder and
+   * created that folder.
+   */
   private Decoded<Path> earlier(SettingKey<?> key, String text) {
     boolean isStore = key.equals(SettingKey.TASK_STORE) || key.equals(SettingKey.STATE_STORE);
     if (isStore && PathText.literal(text, base, home) instanceof Decoded.Accepted<Path> store) {
@@ -133,7 +136,7 @@ final class FileReader {
     return section(key.name().substring(0, Math.max(0, key.name().lastIndexOf('.'))));
   }
 
-  /** One section at the beginning of a line, always the same object; the root has no name. */
+  /** Returns the cached top-level section with this name. The empty name stands for the root. */
   private Optional<Section> section(String name) {
     return sections.computeIfAbsent(name, root::section);
   }
@@ -148,7 +151,7 @@ final class FileReader {
     section("discovery").ifPresent(discovery -> discovery.unsupportedUnless("any_broker", "false"));
   }
 
-  /** A time span in seconds, as early versions had it at the beginning of a line. */
+  /** Reads a duration from a legacy top-level key, such as {@code sync_interval_seconds}. */
   private void flat(SettingKey.Value<Long> setting, String flatName) {
     Optional<SourcedValue<Long>> flat =
         root.value(flatName, text -> setting.read(text, this::path));
@@ -211,7 +214,7 @@ final class FileReader {
             "must be 1 to " + Bounds.LABEL_CHARACTERS_MAX + " characters in one line; shorten it");
   }
 
-  /** A list, or one text with spaces or commas. */
+  /** Reads {@code peers}, which is either a list or one string separated by spaces or commas. */
   private void peers() {
     Optional<Yaml.Entry> entry = root.entry("peers");
     if (entry.isEmpty()) {

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads the settings that options give. */
+/** Reads settings from command-line options. */
 public record FlagReader(AgentFlags flags, Surroundings surroundings, Faults faults, Layer layer) {
 
   public static Layer read(AgentFlags flags, Surroundings surroundings, Faults faults) {
@@ -45,7 +45,8 @@ public record FlagReader(AgentFlags flags, Surroundings surroundings, Faults fau
     switchOn(Flag.BROKER, SettingKey.BROKER_ENABLED);
     switchOn(Flag.INSECURE, SettingKey.BROKER_INSECURE);
     switchOn(Flag.INSECURE, SettingKey.HTTP_INSECURE);
-    if (!flags.last(Flag.BROKER).equals(Optional.of(""))) { // an empty one only switches it on
+    // An empty --broker only enables the broker.
+    if (!flags.last(Flag.BROKER).equals(Optional.of(""))) {
       address(
           Flag.BROKER, AddressReader::ownHostPort, SettingKey.BROKER_BIND, SettingKey.BROKER_PORT);
     }
@@ -104,7 +105,7 @@ public record FlagReader(AgentFlags flags, Surroundings surroundings, Faults fau
     }
   }
 
-  /** One option for two settings. */
+  /** Reads a {@code HOST:PORT} option into its bind and port settings. */
   private void address(
       Flag flag,
       Function<String, Decoded<HostPort>> read,

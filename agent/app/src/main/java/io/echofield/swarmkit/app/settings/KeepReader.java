@@ -13,7 +13,10 @@ final class KeepReader {
   private static final int KEYS_MAX = 128;
   private static final String RULE = SettingKey.RULES.name() + ".";
 
-  /** No shared text has {@code remediation.mode}, but people expect that they can keep it. */
+  /**
+   * Matches the keys that can be kept. {@code remediation.mode} is never shared, but users expect
+   * to be able to list it.
+   */
   private static final Pattern KEY =
       Pattern.compile(
           "links|collect|health(\\.interval|\\.checks(\\.[a-z][a-z0-9_-]*){0,2})?"
@@ -21,7 +24,7 @@ final class KeepReader {
 
   private KeepReader() {}
 
-  /** Call when the rules of the file are in the layer. */
+  /** Reads {@code keep}. The file's rules must already be in the layer. */
   static void read(Section root, Layer layer) {
     List<String> rules =
         layer.orElse(SettingKey.RULES, List.of()).stream()
@@ -44,7 +47,7 @@ final class KeepReader {
               + "; its rules are "
               + String.join(", ", rules));
     }
-    // Checks have the names of their readings.
+    // Check names use underscores, like their readings.
     return new Decoded.Accepted<>(text.startsWith("health.") ? text.replace('-', '_') : text);
   }
 }

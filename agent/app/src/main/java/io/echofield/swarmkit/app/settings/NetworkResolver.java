@@ -80,7 +80,10 @@ record NetworkResolver(SettingChoices from, Surroundings surroundings) {
     return new ProxySetting(server, password, exceptions.map(SourcedValue::value));
   }
 
-  /** Records what the first of some variables says that is set, for a key that is missing. */
+  /**
+   * Records the value of the first of the given environment variables that is set, for a key that
+   * is not configured.
+   */
   private void noteVariable(
       SettingKey<?> setting,
       List<String> names,
@@ -127,7 +130,7 @@ record NetworkResolver(SettingChoices from, Surroundings surroundings) {
     return links;
   }
 
-  /** Warns of a budget that cannot last. */
+  /** Returns a warning if a link's monthly budget does not cover its keep-alive traffic. */
   private static Optional<String> tight(LinkSetting link) {
     return link.tariff()
         .filter(tariff -> tariff.hasBudget() && tariff.monthBytesMax() < Tariff.ALIVE_MONTH_BYTES)

@@ -19,19 +19,23 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Finds the node's name and its data folder: if only one of them is given, it leads to the other.
+ * Finds the node's name and its data folder: if only one of them is given, the other is derived
+ * from it.
  */
 record NodeAndFolder(Surroundings surroundings, Faults faults, List<String> notices) {
   private static final String FOLDER_VARIABLE = "ECHOFIELD_DATA";
 
-  /** Both, with their origins. */
+  /** The node's name and data folder, each with its origin. */
   record Found(SourcedValue<NodeId> node, SourcedValue<Path> folder) {}
 
-  /** Finds them in the options, else in the file, else in the environment, else on this machine. */
+  /**
+   * Resolves the name and folder from, in order of precedence: options, file, environment, and this
+   * machine's defaults.
+   */
   static Found find(
       Layer flags, Layer file, Surroundings surroundings, Faults faults, List<String> notices) {
     NodeAndFolder finder = new NodeAndFolder(surroundings, faults, notices);
-    // A source that names the folder in whatever form beats all sources below.
+    // The first source that names the folder, in any form, overrides all later sources.
     Optional<SourcedValue<Path>> folder =
         finder.folderOf(flags).or(() -> finder.folderOf(file)).or(finder::folderOfEnvironment);
     SourcedValue<NodeId> node =
@@ -45,7 +49,7 @@ record NodeAndFolder(Surroundings surroundings, Faults faults, List<String> noti
             () -> new SourcedValue<>(finder.usualFolder(node.value()), Origin.DEFAULT)));
   }
 
-  /** The name of a node for which nobody gives one. */
+  /** Returns the node name to use if none is configured. */
   private SourcedValue<NodeId> unnamed(Optional<SourcedValue<Path>> folder) {
     NodeId host = NodeId.nearest(surroundings.hostName());
     SourcedValue<NodeId> usual = new SourcedValue<>(host, Origin.HOST_NAME);
@@ -55,16 +59,17 @@ record NodeAndFolder(Surroundings surroundings, Faults faults, List<String> noti
     return Files.exists(usualFolder(host)) ? usual : hostNode(host);
   }
 
-  /**
-   * The node that a folder is of, by its own record: it is the same whatever the host is called.
-   */
+  /** Returns the node name recorded in a data folder, which does not depend on the host name. */
   private static Optional<SourcedValue<NodeId>> nodeIn(Path folder) {
     Origin record = Origin.file(new NodeFolders(folder).continuity().toString());
     return HostNodes.nameIn(folder, MachineIdentity.ofThisMachine())
         .map(node -> new SourcedValue<>(node, record));
   }
 
-  /** A new node with the host's name, or the one that has an earlier name of this host. */
+  /**
+   * Returns the existing node that is named after an earlier name of this host, or else a new node
+   * with the host's name.
+   */
   private SourcedValue<NodeId> hostNode(NodeId host) {
     Path parent = usualFolder(host).getParent();
     HostNodes nodes = HostNodes.in(parent, MachineIdentity.ofThisMachine());
@@ -100,8 +105,8 @@ record NodeAndFolder(Surroundings surroundings, Faults faults, List<String> noti
   }
 
   /**
-   * The folder that one source names: by itself, or by the files of early versions, whose folder it
-   * then is.
+   * Returns the data folder that one source specifies, directly or as the parent of the legacy
+   * store files.
    */
   private Optional<SourcedValue<Path>> folderOf(Layer source) {
     Optional<SourcedValue<Path>> folder = source.get(SettingKey.DATA_DIR);

@@ -33,7 +33,10 @@ final class OwnOrders {
     this.own = own;
   }
 
-  /** Adds {@link SettingKey#ORDERS} to what was read from this file and the {@link ConsentFile}. */
+  /**
+   * Adds {@link SettingKey#ORDERS} to the settings read from the configuration file and the {@link
+   * ConsentFile}.
+   */
   static void addTo(Layer own, Optional<Path> file) {
     boolean accepted = own.orElse(SettingKey.ACCEPT_ORDERS, false);
     List<Action> actions = new ArrayList<>(accepted ? new OwnOrders(own).orders() : List.of());
@@ -73,7 +76,10 @@ final class OwnOrders {
         .withHelp(reboot.help());
   }
 
-  /** An action of the file with that name is the order, unless it does something else. */
+  /**
+   * Returns a built-in order. A configured action of the same name replaces it, or disables it if
+   * it uses another handler.
+   */
   private Optional<Action> order(String name, List<Parameter> parameters) {
     Action action =
         actions()

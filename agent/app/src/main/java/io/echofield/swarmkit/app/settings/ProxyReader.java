@@ -16,7 +16,10 @@ final class ProxyReader {
 
   private ProxyReader() {}
 
-  /** A list, or one text as the variable has it. */
+  /**
+   * Reads {@code no_proxy}, which is either a list or one string in the format of the environment
+   * variable.
+   */
   static void exceptions(Section root, Layer layer) {
     root.texts(SettingKey.NO_PROXY.name(), Bounds.DIRECT_HOSTS_MAX, ProxyReader::hosts)
         .ifPresent(

@@ -42,7 +42,7 @@ record RemediationResolver(SettingChoices from) {
 
   RemediationSetting remediation(Path dataDir, String topicRoot) {
     FromMembers fromMembers = from.choose(SettingKey.FROM_MEMBERS);
-    from.choose(SettingKey.ACCEPT_ORDERS); // only for `config show`
+    from.choose(SettingKey.ACCEPT_ORDERS); // Records the value for `config show` only.
     RemedyMode mode = from.choose(SettingKey.REMEDY_MODE);
     SortedMap<ActionName, SourcedValue<Action>> actions = new TreeMap<>();
     ActionCatalog.builtIn(Settings.ownTemp(dataDir).toString())
@@ -76,7 +76,7 @@ record RemediationResolver(SettingChoices from) {
   private SharingSetting sharing() {
     boolean programs = from.choose(SettingKey.SHARED_PROGRAMS);
     List<String> keep = new ArrayList<>(from.names(SettingKey.KEEP));
-    // Options win over shared settings too.
+    // Command-line options also override shared settings.
     if (from.flags.get(SettingKey.HEALTH_INTERVAL).isPresent()) {
       keep.add(SettingKey.HEALTH_INTERVAL.name());
     }
@@ -85,7 +85,10 @@ record RemediationResolver(SettingChoices from) {
     return new SharingSetting(programs, keep, Optional.empty(), scripts, repairs);
   }
 
-  /** Checked here because the swarm's name may come from an option. */
+  /**
+   * Rejects notification topics that the swarm itself uses. Checked here because the swarm's name
+   * may come from an option.
+   */
   private void refuseTopicsOfSwarm(SourcedValue<Action> action, String topicRoot) {
     List<String> topics = new ArrayList<>();
     Optional.ofNullable(action.value().fixed().get("topic")).ifPresent(topics::add);

@@ -12,16 +12,18 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Takes each setting from the first source that gives it, and records the source. One thread. */
+/**
+ * Takes each setting from the first source that gives it, and records the source. Not thread-safe.
+ */
 final class SettingChoices {
   final Layer flags;
   final Layer file;
   final Faults faults;
 
-  /** Receives what the user should know, although the node can start. */
+  /** Collects warnings that do not prevent the node from starting. */
   final List<String> notices;
 
-  /** Each setting so far, in the order in which {@code config show} lists them. */
+  /** The settings resolved so far, in the order in which {@code config show} lists them. */
   final Map<String, EffectiveSetting> chosen = new LinkedHashMap<>();
 
   SettingChoices(Layer flags, Layer file, Faults faults, List<String> notices) {
@@ -31,7 +33,7 @@ final class SettingChoices {
     this.notices = notices;
   }
 
-  /** Reports a fault at the place where a chosen setting was given. */
+  /** Reports an error at the origin of a resolved setting. */
   void refuse(SettingKey<?> key, String reason) {
     faults.add(chosen.get(key.name()).origin(), key.name() + ": " + reason);
   }
@@ -50,7 +52,7 @@ final class SettingChoices {
     return value.value();
   }
 
-  /** A setting without a default. */
+  /** Resolves a setting that has no default; empty if no source sets it. */
   <T> Optional<T> ifGiven(SettingKey.Value<T> setting) {
     return given(setting).map(value -> noted(setting, value));
   }

@@ -44,7 +44,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Puts the chosen settings together, and checks what depends on several of them. */
+/** Builds the settings from all sources, and validates constraints that span several of them. */
 public final class SettingsResolver {
   private final SettingChoices from;
   private final Surroundings surroundings;
@@ -60,7 +60,7 @@ public final class SettingsResolver {
     return from.chosen;
   }
 
-  /** {@code config}: the file that was read. */
+  /** Resolves all settings. {@code config} is the configuration file that was read, if any. */
   public Settings settings(Optional<Path> config) {
     Settings settings = resolved(config);
     ScheduleCheck.refuseOverLimit(settings, from.listed(SettingKey.SCHEDULES), from.faults);
@@ -204,7 +204,7 @@ public final class SettingsResolver {
             SettingKey.NOTICES_TO,
             NoticeSetting.USUAL.to(),
             all -> all.stream().map(Destination::name).collect(Collectors.joining(", ")));
-    // Checked here because the swarm's name may come from an option.
+    // Topics are checked here because the swarm's name may come from an option.
     for (Destination one : to) {
       if (one.kind() == Destination.Kind.TOPIC) {
         AlertTopic.fault(one.address(), topicRoot)
@@ -259,7 +259,7 @@ public final class SettingsResolver {
         + Reading.decimal(limit.criticalMilli());
   }
 
-  /** A lease must outlast a few lost beacons. */
+  /** Resolves the lease duration, which must outlast a few lost beacons. */
   private long lease(long syncMillis) {
     long lease = from.choose(SettingKey.LEASE, NodeSettings.usualLeaseMillis(syncMillis));
     long min = NodeSettings.BEACONS_A_LEASE * syncMillis;
@@ -279,7 +279,10 @@ public final class SettingsResolver {
     return lease;
   }
 
-  /** Warns only: a test may want it, but it is hardly intended. */
+  /**
+   * Warns if the maximum report age is not above the health interval. This is not an error, because
+   * a test may want it.
+   */
   private void warnOfShortAge(long healthMillis, long maxAgeMillis) {
     if (maxAgeMillis <= healthMillis) {
       from.notices.add(
@@ -299,7 +302,10 @@ public final class SettingsResolver {
         .collect(Collectors.joining(", ", "{", "}"));
   }
 
-  /** The handler, its fixed parameters, and the names of variable ones. */
+  /**
+   * Formats an action as its handler, its fixed parameters, and the names of its variable
+   * parameters.
+   */
   public static String text(Action action) {
     StringBuilder text = new StringBuilder(action.handler());
     action

@@ -29,13 +29,13 @@ public final class ToleratedErrors {
     return settings.with(settings.features().with(ERRORS, errors).with(FILE, faulty));
   }
 
-  /** Returns a result in which these errors count like all others. */
+  /** Returns a result that treats tolerated errors as fatal. */
   public static SettingsResult refused(SettingsResult read) {
     List<Fault> errors = read.fold(loaded -> of(loaded.settings()), faulty -> List.of());
     return errors.isEmpty() ? read : new SettingsResult.Faulty(errors);
   }
 
-  /** Returns the errors that the earlier settings did not have, in whatever line. */
+  /** Returns the errors that the earlier settings did not have, ignoring line numbers. */
   public static List<Fault> added(Settings before, Settings after) {
     List<String> known = new ArrayList<>(of(before).stream().map(Fault::message).toList());
     List<Fault> added = new ArrayList<>(of(after));

@@ -20,7 +20,10 @@ final class BrokerAnswer {
 
   private BrokerAnswer() {}
 
-  /** Waits until the broker listens, so that the next command can invite a machine to it. */
+  /**
+   * Adds the broker's address or error to an answer. Waits until the broker listens, so that the
+   * next command can invite a machine.
+   */
   static BrokerStart awaitStart(AgentNode node) {
     if (node.broker().isEmpty()) {
       return BrokerStart.NONE;
@@ -48,7 +51,7 @@ final class BrokerAnswer {
         .problem()
         .filter(problem -> problem.code() != ProblemCode.BROKER_MISSING)
         .map(MessageCatalog::of)
-        // For a missing package, this also names the other places where machines can meet.
+        // If the broker package is missing, this message also suggests other kinds of link.
         .or(() -> broker.failure().map(BrokerAnswer::reason));
   }
 

@@ -21,7 +21,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Lets the members of a lost node connect to this node's broker and hub, and reports who cannot.
+ * Lets members that used a lost node's broker or hub connect to this node instead, and reports
+ * those that cannot.
  */
 final class BrokerTakeover {
   private BrokerTakeover() {}
@@ -30,7 +31,7 @@ final class BrokerTakeover {
     return new NodeFolders(node.settings().dataDir()).keys();
   }
 
-  /** Whether the file has a key that this node lacks. */
+  /** Whether the recovery file has a broker key that this node lacks. */
   static boolean lacksKeys(AgentNode node, TakeoverText file) throws KeyException {
     return !file.brokerKeys().isEmpty()
         && !BrokerCertificate.loadOrCreate(keys(node)).exportAll().containsAll(file.brokerKeys());
@@ -43,7 +44,7 @@ final class BrokerTakeover {
   }
 
   /**
-   * Adds the keys of the file to those in a keys folder.
+   * Adds the broker keys from the recovery file to a keys folder.
    *
    * @param links known addresses with their pins
    */
@@ -103,7 +104,10 @@ final class BrokerTakeover {
         addresses, lockedOut, Optional.of(keepsOwnKey), Optional.of(admitsUnknown));
   }
 
-  /** Returns the members that are not in contact, except for this node and earlier bases. */
+  /**
+   * Returns the names of unreachable members, except holders of the authority key such as this
+   * node.
+   */
   static List<String> absent(SwarmNode node) {
     return node.roster().members().stream()
         .filter(

@@ -44,23 +44,27 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Asks to become a member over several links together, until the inviting node answers on one.
+ * Sends a join request over several links in parallel, until the inviting node answers on one.
  *
- * <p>It uses a temporary name, so that it disturbs no node. One thread, the caller's.
+ * <p>The client uses a temporary name to avoid conflicts with existing nodes. Confined to the
+ * calling thread.
  */
 final class JoinClient {
   private static final long ASK_MILLIS = 1_000;
 
-  /** The beginning of the name that a machine uses before it has one in the swarm. */
+  /** Prefix of the temporary name that a machine uses while joining. */
   private static final String GUEST = "join-";
 
-  /** A machine that reaches no node within this time gains nothing by waiting. */
+  /** Timeout for reaching any node. Waiting longer would not help. */
   private static final long REACH_MILLIS_MAX = 30_000;
 
-  /** Replaces both timeouts once a server answers over a slow line. */
+  /**
+   * Timeout that replaces the connect and answer timeouts once a server responds over a slow
+   * connection.
+   */
   private static final long SLOW_MILLIS_MAX = 420_000;
 
-  /** On a slow line, a request and its answer take about so many round trips. */
+  /** Approximate number of round trips that a request and its answer take on a slow connection. */
   private static final int ASK_ROUND_TRIPS = 8;
 
   private static final long ASK_MILLIS_MAX = 60_000;
@@ -89,10 +93,10 @@ final class JoinClient {
   /**
    * The inviting node's answer.
    *
-   * @param link that received it
-   * @param links all that were tried, with their states at that time
-   * @param met those whose server has answered at any time. After the last use of an invitation the
-   *     broker lets no guest stay, so the states do not show that.
+   * @param link the link that received the answer
+   * @param links the states of all attempted links at that time
+   * @param met the links whose server responded at any time. The states do not show this, because
+   *     the broker disconnects guests once an invitation is used up.
    */
   record Answer(
       LinkName link,
@@ -101,12 +105,12 @@ final class JoinClient {
       Set<LinkName> met) {}
 
   /**
-   * Uses new links that were never started.
+   * Creates a client. The links must not have been started.
    *
-   * @param preferred links whose answer counts, even if another link receives it a little earlier
+   * @param preferred links whose answer is used even if another link receives it slightly earlier
    * @param foreign returns whether a link logs in without the invitation or the swarm's key
-   * @param more returns further links; called while none is up
-   * @param settled returns whether the states of the links suffice, once the answer is there
+   * @param more supplies additional links; called while no link is up
+   * @param settled tests whether the link states are final enough to stop waiting after the answer
    */
   JoinClient(
       Invitation invitation,
@@ -125,7 +129,7 @@ final class JoinClient {
     this.settled = settled;
   }
 
-  /** Returns the states of the links that are tried. Any thread. */
+  /** Returns the states of all links being tried. Thread-safe. */
   List<LinkStatus> tried() {
     return links.stream().map(Link::status).toList();
   }
@@ -137,13 +141,14 @@ final class JoinClient {
   }
 
   /**
-   * Returns the inviting node's answer, which may be a refusal.
+   * Requests membership and returns the inviting node's answer, which may be a refusal.
    *
-   * @param name that the machine asks for
-   * @param swarm whose member it already is
-   * @param session of its agent; 0 if none runs
+   * @param name the requested node name
+   * @param swarm the swarm that the machine already belongs to, if any
+   * @param session the session of the machine's agent; 0 if none is running
    * @param over returns whether the caller has given up; called every second
-   * @throws AgentException if no answer comes in time; says which side has to act
+   * @throws AgentException if the request times out; the message explains which machine needs
+   *     attention
    */
   Answer ask(
       NodeId name, Optional<SwarmId> swarm, long session, long timeoutMillis, BooleanSupplier over)
@@ -195,7 +200,9 @@ final class JoinClient {
     }
   }
 
-  /** Sends the request, unless the last one may still be under way. Returns whether it did. */
+  /**
+   * Sends the request unless the previous one may still be in flight. Returns whether it was sent.
+   */
   private boolean offer(Link link, Bytes request) {
     long now = LinkThread.monoMillis();
     long pauseMillis = Math.min(ASK_MILLIS_MAX, ASK_ROUND_TRIPS * roundTripMillis(link));
@@ -259,7 +266,7 @@ final class JoinClient {
     return new Answer(answer.link(), answer.grant(), states, Set.copyOf(met));
   }
 
-  /** Returns the words of those that do not accept the invitation, by their addresses. */
+  /** Returns the reasons given by servers that rejected the invitation, by address. */
   private Map<String, String> denials() {
     Map<String, String> denials = new LinkedHashMap<>();
     for (Link link : links) {
@@ -270,7 +277,7 @@ final class JoinClient {
     return denials;
   }
 
-  /** Returns why the inviting node's broker lets nobody in with this invitation, if it says so. */
+  /** Returns why the invitation is no longer valid, if the inviting node's broker gave a reason. */
   private static Optional<Invitation.End> end(Map<String, String> denials) {
     return denials.values().stream()
         .flatMap(words -> Invitation.End.in(words).stream())
@@ -278,7 +285,7 @@ final class JoinClient {
   }
 
   /**
-   * Explains why no answer came.
+   * Returns an error that explains why no answer arrived.
    *
    * @param allForeign whether no link leads to a broker or hub of the swarm itself
    */
@@ -346,7 +353,7 @@ final class JoinClient {
 
     @Override
     public void down(String reason) {
-      // the link reconnects automatically
+      // The link reconnects automatically.
     }
 
     @Override
@@ -367,7 +374,7 @@ final class JoinClient {
 
     @Override
     public void vanished(NodeId node, long session) {
-      // this machine is not a member yet
+      // Peers are not tracked before this machine is a member.
     }
   }
 }

@@ -43,16 +43,16 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The links over which a machine looks for the node that invited it: to that node's own broker, to
- * other brokers in the code, the links that were typed, and the machine's own.
+ * The links over which a machine tries to reach the node that invited it: that node's broker, other
+ * brokers in the invitation code, links from the command line, and the machine's existing links.
  */
 final class JoinRoutes {
   private static final String INVITER = "inviter";
 
-  /** Addresses of the inviting node's broker that are tried. */
+  /** Maximum number of addresses to try for the inviting node's broker. */
   private static final int INVITER_ADDRESSES_MAX = 16;
 
-  // fixed
+  // Set at construction.
   private final Bytes pin;
   private final Function<MqttLinkSetting, Link> inviter;
   private final List<String> typed;
@@ -60,7 +60,7 @@ final class JoinRoutes {
 
   private final Map<LinkName, Link> links = new LinkedHashMap<>();
 
-  /** Links that the machine must store if the answer arrives there, as they would be typed. */
+  /** The URI to store for each new link if the answer arrives on it. */
   private final Map<LinkName, String> keep = new LinkedHashMap<>();
 
   /** The address of each link. */
@@ -69,13 +69,16 @@ final class JoinRoutes {
   /** Addresses of the links that the machine already has. */
   private final Set<String> alreadyConfigured = new HashSet<>();
 
-  /** Those with the inviting node's key, which a typed link to the same address must keep. */
+  /**
+   * Addresses of existing links that pin the inviting node's key. A command-line link to the same
+   * address must keep that pin.
+   */
   private final Set<String> alreadyPinned = new HashSet<>();
 
   /** Links to the inviting node's broker. */
   private final Set<LinkName> inviters = new HashSet<>();
 
-  /** Links to brokers with accounts of their own, which know nothing of the invitation. */
+  /** Links to external brokers, which have their own accounts and do not know the invitation. */
   private final Set<Link> foreign = new HashSet<>();
 
   private final Set<LinkName> preferred = new HashSet<>();
@@ -87,9 +90,9 @@ final class JoinRoutes {
   private final Set<HostPort> inviterAddresses = new LinkedHashSet<>();
 
   /**
-   * @param pin of the inviting node's broker, or the beginning of it; empty if there is none
-   * @param inviter creates a link to that broker
-   * @param typed links, as given to {@code --link}
+   * @param pin the key pin of the inviting node's broker, or a prefix of it; empty if there is none
+   * @param inviter creates a link to the inviting node's broker
+   * @param typed the links given with {@code --link}
    * @param self the name that this machine uses on the local network
    */
   private JoinRoutes(
@@ -103,9 +106,9 @@ final class JoinRoutes {
   /**
    * Prepares the links for one invitation.
    *
-   * @param key with which the machine applies
+   * @param key the key with which the machine requests membership
    * @param configured the node's settings without those stored in its data folder
-   * @param typed links, as given to {@code --link}
+   * @param typed the links given with {@code --link}
    */
   static JoinRoutes of(
       InviteCode code,
@@ -159,7 +162,7 @@ final class JoinRoutes {
     }
     for (LinkSetting link : settings.links()) {
       if (link instanceof MeshtasticLinkSetting) {
-        continue; // its channel has a key of the swarm, which this machine lacks
+        continue; // The radio channel needs a swarm key, which this machine does not have yet.
       }
       routes.addOwn(link, module.link(link), routes.unusedName(link.name().text()));
       routes.tidying.add(() -> module.tidy(link, guest));
@@ -180,8 +183,8 @@ final class JoinRoutes {
   }
 
   /**
-   * Leaves out addresses that this machine has itself, such as that of Docker's bridge: nobody else
-   * answers there. If it has all of them, both nodes are on one machine.
+   * Removes this machine's own addresses, such as that of Docker's bridge, where no other machine
+   * can answer. If all addresses are local, both nodes share a machine and all are kept.
    */
   private static List<InviteCode.Endpoint> elsewhere(List<InviteCode.Endpoint> all) {
     List<InviteCode.Endpoint> others =
@@ -190,8 +193,8 @@ final class JoinRoutes {
   }
 
   /**
-   * Returns a link of the code as metered if a typed one is. It may use the same line, and would
-   * otherwise receive all that its broker retains.
+   * Marks a link from the invitation code as metered if a command-line link is. It may use the same
+   * connection, and would otherwise download all retained messages.
    */
   private String sparing(String text) {
     return typed.contains(text)
@@ -244,7 +247,7 @@ final class JoinRoutes {
         invited.ifPresent(preferred::add);
       }
     } else if (hasInvitersKey(link)) {
-      // If the machine was removed, only the invitation lets it in at the typed address.
+      // A removed machine can log in at the given address only with the invitation.
       typed.stream()
           .filter(text -> new StoredLink(text).place().equals(link.address()))
           .findFirst()
@@ -259,8 +262,9 @@ final class JoinRoutes {
   }
 
   /**
-   * Adds an attempt with the invitation if a link may lead to the inviting node's broker, perhaps
-   * under another name: only the key shows that, and only the invitation lets this machine in.
+   * Adds a link that logs in with the invitation if the given link may lead to the inviting node's
+   * broker, perhaps under another host name. Only the key identifies that broker, and only the
+   * invitation grants access.
    */
   private Optional<LinkName> tryAsInviter(LinkSetting link) {
     if (pin.isEmpty() || !(link instanceof MqttLinkSetting mqtt) || mqtt.userName().isPresent()) {
@@ -297,9 +301,9 @@ final class JoinRoutes {
 
   /**
    * Returns further links to the inviting node's broker, if it is announced at addresses that are
-   * not in the code.
+   * not in the invitation code.
    *
-   * @param node whose search for brokers is used, if it searches
+   * @param node the local node, whose broker discovery is reused if it is running
    */
   List<Link> announced(AgentNode node) {
     List<Link> more = new ArrayList<>();
@@ -316,7 +320,7 @@ final class JoinRoutes {
     return more;
   }
 
-  /** Searches the local network; only needed while no agent does. */
+  /** Discovers brokers through mDNS. Needed only if no running agent already does so. */
   private List<HostPort> searched() {
     if (search.isEmpty()) {
       search = Optional.of(new Mdns(self, (claim, port) -> claim.pin().startsWith(pin)));
@@ -341,7 +345,7 @@ final class JoinRoutes {
     return LinkName.unused(proposal, links::containsKey);
   }
 
-  /** Removes what the machine left on the links, which are stopped. */
+  /** Removes the data that the join attempt left on the links. They must have been stopped. */
   void tidy() {
     tidying.forEach(Runnable::run);
     search.ifPresent(Mdns::close);
@@ -356,28 +360,31 @@ final class JoinRoutes {
     return foreign.contains(link);
   }
 
-  /** Returns the metered links that were typed or configured: if one works, it is enough. */
+  /**
+   * Returns the metered links from the command line or configuration. If one of them works, no
+   * other link is needed.
+   */
   Set<LinkName> preferred() {
     return Set.copyOf(preferred);
   }
 
-  /** Returns where a link leads. */
+  /** Returns the address of a link. */
   String addressOf(LinkName link) {
     return addresses.get(link);
   }
 
   /**
-   * Returns the new link that received the answer, as it would be typed; empty if the machine
-   * already had it.
+   * Returns the URI of the link that received the answer; empty if the machine already had that
+   * link.
    */
   Optional<String> fresh(LinkName answered) {
     return Optional.ofNullable(keep.get(answered));
   }
 
   /**
-   * Returns what is known for choosing the links to store.
+   * Returns the selector for the links to store after joining.
    *
-   * @param states of the links now
+   * @param states the current link states
    * @param met the links whose server has answered earlier
    */
   LinkRetention toKeep(Map<LinkName, LinkStatus> states, Set<LinkName> met, boolean member) {
@@ -394,7 +401,7 @@ final class JoinRoutes {
     return new LinkRetention(member, typed, offered, alreadyConfigured, byAddress, reached);
   }
 
-  /** Chooses between the states of two links to one address. */
+  /** Returns the more informative state of two links to the same address. */
   private LinkStatus moreTelling(LinkStatus one, LinkStatus other) {
     for (LinkStatus.State state : List.of(LinkStatus.State.UP, LinkStatus.State.CONNECTING)) {
       if (one.state() == state || other.state() == state) {

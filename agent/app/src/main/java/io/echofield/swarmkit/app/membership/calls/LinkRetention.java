@@ -20,12 +20,13 @@ import java.util.TreeMap;
 /**
  * Chooses the links that a machine stores once the inviting node has answered.
  *
- * @param member whether it already was a member, and only needs another link to that node
- * @param typed links, as given to {@code --link}
- * @param offered links that the code names and the machine did not have
- * @param own addresses of the links that it already has
- * @param states of all links that were tried, by address
- * @param inviters addresses at which the inviting node's own broker has shown its key
+ * @param member whether the machine was already a member and only needs another link to the
+ *     inviting node
+ * @param typed the links given with {@code --link}
+ * @param offered the links in the invitation code that the machine did not have
+ * @param own the addresses of the machine's existing links
+ * @param states the states of all attempted links, by address
+ * @param inviters addresses at which the inviting node's own broker has presented its key
  */
 record LinkRetention(
     boolean member,
@@ -44,10 +45,11 @@ record LinkRetention(
   }
 
   /**
-   * Returns the typed links and the one that received the answer, unless the machine already had
-   * it. A member gets one link of each kind that the inviting node has, whichever link received the
-   * answer. A typed link replaces others to the same place or broker; and if it is metered and
-   * received the answer, it replaces all, since they might use the same line without counting.
+   * Returns the links to store: those from the command line, and the one that received the answer
+   * if it is new. An existing member also gets one link of each kind that the inviting node offers.
+   * A command-line link replaces others to the same address or broker. If it is metered and
+   * received the answer, it replaces all others, which might use the same connection without
+   * metering.
    *
    * @param answered the new link that received the answer
    * @param before the settings that the machine has stored
@@ -89,8 +91,8 @@ record LinkRetention(
   }
 
   /**
-   * Returns whether a typed link leads where this one does. An address of the inviting node's
-   * broker may not last, which is why people type its name.
+   * Returns whether a command-line link has the same destination as this one. Users specify a host
+   * name because the broker's IP address may change.
    */
   private boolean isReplaced(String text) {
     StoredLink link = new StoredLink(text);
@@ -102,7 +104,10 @@ record LinkRetention(
                     || (inviters.contains(given.place()) && given.kind().equals(link.kind())));
   }
 
-  /** Adds its key to a typed link that leads to the inviting node: people type only the address. */
+  /**
+   * Adds the key pin to a command-line link to the inviting node, since users give only the
+   * address.
+   */
   private String completed(String text, EnrolMessage.Grant grant) {
     StoredLink link = new StoredLink(text);
     return grant.links().stream()
@@ -114,7 +119,10 @@ record LinkRetention(
         .orElse(text);
   }
 
-  /** A second address of a metered broker or hub is metered too. */
+  /**
+   * Copies the tariff from a selected link with the same key, so that every address of a metered
+   * broker or hub is metered.
+   */
   private static String withTariff(String text, List<String> kept) {
     StoredLink link = new StoredLink(text);
     return kept.stream()
@@ -125,9 +133,7 @@ record LinkRetention(
         .orElse(text);
   }
 
-  /**
-   * Ranks a link: the lower, the more likely it works. Equal ones keep the inviting node's order.
-   */
+  /** Ranks a link; a lower rank is more likely to work. Ties keep the inviting node's order. */
   private int rank(String link) {
     String host = host(place(link));
     boolean hostAnswers =
@@ -142,7 +148,7 @@ record LinkRetention(
     return place.replaceFirst(".*://", "").replaceFirst(":[0-9]+(/.*)?$", "");
   }
 
-  /** A link that replaces another one takes over its name. */
+  /** Gives a link this name, unless it replaces a stored link and so inherits that link's name. */
   private static String named(String link, LinkName name, StoredSettings before) {
     StoredLink newer = new StoredLink(link);
     boolean replaces = before.links().stream().map(StoredLink::new).anyMatch(newer::replaces);

@@ -40,17 +40,23 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Adds a machine to a closed swarm by a file, without any link: one half runs on the member with
- * the authority, the other on the new machine.
+ * Adds a machine to a closed swarm through a file, without a link. The node with the authority key
+ * creates the file, and the new machine imports it.
  *
- * <p>A roster that is too long for the membership's text follows it in pages, so that no process
- * holds all of it. Without them the new member gets it from its first link or carried file.
+ * <p>A roster that is too long for the membership text is appended in pages, so that no process has
+ * to hold all of it in RAM. If the pages are missing, the new member gets the roster from its first
+ * link or imported file.
  */
 public record MembershipFile(NodeHost agent) {
-  /** Entries in a page of the roster: the longest ones still fit in one call. */
+  /**
+   * Number of roster entries per page. A page of the largest entries still fits in one API call.
+   */
   private static final int PAGE_ENTRIES = 1_024;
 
-  /** Adds a new key as a member under this name, durably, and returns the text with that key. */
+  /**
+   * Generates a key, durably adds it as a member with this name, and returns the membership text
+   * that contains it.
+   */
   Invited.Offline make(NodeId name) throws AgentException, KeyException {
     AgentNode node = agent.node();
     ClosedSwarm swarm = Preconditions.closed(node);
@@ -71,8 +77,8 @@ public record MembershipFile(NodeHost agent) {
   }
 
   /**
-   * Returns the whole roster and the head of the newest floor, or nothing if that is too long or
-   * cannot be read now.
+   * Returns the whole roster and the head of the newest retention floor, or nothing if that is too
+   * long or cannot be read now.
    */
   private static List<Entry> shortRoster(AgentNode node) {
     return node.driver()
@@ -112,7 +118,9 @@ public record MembershipFile(NodeHost agent) {
         Optional.of(page.get(page.size() - 1).arrival()));
   }
 
-  /** Answers {@code roster.take}: stores a page, and says whether the roster names this node. */
+  /**
+   * Answers {@code roster.take}: stores a page, and reports whether the roster includes this node.
+   */
   public RosterCopy takePage(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
     ClosedSwarm unused = Preconditions.closed(node);
@@ -130,11 +138,11 @@ public record MembershipFile(NodeHost agent) {
   }
 
   /**
-   * Makes this machine the node that such a text describes.
+   * Makes this machine the node that a membership text describes.
    *
-   * @param links to store, as given to {@code --link}
-   * @param leave whether it may leave its closed swarm
-   * @param rename whether it may lose a name that a person gave it
+   * @param links the links to store, as given with {@code --link}
+   * @param leave whether the machine may leave its current closed swarm
+   * @param rename whether an explicitly chosen node name may be replaced
    * @param tryLinks returns the states of the links, once the node runs in its new swarm
    */
   SwarmJoined.ByFile join(
@@ -180,7 +188,8 @@ public record MembershipFile(NodeHost agent) {
     }
     StoredSettings kept =
         past.withName(membership.node()).withTopics(root, membership.cell()).withLinks(links);
-    Settings unused = kept.over(configured); // fails now rather than at the next start
+    // Validate the settings now rather than at the next start.
+    Settings unused = kept.over(configured);
     MovedTasks moved =
         SwarmMove.enter(
             agent,

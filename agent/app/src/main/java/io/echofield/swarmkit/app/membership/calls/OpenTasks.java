@@ -23,15 +23,15 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Finds unsettled tasks, and adds them again in another swarm or for another node. */
+/** Finds unfinished tasks and recreates them in another swarm or for another node. */
 final class OpenTasks {
   private static final int PAGE_MAX = 512;
 
   private OpenTasks() {}
 
   /**
-   * Returns the unsettled tasks that this node added, oldest first, each after the one that it
-   * waits for. Leaves out those that wait for a task of another node. On the node's thread.
+   * Returns the unfinished tasks that this node created, oldest first and each after its
+   * prerequisite. Omits those that wait for another node's task. Call on the driver thread.
    */
   static List<TaskView> own(SwarmNode node) {
     Set<TaskId> ids = new TreeSet<>();
@@ -43,14 +43,14 @@ final class OpenTasks {
     return own;
   }
 
-  /** Returns whether there is any task at all. On the node's thread. */
+  /** Returns whether there is any task at all. Call on the driver thread. */
   static boolean hasAny(SwarmNode node) {
     return !node.ledger().reader().tasks(Optional.empty(), 1).isEmpty();
   }
 
   /**
-   * Returns the unsettled tasks for one member, oldest first; also those that were added before it
-   * joined. Leaves out those that make no sense on a replacement. On the node's thread.
+   * Returns the unfinished tasks for a member, oldest first, including those added before it
+   * joined. Omits those that a replacement machine cannot take over. Call on the driver thread.
    */
   static List<TaskView> of(SwarmNode node, Member target) {
     String label = labelOf(target.name());
@@ -75,8 +75,9 @@ final class OpenTasks {
   }
 
   /**
-   * Whether a task is a transfer that a replacement cannot take over: it has other logs and files,
-   * and only the operator that puts a file has its bytes, until the put has ended.
+   * Whether a task is a file transfer that a replacement machine cannot take over. The replacement
+   * has different logs and files, and an upload's content is held only by its sender, and only
+   * until the upload ends.
    */
   private static boolean stays(SwarmNode node, TaskView task, Member old) {
     return task.target().equals(Optional.of(old.author()))
@@ -104,7 +105,7 @@ final class OpenTasks {
     Optional<TaskKey> after = Optional.empty();
     List<TaskKey> page;
     while (!node.ledger().index().listNext() && !node.ledger().index().lacksRoom()) {
-      // continue until all tasks are computed
+      // Repeat until all task states are computed.
     }
     do {
       page = node.ledger().index().mayBeUnsettled(after, PAGE_MAX);
@@ -117,17 +118,19 @@ final class OpenTasks {
     return open;
   }
 
-  /** Adds tasks again in another swarm. Those for this node's old key go to its new one. */
+  /**
+   * Recreates tasks in another swarm. Tasks that targeted this node's old key target its new key.
+   */
   static Map<TaskId, TaskId> addAfterMove(
       NodeDriver driver, List<TaskView> tasks, Author oldKey, Author newKey) {
     return add(driver, tasks, Optional.empty(), key -> key.equals(oldKey) ? newKey : key);
   }
 
   /**
-   * Adds the same tasks again.
+   * Recreates tasks under new IDs.
    *
-   * @param node the name of their new node in the same swarm; empty: the tasks keep their target,
-   *     in another swarm
+   * @param node the tasks' new target in the same swarm; empty if they move to another swarm and
+   *     keep their target
    * @return the new IDs by the old ones, up to the first task that the store refuses
    */
   static Map<TaskId, TaskId> add(NodeDriver driver, List<TaskView> tasks, Optional<NodeId> node) {
@@ -153,7 +156,7 @@ final class OpenTasks {
           accepted.task().ifPresent(id -> added.put(task.id(), id));
         }
       } catch (CompletionException e) {
-        return added; // the disk is full
+        return added; // The disk is full.
       }
     }
     return added;

@@ -6,11 +6,11 @@ import io.echofield.swarmkit.app.membership.RecoveryMarker;
 import io.echofield.swarmkit.app.node.AgentNode;
 import java.util.List;
 
-/** Suggests what the owner of a member should do some time, although nothing is wrong. */
+/** Suggests non-urgent next steps to the owner of a node. */
 public final class OwnerAdvice {
   private OwnerAdvice() {}
 
-  /** Returns the suggestions that follow from its membership. */
+  /** Returns the suggestions about a node's membership. */
   public static List<Suggestion> of(AgentNode node) {
     if (node.closed().isPresent() && node.authority().hasLeft()) {
       return List.of(

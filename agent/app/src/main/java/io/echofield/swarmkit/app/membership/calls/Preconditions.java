@@ -7,7 +7,7 @@ import io.echofield.swarmkit.app.node.AgentNode;
 import io.echofield.swarmkit.core.id.NodeId;
 import java.util.Locale;
 
-/** Checks what several commands need, and says what to do if it is missing. */
+/** Checks that several membership commands share. Their errors suggest a next step. */
 final class Preconditions {
   private Preconditions() {}
 

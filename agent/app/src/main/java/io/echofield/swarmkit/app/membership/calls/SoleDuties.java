@@ -9,11 +9,14 @@ import io.echofield.swarmkit.core.ledger.Member;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds what the swarm would lose with this machine, as far as this machine knows. */
+/** Finds the roles that only this machine fills in the swarm, as far as it knows. */
 public final class SoleDuties {
   private SoleDuties() {}
 
-  /** Returns some of {@code orders}, {@code alerts} and {@code meeting}. */
+  /**
+   * Returns this node's unique roles: {@code orders} (only operator), {@code alerts} (only alert
+   * sender) and {@code meeting} (only broker or hub).
+   */
   public static List<String> of(AgentNode node, Senders senders) {
     List<Member> members = node.driver().query(n -> n.roster().members()).join();
     List<String> duties = new ArrayList<>();

@@ -34,7 +34,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Closes the swarm of a node by creating a new one, with this node as its only member. */
+/** Creates a closed swarm with this node as its only member. */
 public record SwarmCreation(NodeHost agent) {
 
   /** Returns {@link SwarmCreated}, or only its plan for a dry run. */

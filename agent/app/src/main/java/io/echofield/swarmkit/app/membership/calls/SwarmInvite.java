@@ -27,12 +27,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Makes the line with which a machine joins this node's closed swarm, and withdraws it. */
+/** Creates and withdraws invitations to this node's closed swarm. */
 public record SwarmInvite(NodeHost agent) {
-  /** Hub addresses in one code; each contains a whole key, which is long. */
+  /**
+   * Maximum number of hub addresses in an invitation code. Each includes a full key, which is long.
+   */
   private static final int HUB_ADDRESSES_MAX = 3;
 
-  /** Digits of an ID that tell invitations apart for people. */
+  /** Number of hex digits of an invitation ID that are shown to users. */
   private static final int ID_DIGITS = 8;
 
   /** Returns {@link Invited} or {@link Invited.Offline}. */
@@ -96,7 +98,7 @@ public record SwarmInvite(NodeHost agent) {
       OwnAddresses.all().forEach(each -> own.add(new InviteCode.Endpoint(each, port)));
     }
     List<String> others = new ArrayList<>();
-    // A hub's link has a whole key, so the code names only the first addresses.
+    // Each hub link includes a full key, so the code contains only the first few.
     node.hub().ifPresent(hub -> hub.links().stream().limit(HUB_ADDRESSES_MAX).forEach(others::add));
     others.addAll(LinkSecrets.withoutAccount(node.settings().links()));
     return new InviteCode(
@@ -108,7 +110,9 @@ public record SwarmInvite(NodeHost agent) {
         own.isEmpty() ? others : List.of());
   }
 
-  /** Withdraws the open invitations of a name, an ID or a code, or all. */
+  /**
+   * Withdraws the open invitations that match a name, ID or code, or all of them if none is given.
+   */
   public InvitationsWithdrawn withdraw(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
     ClosedSwarm unused = Preconditions.closed(node);

@@ -57,14 +57,14 @@ public final class SwarmJoin {
 
   private final NodeHost agent;
 
-  /** Asks for membership, while that lasts. */
+  /** The client of the join in progress, if any. */
   private volatile Optional<JoinClient> asking = Optional.empty();
 
   public SwarmJoin(NodeHost agent) {
     this.agent = agent;
   }
 
-  /** Answers which links a running {@link #join} tries. */
+  /** Reports the links that a running {@link #join} is trying. */
   public JoinProgress progress(Arguments unused) {
     List<JoinProgress.Attempt> links = new ArrayList<>();
     for (LinkStatus status : asking.map(JoinClient::tried).orElse(List.of())) {
@@ -78,11 +78,16 @@ public final class SwarmJoin {
     return new JoinProgress(links);
   }
 
-  /** Joins. The answer names what the machine accepts, since that now applies to this swarm. */
+  /**
+   * Joins a swarm. The answer lists the machine's {@code accept} settings, which now apply to the
+   * new swarm.
+   */
   public Record join(Arguments arguments) throws AgentException, KeyException {
     StartHold hold = agent.node().jobs().hold();
     if (arguments.flag("reload_follows")) {
-      hold.begin(); // orders may be waiting in the swarm, and need the consent that it brings
+      // Orders may already be waiting in the swarm, and need the consent that the reload will
+      // grant.
+      hold.begin();
     }
     try {
       return enter(arguments);
@@ -150,7 +155,8 @@ public final class SwarmJoin {
         past.withName(new NodeId(grant.node()))
             .withTopics(grant.topicRoot(), code.cell())
             .withLinks(links);
-    Settings unused = kept.over(agent.configured()); // fails now rather than at the next start
+    // Validate the settings now rather than at the next start.
+    Settings unused = kept.over(agent.configured());
     List<TriedLink> linkStates = choice.report(links);
     Optional<MovedTasks> moved = Optional.empty();
     if (member.isPresent()) {
@@ -194,8 +200,9 @@ public final class SwarmJoin {
   }
 
   /**
-   * Returns the key for a machine that is no member. The key from its installation may be on every
-   * copy of a disk image. A former member keeps its own, since its swarm may still list it.
+   * Returns the key with which a non-member joins. The key created at installation is not used,
+   * because every copy of a disk image may share it. A former member keeps its key, since its swarm
+   * may still list it.
    */
   private static Ed25519Signer applicantKey(AgentNode node, NodeFolders folders)
       throws KeyException {
@@ -215,7 +222,7 @@ public final class SwarmJoin {
         : NodeKeyFile.createPending(folders.keys(), new SecureRandom());
   }
 
-  /** Returns the states of the node's new links after a moment to connect. */
+  /** Waits briefly for the node's new links to connect, and returns their states. */
   private LinkRetention tried(List<String> links) {
     AgentNode node = agent.node();
     long begin = System.nanoTime();
@@ -234,7 +241,7 @@ public final class SwarmJoin {
     }
   }
 
-  /** Returns false if the caller was interrupted. */
+  /** Sleeps for one poll interval. Returns false if the caller was interrupted. */
   private static boolean pause() {
     try {
       TimeUnit.MILLISECONDS.sleep(CONNECT_LOOK_MILLIS);

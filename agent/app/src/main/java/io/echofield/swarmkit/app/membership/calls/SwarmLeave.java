@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  */
 public record SwarmLeave(NodeHost agent) {
 
-  /** Leaves for an open swarm; with {@code dry_run} only says what that means. */
+  /** Moves the node to an open swarm. With {@code dry_run}, only describes the effect. */
   public SwarmLeft leave(Arguments arguments) throws AgentException, KeyException {
     AgentNode before = agent.node();
     ClosedSwarm unused = Preconditions.closed(before);
@@ -56,7 +56,7 @@ public record SwarmLeave(NodeHost agent) {
   /**
    * Returns the settings without the links to the swarm that a node leaves.
    *
-   * @param stays whether a link leads to the new swarm too, by its address
+   * @param stays tests whether a link address also leads to the new swarm
    */
   static StoredSettings withoutLinks(StoredSettings past, Predicate<String> stays) {
     List<String> links =
@@ -65,11 +65,11 @@ public record SwarmLeave(NodeHost agent) {
   }
 
   /**
-   * Describes what the node leaves, and what the other members have to type then; empty if its
-   * swarm is open. Call before the node moves.
+   * Describes the swarm that the node leaves and the command that the remaining members must run;
+   * empty for an open swarm. Call before the node moves.
    *
-   * @throws AgentException if it must not leave: it has the only authority, so the swarm could
-   *     never add or remove a machine again
+   * @throws AgentException if the node holds the only authority key, so the swarm could never add
+   *     or remove a machine again
    */
   static Optional<FormerSwarm> farewell(AgentNode node) throws AgentException, KeyException {
     if (node.closed().isEmpty()) {

@@ -49,7 +49,7 @@ import java.util.stream.Collectors;
 
 /** Lists, removes and replaces the members of this node's closed swarm. */
 public record SwarmMembership(NodeHost agent) {
-  /** Most members that an error message lists. */
+  /** Maximum number of members listed in an error message. */
   private static final int NAMES_SHOWN_MAX = 20;
 
   private static final long LOG_MILLIS_MAX = 30_000;
@@ -93,7 +93,7 @@ public record SwarmMembership(NodeHost agent) {
     return rows;
   }
 
-  /** Returns the same state as the list of nodes. */
+  /** Returns this node's state as {@code node list} shows it. */
   static String ownState(Optional<HealthReport> report, boolean live) {
     return live ? report.map(each -> each.state().word()).orElse("starting") : "stopped";
   }
@@ -113,7 +113,7 @@ public record SwarmMembership(NodeHost agent) {
         node.driver().query(n -> orders(n, member)).join());
   }
 
-  /** Lists the tasks that a removed operator left waiting for others, and whether each can run. */
+  /** Lists a removed operator's waiting tasks for other nodes, and whether each can still run. */
   private static List<PendingOrder> orders(SwarmNode node, Member gone) {
     List<PendingOrder> rows = new ArrayList<>();
     Predicate<TaskView> waits =
@@ -141,9 +141,9 @@ public record SwarmMembership(NodeHost agent) {
   }
 
   /**
-   * What a removal did.
+   * The result of removing a member.
    *
-   * @param withdrawn invitations that other machines may have been about to use
+   * @param withdrawn the withdrawn invitations, which other machines may have been about to use
    */
   private record Removal(long rosterVersion, List<InvitationRow> withdrawn) {}
 
@@ -163,7 +163,7 @@ public record SwarmMembership(NodeHost agent) {
           "let another member take over first: echofield swarm backup FILE, then there: echofield"
               + " swarm recover FILE");
     }
-    // A strict cut would not stop a thief who has the authority's key.
+    // Rejecting the member's later entries would not stop a thief who has the authority key.
     boolean lost = member.hasAuthority() && !stolen;
     Ed25519Signer unused = node.authority().signer();
     if (lost && node.driver().query(n -> knowsNothingOf(n, member)).join()) {
@@ -193,8 +193,9 @@ public record SwarmMembership(NodeHost agent) {
   }
 
   /**
-   * Gives a new machine time to receive a lost member's log. Released members drop the entries of a
-   * log that the removal does not name, until a further one does. A member may also have no log.
+   * Waits, with a timeout, for a new machine to receive a lost member's log, which may not exist.
+   * Earlier releases discard the entries of any log that the removal omits, until another removal
+   * lists it.
    */
   private static void awaitLog(AgentNode node, Member member) {
     for (long waited = 0;
@@ -252,7 +253,7 @@ public record SwarmMembership(NodeHost agent) {
     return new KeyRotated(version);
   }
 
-  /** Finds a member by its name or the beginning of its key. */
+  /** Finds a member by its name or a prefix of its key. */
   private static Member member(AgentNode node, String given) {
     String typed = given.toLowerCase(Locale.ROOT);
     List<Member> members = node.driver().query(n -> n.roster().members()).join();

@@ -40,11 +40,11 @@ import java.util.Optional;
  * swarm's ID, so the old ledger is useless in the new swarm: it is archived as a separate data
  * folder, which commands can read.
  *
- * <p>After a crash the node is in one of the two swarms. The new files are written to {@code
- * entering.new}; renaming that to {@code entering} decides. From then on, also at the next start,
- * the old files move to {@code entering/past}, which becomes {@code past-TIME}, and the new files
- * move into place. Each step can be repeated. The file {@code entered} has the time: if the node
- * was in the new swarm before, its peers return its earlier entries, which is no sign of a loss.
+ * <p>The move is atomic across crashes. The new files are written to {@code entering.new}; renaming
+ * that to {@code entering} commits the move. Then, or at the next start, the old files move to
+ * {@code entering/past}, which becomes {@code past-TIME}, and the new files move into place. Each
+ * step is idempotent. The file {@code entered} records the time: if the node was in the new swarm
+ * before, its peers send back its earlier entries, which must not be mistaken for data loss.
  */
 public final class SwarmMove {
   /** Files in the keys folder that belong to the swarm, not to the node. */
@@ -62,8 +62,8 @@ public final class SwarmMove {
   private static final String PAST = "past";
 
   /**
-   * Free space required: more than a new ledger needs, since without it the node could not start
-   * again.
+   * Free disk space required for a move. It exceeds the size of a new ledger, without which the
+   * node could not restart.
    */
   private static final long ROOM_BYTES = 16 * 1024 * 1024;
 
@@ -77,7 +77,7 @@ public final class SwarmMove {
   /**
    * Stops the node of an agent, moves it and starts it in the new swarm.
    *
-   * @param before the node, as it was when this was decided
+   * @param before the node for which the move was prepared
    * @throws AgentException if the node changed its swarm meanwhile, or the folder cannot be written
    */
   static MovedTasks enter(NodeHost agent, AgentNode before, Entry entry) throws AgentException {
@@ -98,12 +98,14 @@ public final class SwarmMove {
             before,
             () -> {
               before.stopBroker();
-              before.jobs().scripts().endAll(); // nobody could see or cancel them in the next swarm
+              // Running scripts could not be seen or cancelled in the new swarm.
+              before.jobs().scripts().endAll();
 
               Optional<Path> past = make(folders, entry);
               boolean gaveUpKey =
                   past.isPresent() && Files.exists(nodeKey(new NodeFolders(past.get())));
-              // In a closed swarm, the key may still belong to the original of this copy.
+              // In a closed swarm, the key may still be in use by the node that this one was cloned
+              // from.
               if (gaveUpKey && before.closed().isEmpty()) {
                 LinkModule.forgetKey(before.settings(), oldKey);
               }
@@ -122,7 +124,7 @@ public final class SwarmMove {
   }
 
   /**
-   * Moves a node.
+   * Replaces the swarm's files in the data folder of a stopped node.
    *
    * @return the data folder with the old ledger; empty if there was none
    * @throws AgentException if the new files cannot be written; the node then stays in its old swarm
@@ -153,9 +155,9 @@ public final class SwarmMove {
   }
 
   /**
-   * Completes a move that was decided, and discards one that was not.
+   * Completes a committed move, and discards an uncommitted one.
    *
-   * @return as {@link #make}
+   * @return the data folder with the old ledger; empty if there was none
    * @throws AgentException if a file cannot be moved
    */
   public static Optional<Path> finish(NodeFolders folders) throws AgentException {
@@ -170,7 +172,7 @@ public final class SwarmMove {
       if (Files.isDirectory(aside)) {
         NodeFolders past = new NodeFolders(aside);
         move(folders.store(), past.store());
-        // It describes the old store and would be wrong beside a new one.
+        // The continuity file describes the old store and would not match the new one.
         move(folders.continuity(), past.continuity());
         move(folders.foldedTasks(), past.foldedTasks());
         FolderRemoval.remove(TaskIndexFile.folderBeside(folders.foldedTasks()));
@@ -180,7 +182,7 @@ public final class SwarmMove {
         move(folders.entered(), past.entered());
         moveKeys(folders, past);
         if (Files.exists(nodeKey(new NodeFolders(decided)))) {
-          // The node enters with another key.
+          // The node joins the new swarm with a different key.
           move(nodeKey(folders), nodeKey(past));
         }
         if (Files.exists(past.store())) {
@@ -237,7 +239,7 @@ public final class SwarmMove {
     return folders.keys().resolve(NodeKeyFile.NAME);
   }
 
-  /** Does nothing if the file was moved already. */
+  /** Moves a file, unless an earlier attempt has already moved it. */
   private static void move(Path from, Path to) throws IOException {
     if (Files.exists(from)) {
       Files.move(from, to);

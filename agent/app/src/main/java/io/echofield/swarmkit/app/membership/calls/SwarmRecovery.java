@@ -42,14 +42,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Lets a member or a new machine take over the authority of a closed swarm, by a recovery file that
- * people keep.
+ * Lets a member or a new machine take over the authority of a closed swarm, using a recovery file.
  */
 public record SwarmRecovery(NodeHost agent) {
 
   /**
-   * Returns the text of the recovery file. Called again with {@code written} once that is stored,
-   * it notes that the file exists.
+   * Returns the text of the recovery file. After saving it, the caller calls again with {@code
+   * written} to record that the file exists.
    */
   public SwarmBackup backup(Arguments arguments) throws AgentException, KeyException {
     AgentNode node = agent.node();
@@ -86,7 +85,7 @@ public record SwarmRecovery(NodeHost agent) {
         broker.isPresent() ? OwnAddresses.all() : List.of());
   }
 
-  /** Takes over. After an interruption, the same call completes it. */
+  /** Takes over the swarm's authority. Repeating the call completes an interrupted takeover. */
   public SwarmRecovered recover(Arguments arguments) throws AgentException, KeyException {
     RecoveryText recovery = RecoveryText.parse(arguments.text("text"));
     Optional<TakeoverText> more = TakeoverText.parse(arguments.text("text"));
@@ -114,7 +113,7 @@ public record SwarmRecovery(NodeHost agent) {
     node.authority().promote(node.settings().nodeId(), node.identity().signer().publicKey());
     RecoveryMarker.set(keys(node));
     long rosterVersion = node.driver().query(n -> n.roster().version()).join();
-    // Before the restart, after which nobody is in contact for a moment.
+    // Find unreachable members before the restart, which briefly disconnects all of them.
     List<String> absent = node.driver().query(BrokerTakeover::absent).join();
     boolean lacksKeys = more.isPresent() && BrokerTakeover.lacksKeys(node, more.get());
     if (!isNew || lacksKeys) {
@@ -132,7 +131,10 @@ public record SwarmRecovery(NodeHost agent) {
         BrokerAnswer.awaitStart(node));
   }
 
-  /** A wrong key must not be stored: no later file could replace it. */
+  /**
+   * Checks that the recovery file matches the swarm. A wrong authority key must not be stored,
+   * because it is never overwritten.
+   */
   private static void requireIntact(RecoveryText recovery, ClosedSwarm swarm) throws KeyException {
     SwarmCredentials known = swarm.credentials();
     if (!known.swarmId().equals(recovery.swarmId())
@@ -151,7 +153,7 @@ public record SwarmRecovery(NodeHost agent) {
   }
 
   /**
-   * Moves this node into the swarm, with a new key: its present one may have been removed there.
+   * Moves this node into the swarm, with a new key: its current key may have been removed there.
    */
   private MovedTasks enter(RecoveryText recovery, TakeoverText file, List<String> links)
       throws AgentException {
@@ -170,7 +172,8 @@ public record SwarmRecovery(NodeHost agent) {
     boolean opens = file.brokerPort() > 0 && (agent.brokers().isPresent() || !agent.isLive());
     StoredSettings kept =
         opens ? linked.withBroker(BrokerSetting.everywhere(file.brokerPort())) : linked;
-    Settings unused = kept.over(configured); // fails now rather than at the next start
+    // Validate the settings now rather than at the next start.
+    Settings unused = kept.over(configured);
     Ed25519Signer key = Ed25519Signer.generate(new SecureRandom());
     return SwarmMove.enter(
         agent,
@@ -187,7 +190,10 @@ public record SwarmRecovery(NodeHost agent) {
         });
   }
 
-  /** A new machine often has the host name of the lost one, which is still a member. */
+  /**
+   * Returns a node name that is not in the roster. A new machine often has the host name of the
+   * lost one, which is still a member.
+   */
   private static NodeId freeName(NodeId wanted, List<Entry> roster) {
     Set<NodeId> taken = new HashSet<>();
     for (Entry entry : roster) {
@@ -205,7 +211,10 @@ public record SwarmRecovery(NodeHost agent) {
     return name;
   }
 
-  /** Opens the broker of a member: the lost node may have been the only one that others had. */
+  /**
+   * Restarts a member with a broker for other machines, and with the inherited keys and links. The
+   * lost node may have had the only broker.
+   */
   private void reconnect(
       AgentNode node, Optional<TakeoverText> file, List<String> links, boolean lacksKeys)
       throws AgentException {

@@ -7,9 +7,10 @@ import java.util.regex.Pattern;
 /**
  * A member's view of its closed swarm: the credentials and the display name.
  *
- * @param title 1 to 32 characters for people, not used in topics or hashes
- * @param keyVersion of the swarm key; 1 for the first
- * @param encrypted whether it was known to encrypt when this was written; later the roster says so
+ * @param title the display name of 1 to 32 characters, not used in topics or hashes
+ * @param keyVersion the version of the swarm key, starting at 1
+ * @param encrypted whether the swarm was known to use encryption when this was stored; the roster
+ *     records later changes
  */
 public record ClosedSwarm(
     SwarmCredentials credentials, String title, int keyVersion, boolean encrypted) {
@@ -27,7 +28,7 @@ public record ClosedSwarm(
     }
   }
 
-  /** A closed swarm from its parts. */
+  /** Creates an unencrypted closed swarm from its credentials. */
   public static ClosedSwarm of(
       String topicRoot,
       SwarmId id,

@@ -22,8 +22,9 @@ import javax.crypto.Cipher;
  * @param secret {@value #SECRET_BYTES} random bytes
  * @param node the name that the new member must have; empty: any free name
  * @param uses how many machines may join
- * @param expiresWallMillis when it expires
- * @param joined who has joined with it; they get the same answer again
+ * @param expiresWallMillis the expiry time in epoch milliseconds
+ * @param joined the machines that have joined with this invitation; a repeated request gets the
+ *     same answer
  */
 public record Invitation(
     Bytes secret, Optional<NodeId> node, int uses, long expiresWallMillis, List<Author> joined) {
@@ -41,7 +42,7 @@ public record Invitation(
     ANSWER
   }
 
-  /** Why nobody can join with an invitation any more. */
+  /** The reason why an invitation is no longer valid. */
   public enum End {
     WITHDRAWN("this code was withdrawn"),
     USED("this code has been used"),
@@ -53,12 +54,15 @@ public record Invitation(
       this.text = text;
     }
 
-    /** A sentence for the person who joins, without a full stop. */
+    /** Returns the message for the joining user, without a full stop. */
     public String text() {
       return text;
     }
 
-    /** Reads the words with which a broker refused a machine. They are wire format. */
+    /**
+     * Parses the reason that a broker gave for refusing a machine. These texts are part of the wire
+     * format.
+     */
     public static Optional<End> in(String words) {
       return Stream.of(values()).filter(end -> words.equals(end.text)).findFirst();
     }
@@ -79,7 +83,9 @@ public record Invitation(
         Secrets.random(random, SECRET_BYTES), node, uses, expiresWallMillis, List.of());
   }
 
-  /** The ID that names it in messages; reveals nothing about the secret. */
+  /**
+   * Returns the ID that identifies the invitation in messages. It reveals nothing about the secret.
+   */
   public Bytes id() {
     return derive("id").slice(0, ID_BYTES);
   }
@@ -89,7 +95,7 @@ public record Invitation(
     return derive("account");
   }
 
-  /** Returns why no further machine can join with it; empty if one can. */
+  /** Returns why the invitation is no longer valid; empty if it is valid. */
   public Optional<End> end(long nowWallMillis) {
     if (expiresWallMillis == WITHDRAWN_MILLIS) {
       return Optional.of(End.WITHDRAWN);
@@ -103,7 +109,7 @@ public record Invitation(
     return new Invitation(secret, node, uses, WITHDRAWN_MILLIS, joined);
   }
 
-  /** Returns the same invitation after this node joined. */
+  /** Returns a copy that records that the given node has joined. */
   public Invitation with(Author author) {
     if (joined.contains(author)) {
       return this;
@@ -118,7 +124,7 @@ public record Invitation(
     return Secrets.random(random, NONCE_BYTES);
   }
 
-  /** Encrypts a message; decryption needs the same nonce and the same bound data. */
+  /** Encrypts a message; decryption needs the same nonce and the same associated data. */
   public Bytes seal(Purpose purpose, Bytes nonce, Bytes bound, Bytes message) {
     return Secrets.aesGcm(Cipher.ENCRYPT_MODE, derive(purpose.name()), nonce, bound, message)
         .orElseThrow();
@@ -137,7 +143,7 @@ public record Invitation(
     return Hashes.hmac(secret, text.getBytes(StandardCharsets.US_ASCII));
   }
 
-  /** Leaves out the secret: this text may end in a log. */
+  /** Omits the secret, because the result may be logged. */
   @Override
   public String toString() {
     return "invitation " + id().hex();

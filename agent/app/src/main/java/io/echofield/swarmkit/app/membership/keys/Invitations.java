@@ -19,24 +19,24 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The invitations of this node: the open ones, and the last {@value #OVER_MAX} others, so that a
- * machine that uses one of them gets the reason. Any thread.
+ * The invitations issued by this node: all open ones, and the last {@value #OVER_MAX} that have
+ * ended, so that a late applicant learns why it is refused. Thread-safe.
  *
- * <p>They are stored in {@code invitations} in the keys folder, 0600. The first line names the
- * format. Each further line is an invitation: secret, name or {@code *}, uses, expiry in
+ * <p>The invitations are stored in {@code invitations} in the keys folder, 0600. The first line
+ * names the format. Each further line is an invitation: secret, name or {@code *}, uses, expiry in
  * milliseconds since 1970 or 0 if it was withdrawn, and the key IDs that joined or {@code -}.
  */
 public final class Invitations {
-  /** The file's name. */
+  /** Name of the file in the keys folder. */
   public static final String NAME = "invitations";
 
-  /** Limit of open invitations at one time; further ones are refused. */
+  /** Maximum number of open invitations. Further ones are refused. */
   static final int OPEN_MAX = 1_000;
 
   /** How long an invitation is valid. */
   private static final long LIFE_MILLIS = 24L * 3_600_000;
 
-  /** How many invitations are kept that nobody can use any more. */
+  /** Maximum number of used, expired or withdrawn invitations that are kept. */
   static final int OVER_MAX = 100;
 
   /** How long a machine that joined can still fetch its answer. */
@@ -51,16 +51,18 @@ public final class Invitations {
   private final Path file;
   private final SecureRandom random = new SecureRandom();
 
-  /** In the order in which they were made. */
+  /** All invitations, oldest first. */
   private List<Invitation> all;
 
-  /** IDs of invitations whose machines may still wait for an answer, with the time. */
+  /**
+   * Time of the last use, by ID, of invitations whose machines may still be waiting for an answer.
+   */
   private final Map<Bytes, Long> answered = new HashMap<>();
 
   /**
    * Reads the invitations.
    *
-   * @throws KeyException if the file is open to others, damaged or unreadable
+   * @throws KeyException if the file is accessible to other users, damaged or unreadable
    */
   public Invitations(Path keysFolder) throws KeyException {
     this.file = keysFolder.resolve(NAME);
@@ -101,7 +103,7 @@ public final class Invitations {
     for (Invitation each : all) {
       next.add(each.id().equals(invitation.id()) ? each.with(author) : each);
     }
-    // Even if the file cannot be written, the use counts; the next write stores it.
+    // The use is recorded in memory even if the write fails; the next write stores it.
     all = next;
     answered.put(invitation.id(), nowMillis);
     store(next, nowMillis);
@@ -110,8 +112,9 @@ public final class Invitations {
   /**
    * Withdraws open invitations, durably.
    *
-   * @param unwanted is also asked about others: their machines can no longer fetch an answer
-   * @return the withdrawn ones, as they were
+   * @param unwanted selects the invitations; for matching ones that have already ended, machines
+   *     can no longer fetch their answer
+   * @return the invitations that were withdrawn, in their previous state
    */
   public synchronized List<Invitation> withdraw(Predicate<Invitation> unwanted, long nowMillis)
       throws KeyException {
@@ -148,7 +151,7 @@ public final class Invitations {
     }
   }
 
-  /** Returns the invitation that a message names, even if nobody can use it any more. */
+  /** Returns the invitation with this ID, even if it is no longer valid. */
   public synchronized Optional<Invitation> named(Bytes id) {
     return all.stream().filter(each -> each.id().equals(id)).findFirst();
   }
@@ -170,7 +173,7 @@ public final class Invitations {
         .toList();
   }
 
-  /** Returns the invitations whose machines may not log in, and learn why. */
+  /** Returns the invitations whose machines are refused at login, with a reason. */
   public synchronized List<Invitation> turnedAway(long nowMillis) {
     List<Invitation> welcome = atTheDoor(nowMillis);
     return all.stream().filter(each -> !welcome.contains(each)).toList();

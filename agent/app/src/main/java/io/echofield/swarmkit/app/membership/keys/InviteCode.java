@@ -18,18 +18,18 @@ import java.util.zip.CRC32;
  * The one line that a person pastes on a new machine: the invitation's secret and how to reach the
  * inviting node.
  *
- * <p>Form: a word for people, a hyphen, and groups of 5 characters in Crockford's base32, which has
- * no I, L, O and U; letters in any case, and O, I and L read as 0, 1 and 1. Its bytes: 16 bits with
- * version (4), number of IPv4 addresses (3), of IPv6 addresses (2) and 7 bits of a checksum; the
- * secret; if there are addresses, {@value #PIN_BYTES} bytes of the broker's key hash and each
- * address with its port; the rest is UTF-8, separated by blanks: {@code ROOT/CELL} unless they are
- * the usual ones, and addresses of other brokers.
+ * <p>Format: a readable prefix, a hyphen, and groups of 5 characters in Crockford's base32, which
+ * has no I, L, O and U; letters in any case, and O, I and L read as 0, 1 and 1. Its bytes: 16 bits
+ * with version (4), number of IPv4 addresses (3), of IPv6 addresses (2) and 7 bits of a checksum;
+ * the secret; if there are addresses, {@value #PIN_BYTES} bytes of the broker's key hash and each
+ * address with its port; the rest is UTF-8, separated by spaces: {@code ROOT/CELL} unless they are
+ * the defaults, and addresses of other brokers.
  *
- * @param word {@code [a-z0-9]{1,12}}
- * @param pin the beginning of the SHA-256 of the broker's public key; empty without addresses
+ * @param word the readable prefix, {@code [a-z0-9]{1,12}}
+ * @param pin a prefix of the SHA-256 of the broker's public key; empty without addresses
  * @param own addresses of the inviting node's own broker, at most {@value #IPV4_MAX} of IPv4 and
  *     {@value #IPV6_MAX} of IPv6
- * @param topics where the inviting node speaks, {@code ROOT/CELL}
+ * @param topics the inviting node's topic root and cell, as {@code ROOT/CELL}
  * @param others addresses of other brokers that the inviting node is linked to, {@code mqtt://...}
  */
 public record InviteCode(
@@ -38,15 +38,15 @@ public record InviteCode(
   public static final int IPV4_MAX = 7;
   public static final int IPV6_MAX = 3;
 
-  /** Longer texts are refused. */
+  /** Maximum length of a code that is accepted. */
   public static final int CHARACTERS_MAX = 1_024;
 
-  /** The topics of most swarms; a code leaves them out. */
+  /** The default topic root and cell, which a code omits. */
   public static final String USUAL_TOPICS = "swarm/all";
 
   private static final Pattern TOPICS = Pattern.compile("[a-z0-9-]{1,8}/[a-z0-9-]{1,32}");
 
-  /** What mail and chat programs put around or into a code, invisible characters too. */
+  /** Quotes, spaces and invisible characters that mail and chat programs add to a code. */
   private static final Pattern QUOTES = Pattern.compile("[\\s\\p{Pi}\\p{Pf}\\p{Ps}\\p{Cf}\"'`]");
 
   private static final int VERSION = 1;
@@ -61,7 +61,10 @@ public record InviteCode(
     }
   }
 
-  /** Keeps the first addresses of each kind, and in the order of the code. */
+  /**
+   * Truncates the addresses to the limit for each IP version, and puts IPv4 first as in the encoded
+   * form.
+   */
   public InviteCode {
     own =
         Stream.concat(
@@ -71,7 +74,7 @@ public record InviteCode(
     others = List.copyOf(others);
   }
 
-  /** Derives the word at the beginning of a code from a swarm's name. */
+  /** Derives a code's readable prefix from a swarm's name. */
   public static String wordOf(String title) {
     String plain =
         title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9 ]", "").strip().replaceAll(" .*", "");
@@ -86,7 +89,7 @@ public record InviteCode(
     return topics.substring(topics.indexOf('/') + 1);
   }
 
-  /** Returns the code as people paste it. */
+  /** Returns the encoded form that users paste. */
   public String text() {
     int newer = (int) own.stream().filter(Endpoint::isIpv6).count();
     ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -112,7 +115,7 @@ public record InviteCode(
   /**
    * Parses a code.
    *
-   * @throws IllegalArgumentException if it is none; the message says what to do
+   * @throws IllegalArgumentException if the text is not a valid code; the message says what to do
    */
   public static InviteCode parse(String text) {
     String plain = QUOTES.matcher(text).replaceAll("").replaceAll("\\p{Pd}", "-");
@@ -170,7 +173,7 @@ public record InviteCode(
 
   private static void put(ByteArrayOutputStream out, Endpoint endpoint) {
     try {
-      // A literal: no name service is asked.
+      // The address is a literal, so no DNS lookup happens.
       out.writeBytes(InetAddress.getByName(endpoint.address()).getAddress());
     } catch (UnknownHostException e) {
       throw new IllegalArgumentException("not an address: " + endpoint.address(), e);
@@ -218,7 +221,7 @@ public record InviteCode(
     return bytes.toByteArray();
   }
 
-  /** Leaves out the secret: this text may end in a log. */
+  /** Omits the secret, because the result may be logged. */
   @Override
   public String toString() {
     return "code of " + word;

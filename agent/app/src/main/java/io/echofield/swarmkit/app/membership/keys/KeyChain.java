@@ -22,11 +22,12 @@ import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
- * All frame keys that a member has, for files of any age: the one with which it joined, those that
- * the roster has for it, and the earlier ones that the roster's links lead to (K-16). Immutable.
+ * All frame keys known to a member, for decrypting files of any age: the key it joined with, those
+ * that the roster grants it, and earlier ones reached through the roster's key links (K-16).
+ * Immutable.
  */
 public final class KeyChain {
-  /** A bundle's wrapped keys have no version of their own. */
+  /** Placeholder version for the wrapped keys in a bundle, which are not versioned. */
   private static final int NO_VERSION = 0;
 
   private final SwarmId swarm;
@@ -39,7 +40,7 @@ public final class KeyChain {
     this.all = List.copyOf(all);
   }
 
-  /** {@code version}: of the key in {@code joined}. */
+  /** Collects a member's keys. {@code version} is the version of the key in {@code joined}. */
   public static KeyChain of(
       SwarmCredentials joined, int version, Ed25519Signer self, RosterState roster) {
     Bytes newest = joined.frameKey();
@@ -61,7 +62,8 @@ public final class KeyChain {
   }
 
   /**
-   * Returns the roster item that leads from a swarm key to the one before, or at first to itself.
+   * Returns the roster item that encrypts the previous frame key with a new key. The first link
+   * refers to its own key.
    */
   static RosterItem.WrappedKey link(
       Author authority, int keyVersion, Bytes swarmKey, Bytes before) {
@@ -84,8 +86,8 @@ public final class KeyChain {
   }
 
   /**
-   * Returns the newest key for a bundle that the owners of these public keys can read without a
-   * roster.
+   * Returns the newest key, wrapped so that the owners of these public keys can read a bundle
+   * without a roster.
    */
   public BundleKey wrappedFor(List<Bytes> publicKeys, RandomGenerator random) throws KeyException {
     List<Bytes> wrapped = new ArrayList<>();
@@ -95,7 +97,7 @@ public final class KeyChain {
     return new BundleKey(newest, wrapped);
   }
 
-  /** Returns the frame key of a bundle that has a copy of it for this owner. */
+  /** Returns a bundle's frame key, if the bundle has a copy wrapped for this owner. */
   public static Optional<Bytes> unwrap(BundleHead head, Ed25519Signer owner) {
     return head.wrappedKeys().stream()
         .flatMap(wrapped -> KeyWrap.unwrap(head.swarm(), NO_VERSION, wrapped, owner).stream())

@@ -20,10 +20,10 @@ import java.util.TreeMap;
  * but never a value: it may be a secret.
  */
 final class KeyText {
-  /** Largest key file in bytes; a longer one is refused unread. */
+  /** Maximum size of a key file. A larger one is rejected without being read. */
   static final int FILE_BYTES_MAX = 4_096;
 
-  /** All kinds of files are still in their first version. */
+  /** The format version, which is the same for all kinds of key file. */
   private static final String VERSION = "1";
 
   private final Path file;
@@ -51,7 +51,7 @@ final class KeyText {
   /**
    * Reads and parses a file, if it exists.
    *
-   * @throws KeyException also if the file is open to others or unreadable
+   * @throws KeyException if the file is malformed, unreadable or accessible to other users
    */
   static Optional<KeyText> read(Path file, String kind, List<String> names, String... optional)
       throws KeyException {
@@ -67,7 +67,7 @@ final class KeyText {
    *
    * @param names the lines expected after the first one
    * @param optional names of lines that may be missing
-   * @throws KeyException naming file and line if the text has another form
+   * @throws KeyException if the text is malformed; the message names the file and line
    */
   static KeyText parse(Path file, String text, String kind, List<String> names, String... optional)
       throws KeyException {

@@ -16,10 +16,10 @@ import javax.crypto.Cipher;
 /**
  * A swarm key encrypted for one member, whose Ed25519 key serves as X25519 key.
  *
- * <p>Form: a new X25519 public key (32 bytes), then the swarm key under AES-256-GCM (32 bytes and a
- * tag of 16). The AES key is derived with HKDF-SHA256 (RFC 5869) from the shared secret, and bound
- * to the swarm, the key's version and both public keys. Each AES key encrypts one message only, so
- * that the nonce is zero. No state; any thread.
+ * <p>Format: a new X25519 public key (32 bytes), then the swarm key under AES-256-GCM (32 bytes and
+ * a tag of 16). The AES key is derived with HKDF-SHA256 (RFC 5869) from the shared secret, and
+ * bound to the swarm, the key's version and both public keys. Each AES key encrypts one message
+ * only, so that the nonce is zero. Stateless and thread-safe.
  */
 public final class KeyWrap {
   /** Length of a wrapped key. */
@@ -36,7 +36,7 @@ public final class KeyWrap {
    *
    * @param member the member's Ed25519 public key
    * @param random a {@link java.security.SecureRandom} outside tests
-   * @throws KeyException if nothing can be encrypted for the member's key
+   * @throws KeyException if the member's public key is invalid
    */
   static Bytes wrap(
       SwarmId swarm, int version, Bytes swarmKey, Bytes member, RandomGenerator random)
@@ -56,7 +56,10 @@ public final class KeyWrap {
     }
   }
 
-  /** The swarm key; empty if it was encrypted for another member, swarm or version, or changed. */
+  /**
+   * Decrypts a swarm key; empty if it was encrypted for another member, swarm or version, or was
+   * modified.
+   */
   static Optional<Bytes> unwrap(SwarmId swarm, int version, Bytes wrapped, Ed25519Signer member) {
     if (wrapped.size() != BYTES) {
       return Optional.empty();
@@ -68,7 +71,7 @@ public final class KeyWrap {
       Bytes sealed = wrapped.slice(X25519Keys.KEY_BYTES, BYTES);
       return cipher(Cipher.DECRYPT_MODE, key, sealed);
     } catch (InvalidKeyException e) {
-      return Optional.empty(); // not for this node
+      return Optional.empty(); // The key was not wrapped for this node.
     }
   }
 

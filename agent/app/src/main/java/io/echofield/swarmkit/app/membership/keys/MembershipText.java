@@ -11,18 +11,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A membership as a file: the key of a node that is a member already, the swarm's key, and the
- * roster. Whoever has the text can act as that node.
+ * The content of a membership file: the key of an already admitted node, the swarm's key, and the
+ * roster. Anyone with this text can act as that node.
  *
  * @param cell the cell of the swarm's nodes
- * @param roster empty if it is too long to be in the text
+ * @param roster the roster entries; empty if they are too large to include
  */
 public record MembershipText(
     NodeId node, Ed25519Signer signer, ClosedSwarm swarm, String cell, List<Entry> roster) {
-  /** Where such a text comes from, for messages. */
+  /** The source name used in error messages. */
   public static final Path SOURCE = Path.of("membership file");
 
-  /** Most bytes of a roster in the text, which in base64 then stays below the 2 MB of one call. */
+  /**
+   * Maximum size of an included roster. In base64 it then stays below the 2 MB limit of an API
+   * call.
+   */
   private static final int ROSTER_BYTES_MAX = 1_400_000;
 
   private static final String KIND = "echofield-membership";
@@ -35,12 +38,12 @@ public record MembershipText(
     roster = List.copyOf(roster);
   }
 
-  /** Whether a text begins like a membership, unlike an invitation's code. */
+  /** Whether a text begins like a membership file rather than an invitation code. */
   public static boolean isOne(String text) {
     return text.startsWith(KIND + ":");
   }
 
-  /** Whether a roster is short enough to be in the text. */
+  /** Whether a roster is small enough to include in a membership file. */
   public static boolean holds(List<Entry> roster) {
     return roster.size() <= RosterFile.ENTRIES_MAX
         && roster.stream().mapToLong(entry -> entry.canonical().size()).sum() <= ROSTER_BYTES_MAX;
@@ -68,7 +71,7 @@ public record MembershipText(
   /**
    * Parses the file.
    *
-   * @throws KeyException if the text has another form
+   * @throws KeyException if the text is malformed
    */
   public static MembershipText parse(String text) throws KeyException {
     List<String> names = new ArrayList<>(List.of(NODE, SEED, CELL, ROSTER));
@@ -100,7 +103,7 @@ public record MembershipText(
     RosterFile.write(keysFolder, roster);
   }
 
-  /** Leaves out the secrets: this text may end in a log. */
+  /** Omits the secrets, because the result may be logged. */
   @Override
   public String toString() {
     return "membership of " + node;

@@ -15,7 +15,7 @@ import java.util.Optional;
  */
 public record NewSwarm(
     SwarmCredentials credentials, List<Entry> roster, Ed25519Signer authority, boolean encrypted) {
-  /** The authority's key in a keys folder. Its holder decides who is a member. */
+  /** Name of the authority key's file in the keys folder. The key's holder controls membership. */
   public static final String AUTHORITY_FILE = "authority.key";
 
   private static final String AUTHORITY_KIND = "echofield-authority-key";
@@ -46,7 +46,7 @@ public record NewSwarm(
    * Stores the authority's key in this folder. Without it the roster can never change; a temporary
    * swarm, such as a demo's, does not need it.
    *
-   * @throws KeyException if the folder has one already, or cannot be written
+   * @throws KeyException if the folder already has an authority key, or cannot be written
    */
   public void keepAuthority(Path keysFolder) throws KeyException {
     keepAuthority(keysFolder, authority);
@@ -55,7 +55,7 @@ public record NewSwarm(
   /**
    * Stores an authority's key from a recovery file in this folder.
    *
-   * @throws KeyException if the folder has one already, or cannot be written
+   * @throws KeyException if the folder already has an authority key, or cannot be written
    */
   public static void keepAuthority(Path keysFolder, Ed25519Signer authority) throws KeyException {
     Path file = keysFolder.resolve(AUTHORITY_FILE);
@@ -66,7 +66,7 @@ public record NewSwarm(
   /**
    * Returns the authority's key, if this keys folder has it.
    *
-   * @throws KeyException if the file is open to others, damaged or unreadable
+   * @throws KeyException if the file is accessible to other users, damaged or unreadable
    */
   public static Optional<Ed25519Signer> authority(Path keysFolder) throws KeyException {
     return SignerFile.read(keysFolder.resolve(AUTHORITY_FILE), AUTHORITY_KIND);

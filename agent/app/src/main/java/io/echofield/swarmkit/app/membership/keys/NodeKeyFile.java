@@ -11,13 +11,13 @@ import java.util.random.RandomGenerator;
  * The node's own key: {@code node.key} in the keys folder, created at the first start. Only a move
  * to another swarm replaces it.
  *
- * <p>The file has 0600 in a folder of 0700. Looser rights, damage or an unknown format are errors,
- * and the file is never overwritten: a new key would be another author.
+ * <p>The file has mode 0600 and its folder 0700. Looser permissions, damage or an unknown format
+ * are errors, and the file is never overwritten: a new key would be another author.
  */
 public final class NodeKeyFile {
   public static final String NAME = "node.key";
 
-  /** The key with which a machine applies, until it has joined. */
+  /** Name of the file that holds a machine's new key while its join is in progress. */
   public static final String PENDING_NAME = "join.key";
 
   private static final String KIND = "echofield-node-key";
@@ -28,8 +28,8 @@ public final class NodeKeyFile {
    * Loads the node's key; creates it durably if there is none.
    *
    * @param random a {@link java.security.SecureRandom} outside tests
-   * @throws KeyException one line with the file and, for rights that are too loose, the command to
-   *     type
+   * @throws KeyException if the file cannot be used; the one-line message names it and, for loose
+   *     permissions, the command that fixes them
    */
   public static Ed25519Signer loadOrCreate(Path keysFolder, RandomGenerator random)
       throws KeyException {

@@ -9,7 +9,7 @@ import java.util.List;
 /**
  * The text of a recovery file, with which another member takes over the authority of its swarm.
  *
- * @param title of the swarm, for people
+ * @param title the swarm's display name
  */
 public record RecoveryText(String title, SwarmId swarmId, Ed25519Signer authority) {
   private static final String KIND = "echofield-recovery";
@@ -33,7 +33,7 @@ public record RecoveryText(String title, SwarmId swarmId, Ed25519Signer authorit
   /**
    * Parses a recovery file.
    *
-   * @throws KeyException if the text has another form
+   * @throws KeyException if the text is malformed
    */
   public static RecoveryText parse(String text) throws KeyException {
 
@@ -45,7 +45,7 @@ public record RecoveryText(String title, SwarmId swarmId, Ed25519Signer authorit
         Ed25519Signer.ofSeed(fields.hex(SEED, Ed25519Signer.SEED_BYTES)));
   }
 
-  /** Leaves out the secret: this text may end in a log. */
+  /** Omits the secret, because the result may be logged. */
   @Override
   public String toString() {
     return "recovery of " + title;

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param added new members, or members with another name or other capabilities
  * @param removed members that leave, each with the end of its accepted entries
- * @param pause a decision whether members may act
+ * @param pause pauses or resumes actions throughout the swarm, if present
  * @param newKey whether the swarm gets another key; it always does when a member leaves
  * @param encrypt whether the swarm begins to encrypt
  */
@@ -47,7 +47,7 @@ public record RosterChange(
     return new RosterChange(List.of(member), List.of(), Optional.empty(), false);
   }
 
-  /** Changes the key, also if there is no revoke. */
+  /** Removes members. Rotates the key even if the list is empty. */
   public static RosterChange remove(List<Revoke> revokes) {
     return new RosterChange(List.of(), revokes, Optional.empty(), true);
   }

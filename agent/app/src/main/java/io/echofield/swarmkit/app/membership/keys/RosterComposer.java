@@ -32,7 +32,7 @@ import java.util.random.RandomGenerator;
  * one.
  */
 public final class RosterComposer {
-  // fixed
+  // Set at construction.
   private final SwarmId swarm;
   private final Ed25519Signer authority;
   private final EntryCodec codec;
@@ -42,9 +42,9 @@ public final class RosterComposer {
   /**
    * The state that a change starts from.
    *
-   * @param version of the roster in force
+   * @param version the version of the current roster
    * @param keyVersion greatest version of a swarm key in the roster
-   * @param swarmKey the key of that version
+   * @param swarmKey the swarm key with version {@code keyVersion}
    * @param nextSeq the next sequence number in the composer's log
    * @param encrypts whether the roster says that the swarm encrypts
    */
@@ -59,7 +59,7 @@ public final class RosterComposer {
       members = List.copyOf(members);
     }
 
-    /** Leaves out the key: this text may end in a log. */
+    /** Omits the key, because the result may be logged. */
     @Override
     public String toString() {
       return "roster version " + version;
@@ -80,7 +80,7 @@ public final class RosterComposer {
     this.log = new LogId(authority.author(), random.nextInt());
   }
 
-  /** Reads the state that a change starts from, on the node's thread. */
+  /** Reads the state that a change starts from, on the driver thread. */
   public Base base(RosterState roster, Ledger ledger, SwarmKeys keys) {
     return new Base(
         roster.version(),
@@ -92,10 +92,11 @@ public final class RosterComposer {
   }
 
   /**
-   * Returns the entries of the next version, to be merged together.
+   * Returns the entries of the next roster version, to be merged together.
    *
    * @param now the time stamp of the entries
-   * @throws KeyException if the change does not fit the members, as one line for an operator
+   * @throws KeyException if the change conflicts with the current members; the message is one line
+   *     for an operator
    */
   public List<Entry> compose(Base base, RosterChange change, HybridTime now) throws KeyException {
     SortedMap<Author, Recipient> members = membersAfter(base, change);

@@ -21,12 +21,13 @@ import java.util.zip.CRC32C;
  *
  * <p>Format, big-endian: 8 bytes {@code EFROSTR1}, a 32-bit count, for each entry a 32-bit length
  * and its canonical bytes, and the CRC-32C of everything before. Later rosters arrive as entries of
- * the ledger, and so does one that is too long for this file. The head of a floor may follow.
+ * the ledger, and so does one that is too long for this file. The head of a retention floor may
+ * follow.
  */
 public final class RosterFile {
   public static final String NAME = "roster.bin";
 
-  /** Limit of entries in the file; a longer roster is refused on writing and reading. */
+  /** Maximum number of entries in the file, enforced when writing and reading. */
   public static final int ENTRIES_MAX = 4_096;
 
   private static final byte[] MAGIC = "EFROSTR1".getBytes(StandardCharsets.US_ASCII);
@@ -39,7 +40,7 @@ public final class RosterFile {
   /**
    * Returns the entries in order; none if there is no file. Does not check signatures.
    *
-   * @throws KeyException if the file is open to others, damaged or unreadable
+   * @throws KeyException if the file is accessible to other users, damaged or unreadable
    */
   public static List<Entry> load(Path keysFolder, EntryCodec codec) throws KeyException {
     Path file = keysFolder.resolve(NAME);
@@ -50,15 +51,15 @@ public final class RosterFile {
     return decode(file, content.get(), codec);
   }
 
-  /** Returns entries as one line of text: such a file in base64. */
+  /** Encodes entries as one line of text: the file format in base64. */
   public static String text(List<Entry> entries) throws KeyException {
     return Base64.getEncoder().encodeToString(encode(entries).toArray());
   }
 
   /**
-   * Parses the result of {@link #text}; {@code file} is where it was, for messages.
+   * Parses the result of {@link #text}; {@code file} names the source in error messages.
    *
-   * @throws KeyException if it is damaged
+   * @throws KeyException if the text is damaged
    */
   public static List<Entry> parse(Path file, String text, EntryCodec codec) throws KeyException {
     try {
@@ -68,7 +69,7 @@ public final class RosterFile {
     }
   }
 
-  /** Decodes the content of such a file; {@code file} is its name, for messages. */
+  /** Decodes the content of a roster file; {@code file} names the source in error messages. */
   static List<Entry> decode(Path file, Bytes content, EntryCodec codec) throws KeyException {
     List<Entry> entries = new ArrayList<>();
     for (Bytes canonical : split(file, content.toArray())) {

@@ -9,7 +9,7 @@ import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Makes secrets, and encrypts with them. */
+/** Helpers for generating random secrets and for AES-GCM encryption. */
 public final class Secrets {
   private static final int TAG_BITS = 128;
 
@@ -22,10 +22,10 @@ public final class Secrets {
   }
 
   /**
-   * Encrypts or decrypts with AES-GCM; empty if what is to be decrypted is not authentic.
+   * Encrypts or decrypts with AES-GCM; returns empty if authentication fails.
    *
-   * @param mode of {@link Cipher}
-   * @param bound authenticated, but not encrypted
+   * @param mode {@link Cipher#ENCRYPT_MODE} or {@link Cipher#DECRYPT_MODE}
+   * @param bound data that is authenticated but not encrypted
    */
   static Optional<Bytes> aesGcm(int mode, Bytes key, Bytes nonce, Bytes bound, Bytes input) {
     try {

@@ -24,7 +24,8 @@ import java.util.regex.Pattern;
  * @param accountKey 32 bytes, for the passwords of MQTT accounts
  * @param authorityPublicKey 32 bytes: the key whose roster items are accepted; empty in an open
  *     swarm
- * @param open true: anyone on the link can write, and the node runs only its own tasks
+ * @param open whether the swarm is open: anyone on the link can write, and the node runs only its
+ *     own tasks
  */
 public record SwarmCredentials(
     String name,
@@ -80,7 +81,7 @@ public record SwarmCredentials(
     return Bytes.copyOf(SwarmHash.sha256().digest(input.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** Leaves out the keys: this text may end in a log. */
+  /** Omits the keys, because the result may be logged. */
   @Override
   public String toString() {
     return (open ? "open" : "closed") + " swarm " + name + " " + swarmId.bytes().hex();

@@ -24,7 +24,7 @@ import java.util.random.RandomGenerator;
  * nothing to disk: see {@link NewSwarm}.
  *
  * @param random a {@link java.security.SecureRandom} outside tests
- * @param codecs the codec of a swarm
+ * @param codecs creates the entry codec for a swarm ID
  */
 public record SwarmGenesis(RandomGenerator random, Function<SwarmId, EntryCodec> codecs) {
   private static final int FIRST_VERSION = 1;
@@ -40,7 +40,7 @@ public record SwarmGenesis(RandomGenerator random, Function<SwarmId, EntryCodec>
     return make(swarmName, members, now, false);
   }
 
-  /** Creates the same swarm, which may encrypt from its first message on. */
+  /** Creates a swarm with these members, optionally encrypted from its first message. */
   public NewSwarm make(String swarmName, List<Member> members, HybridTime now, boolean encrypted)
       throws KeyException {
     if (!SwarmCredentials.isLegalName(swarmName)) {

@@ -24,7 +24,7 @@ public final class SwarmKeyFile {
   private static final String KEY_VERSION = "key-version";
 
   /**
-   * The name of a line that only a swarm that encrypts has. Earlier versions refuse such a file.
+   * Name of the field that marks an encrypted swarm. Earlier releases reject a file that has it.
    */
   static final String ENCRYPTED = "encrypted";
 
@@ -37,7 +37,7 @@ public final class SwarmKeyFile {
   /**
    * Returns the credentials of the node's closed swarm, if it belongs to one.
    *
-   * @throws KeyException if the file is open to others, damaged or unreadable
+   * @throws KeyException if the file is accessible to other users, damaged or unreadable
    */
   public static Optional<SwarmCredentials> load(Path keysFolder) throws KeyException {
     return read(keysFolder).map(ClosedSwarm::credentials);
@@ -46,7 +46,7 @@ public final class SwarmKeyFile {
   /**
    * Returns the node's closed swarm, if it belongs to one.
    *
-   * @throws KeyException if the file is open to others, damaged or unreadable
+   * @throws KeyException if the file is accessible to other users, damaged or unreadable
    */
   public static Optional<ClosedSwarm> read(Path keysFolder) throws KeyException {
     Path file = keysFolder.resolve(NAME);
@@ -99,14 +99,15 @@ public final class SwarmKeyFile {
   /**
    * Writes the file and replaces any earlier one.
    *
-   * @throws KeyException if it cannot be written
+   * @throws KeyException if the file cannot be written
    */
   public static void write(Path keysFolder, ClosedSwarm swarm) throws KeyException {
     KeyText.write(keysFolder.resolve(NAME), KeyText.format(KIND, lines(swarm)));
   }
 
   /**
-   * Records that this swarm encrypts, so that a restart before the roster arrives does not end it.
+   * Records that this swarm encrypts, so that a restart before the roster arrives does not disable
+   * encryption.
    */
   public static void markEncrypted(Path keysFolder, SwarmId id) {
     try {
@@ -116,13 +117,13 @@ public final class SwarmKeyFile {
         write(keysFolder, swarm.get().withEncryption(true));
       }
     } catch (KeyException e) {
-      // The roster records it too.
+      // A warning is enough, because the roster also records the encryption.
       LoggerFactory.getLogger(SwarmKeyFile.class)
           .warn("encryption=not-recorded reason=\"{}\"", e.getMessage());
     }
   }
 
-  /** Formats the lines that describe a swarm; a membership has them too. */
+  /** Formats the lines that describe a swarm; membership files use them too. */
   static String lines(ClosedSwarm swarm) {
     SwarmCredentials closed = swarm.credentials();
     return KeyText.line(SWARM_NAME, closed.name())

@@ -14,26 +14,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The swarm keys that this node knows: the one with which it joined, then those that the roster has
- * for it. The greatest version is in force; within a version, the one of the greatest log epoch.
+ * The swarm keys known to this node: the one it joined with, and those that the roster grants it.
+ * The highest version is current; within a version, the highest log epoch wins.
  *
  * <p>After it learns a new key, the node writes frames with the old one for {@value
  * #OVERLAP_MILLIS} ms and reads both, so that the roster reaches members that have only the old
  * key. Then it uses only the new one. In an open swarm the key never changes.
  *
- * <p>It encrypts as soon as it knows that the swarm does, without an overlap, and never stops.
+ * <p>The node encrypts as soon as it knows that the swarm does, without an overlap, and never
+ * stops.
  *
- * <p>{@link #get}, {@link #currentSwarmKey}, {@link #keyVersion} and {@link #onChange}: any thread;
- * the rest: the node's thread.
+ * <p>{@link #get}, {@link #currentSwarmKey}, {@link #keyVersion} and {@link #onChange} are
+ * thread-safe; the rest is confined to the driver thread.
  */
 public final class SwarmKeys implements FrameKeySource {
   /** Version of a swarm's first key. */
   public static final int FIRST_VERSION = 1;
 
-  /** How long both keys are read after a change. */
+  /** How long both the old and the new key are accepted after a key change. */
   public static final long OVERLAP_MILLIS = 2_000;
 
-  /** This many earlier keys are kept, to tell an outdated member's frames from a stranger's. */
+  /**
+   * Number of previous keys kept to distinguish an outdated member's frames from a non-member's.
+   */
   static final int EARLIER_MAX = 8;
 
   private static final Logger LOG = LoggerFactory.getLogger(SwarmKeys.class);
@@ -41,18 +44,18 @@ public final class SwarmKeys implements FrameKeySource {
   /** A swarm key and its version. */
   private record Versioned(Bytes key, int version) {}
 
-  // fixed
+  // Set at construction.
   private final SwarmCredentials joined;
   private final Ed25519Signer self;
   private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
-  // the node's thread
+  // Confined to the driver thread.
   private boolean begun;
   private List<KeyGrant> seen = List.of();
   private Optional<KeyGrant> used = Optional.empty();
   private volatile long switchMono = Long.MAX_VALUE;
 
-  // any thread reads
+  // May be read from any thread.
   private volatile Versioned current;
   private volatile FrameKeys frames;
   private volatile Runnable onEncryption = () -> {};
@@ -60,9 +63,9 @@ public final class SwarmKeys implements FrameKeySource {
   /**
    * Creates the keys of a node.
    *
-   * @param joined as the keys folder has them
-   * @param version of the swarm key among them; older versions, of an earlier membership, are
-   *     ignored
+   * @param joined the credentials stored in the keys folder
+   * @param version the version of the stored swarm key; older versions from an earlier membership
+   *     are ignored
    */
   public SwarmKeys(SwarmCredentials joined, int version, Ed25519Signer self) {
     this.joined = joined;
@@ -71,13 +74,15 @@ public final class SwarmKeys implements FrameKeySource {
     this.frames = FrameKeys.of(joined.frameKey());
   }
 
-  /** Returns the keys for frames at this moment. */
+  /** Returns the current frame keys. */
   @Override
   public FrameKeys get() {
     return frames;
   }
 
-  /** Encrypts from now on; does nothing in an open swarm, whose key everybody knows. Any thread. */
+  /**
+   * Encrypts from now on; does nothing in an open swarm, whose key everybody knows. Thread-safe.
+   */
   public synchronized void encrypt() {
     if (!joined.open() && !frames.encrypted()) {
       frames = frames.encrypting();
@@ -87,14 +92,16 @@ public final class SwarmKeys implements FrameKeySource {
   }
 
   /**
-   * Sets what records the beginning of encryption. It runs before any encrypted entry is stored.
+   * Sets the callback that records the start of encryption. It runs before any encrypted entry is
+   * stored.
    */
   public void onEncryption(Runnable record) {
     onEncryption = record;
   }
 
   /**
-   * Does not wait for the roster: this node must not pass on in plain text what it has just read.
+   * Enables encryption without waiting for the roster, so that data received encrypted is never
+   * forwarded in plain text.
    */
   @Override
   public void encryptedHeard() {
@@ -112,14 +119,14 @@ public final class SwarmKeys implements FrameKeySource {
   }
 
   /**
-   * Registers a callback for each change of the swarm's key. It runs on the node's thread and must
+   * Registers a callback for each change of the swarm's key. It runs on the driver thread and must
    * not block.
    */
   public void onChange(Runnable listener) {
     listeners.add(listener);
   }
 
-  /** Takes the keys from a restored roster, before the first frame. Later calls do nothing. */
+  /** Loads the keys from a restored roster, before the first frame. Later calls do nothing. */
   public void begin(RosterState roster) {
     if (!begun && !joined.open()) {
       follow(roster, 0);
@@ -129,9 +136,9 @@ public final class SwarmKeys implements FrameKeySource {
   }
 
   /**
-   * Adopts a new key for this node from the roster in force.
+   * Adopts a new key for this node from the current roster.
    *
-   * @return whether there was one
+   * @return whether the key changed
    */
   public boolean follow(RosterState roster, long nowMono) {
     if (roster.encrypts()) {
@@ -156,7 +163,10 @@ public final class SwarmKeys implements FrameKeySource {
     return changed;
   }
 
-  /** When {@link #switchIfDue} must be called; {@link Long#MAX_VALUE}: never. */
+  /**
+   * Returns the monotonic time at which to call {@link #switchIfDue}, or {@link Long#MAX_VALUE} for
+   * never.
+   */
   public long switchMono() {
     return switchMono;
   }
@@ -177,14 +187,14 @@ public final class SwarmKeys implements FrameKeySource {
   public synchronized void acceptedHeard() {
     if (!frames.accepted().isEmpty() && !frames.encrypted()) {
       switchOver();
-      switchAtOnce(); // the rest is done by switchIfDue
+      switchAtOnce(); // The next call of switchIfDue completes the switch.
     }
   }
 
   /**
    * Starts to write frames with the new key if the overlap is over.
    *
-   * @return whether it did: retained data must then be sent again
+   * @return whether the key was switched, in which case retained messages must be resent
    */
   public boolean switchIfDue(long nowMono) {
     if (nowMono < switchMono) {

@@ -15,12 +15,12 @@ import java.util.stream.Stream;
  * The part of a recovery file that lets a new machine take over. Its lines are comments, because
  * earlier releases refuse unknown ones.
  *
- * @param roster its first versions, up to about {@value #ROSTER_ENTRIES} entries
- * @param links to brokers that need no account of their own
- * @param brokerKeys of the lost node's broker and hub, which members have pinned: its own, then
- *     those that it had inherited; may be empty
- * @param brokerPort 0 if it had no broker
- * @param addresses at which members reached that broker
+ * @param roster the roster's first versions, up to about {@value #ROSTER_ENTRIES} entries
+ * @param links the links to brokers that need no separate account
+ * @param brokerKeys the pinned keys of the lost node's broker and hub: its own first, then
+ *     inherited ones; may be empty
+ * @param brokerPort the port of the lost node's broker; 0 if it had none
+ * @param addresses the addresses at which members reached the lost node's broker
  */
 public record TakeoverText(
     ClosedSwarm swarm,
@@ -30,12 +30,18 @@ public record TakeoverText(
     List<String> brokerKeys,
     int brokerPort,
     List<String> addresses) {
-  /** Keeps the file below the 64 KiB that every release reads. */
+  /**
+   * Approximate limit on included roster entries. Keeps the file below the 64 KiB that every
+   * release reads.
+   */
   public static final int ROSTER_ENTRIES = 96;
 
   private static final String MARK = "#+ ";
 
-  /** Release 0.2.0 refuses unknown lines with the other mark. */
+  /**
+   * Prefix of lines with inherited keys. Release 0.2.0 rejects unknown lines with the normal
+   * prefix.
+   */
   private static final String INHERITED_MARK = "#++ inherited-key ";
 
   private static final String KIND = "echofield-takeover";
@@ -65,9 +71,9 @@ public record TakeoverText(
   }
 
   /**
-   * Finds that part in a recovery file; empty if an earlier release wrote the file.
+   * Parses the takeover section of a recovery file; empty if an earlier release wrote the file.
    *
-   * @throws KeyException if it is damaged
+   * @throws KeyException if the section is damaged
    */
   public static Optional<TakeoverText> parse(String file) throws KeyException {
     String text = marked(file, MARK).collect(Collectors.joining("\n"));
@@ -108,7 +114,7 @@ public record TakeoverText(
     return line.isEmpty() ? List.of() : List.of(line.split(" ", -1));
   }
 
-  /** Leaves out the secrets: this text may end in a log. */
+  /** Omits the secrets, because the result may be logged. */
   @Override
   public String toString() {
     return "takeover of " + swarm.title();

@@ -13,7 +13,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Parses each enrolment message once and passes it to the handler of its kind. Messages without a
- * handler are dropped, such as answers to machines that join. Any thread; a handler never blocks
+ * handler are dropped, such as answers to machines that join. Thread-safe; handlers must not block
  * for long.
  */
 public final class EnrolmentDispatcher implements Enrolment {
@@ -21,7 +21,10 @@ public final class EnrolmentDispatcher implements Enrolment {
   private volatile BiConsumer<LinkName, EnrolMessage> keys = (link, message) -> {};
   private final List<BooleanSupplier> waiting = new CopyOnWriteArrayList<>();
 
-  /** Adds a condition under which this node waits for a message; called on any thread. */
+  /**
+   * Adds a condition under which this node expects an enrolment message. It may be evaluated on any
+   * thread.
+   */
   public void awaitWhile(BooleanSupplier condition) {
     waiting.add(condition);
   }
@@ -44,7 +47,9 @@ public final class EnrolmentDispatcher implements Enrolment {
   @Override
   public void received(LinkName link, Bytes message) {
     if (!(EnrolWire.decode(message) instanceof Decoded.Accepted<EnrolMessage> accepted)) {
-      return; // anyone can send invalid messages, and no operator could prevent it
+      // Invalid messages are dropped silently: anyone can send them, and an operator cannot prevent
+      // it.
+      return;
     }
     EnrolMessage known = accepted.value();
     if (known instanceof EnrolMessage.JoinRequest request) {

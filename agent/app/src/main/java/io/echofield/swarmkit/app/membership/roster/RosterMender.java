@@ -20,32 +20,35 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Corrects what an authority decided without knowing the whole ledger: it changes the key until
- * exactly the members have it (K-21), and accepts further logs of a lost member (K-20). Does
- * nothing on a node without the authority's key. The node's thread.
+ * Repairs roster changes that an authority made with an incomplete ledger. Rotates the key until
+ * exactly the members have it (K-21), and accepts newly found logs of a lost member (K-20). Does
+ * nothing without the authority key. Confined to the driver thread.
  */
 public final class RosterMender implements AfterCommitHook {
-  /** Shortest wait, in which the rest of a roster arrives. */
+  /** Minimum delay before a repair, so that the rest of a roster can arrive. */
   private static final long WAIT_MILLIS = 2_000;
 
-  /** The longest wait doubles with each change, up to 68 minutes, so two authorities take turns. */
+  /**
+   * Limit of the backoff. The maximum delay doubles with each repair, up to 68 minutes, so that two
+   * authorities do not keep colliding.
+   */
   private static final int DOUBLINGS_MAX = 10;
 
   private static final long BACKOFF_ENDS_MILLIS = 86_400_000;
   private static final long NEVER = Long.MAX_VALUE;
   private static final Logger LOG = LoggerFactory.getLogger(RosterMender.class);
 
-  /** Reads the authority's key. */
+  /** Creates a composer from the authority key, if this node has it. */
   public interface Composers {
     Optional<RosterComposer> create() throws KeyException;
   }
 
-  // fixed
+  // Set at construction.
   private final Composers composers;
   private final SwarmKeys keys;
   private final RandomGenerator random;
 
-  // while the process runs
+  // Mutable state, not persisted.
   private Optional<RosterComposer> composer = Optional.empty();
   private int items;
   private int logs;
@@ -64,7 +67,7 @@ public final class RosterMender implements AfterCommitHook {
     return attend(RosterPort.of(driver), node, now);
   }
 
-  /** As for a driver; returns when to call again. */
+  /** Repairs the roster if that is due, and returns the monotonic time of the next call. */
   public long attend(RosterPort port, SwarmNode node, Now now) {
     RosterState roster = node.roster();
     if (roster.member(node.self()).filter(Member::hasAuthority).isEmpty()) {

@@ -12,9 +12,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
-/** What following the roster needs of a running node. The node's thread; nothing blocks. */
+/**
+ * The node operations needed to react to roster changes. Called on the driver thread; no method
+ * blocks.
+ */
 public interface RosterPort {
-  /** Merges entries soon. */
+  /** Queues entries to be merged into the ledger. */
   void importEntries(List<Entry> entries);
 
   /** Sends an enrolment message on one link, if it exists. */
@@ -26,16 +29,16 @@ public interface RosterPort {
   /** Returns the largest payload of a link; empty if it does not exist. */
   Optional<Integer> frameBytesMax(LinkName link);
 
-  /** Deletes what transports retain of a former member. */
+  /** Deletes the retained messages of a former member. */
   void clear(NodeId gone);
 
-  /** Sends everything that links retain again. */
+  /** Resends all of this node's retained messages. */
   void introduceAgain();
 
   /** Tells the operator that this version of the roster has removed the node. */
   void reportRemoval(long rosterVersion);
 
-  /** Returns the port of an agent's node. */
+  /** Returns an implementation that delegates to a driver. */
   static RosterPort of(NodeDriver driver) {
     return new RosterPort() {
       @Override

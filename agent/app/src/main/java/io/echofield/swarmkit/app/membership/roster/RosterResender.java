@@ -34,16 +34,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends the roster to members that missed a change of the swarm's key.
  *
- * <p>Such a member can read no frames, and no other member can read its own. It sends a signed
- * request. After a random wait, one of the members with a newer roster sends the entries, which are
- * signed by the authority. Anyone can send such messages, so the number of waiting messages,
- * checked signatures and answers for each link is limited.
+ * <p>A member with an old key cannot exchange frames with the others. It sends a signed request.
+ * After a random wait, one of the members with a newer roster sends the entries, which are signed
+ * by the authority. Anyone can send such messages, so the number of waiting messages, checked
+ * signatures and answers for each link is limited.
  *
- * <p>{@link #received}, {@link #awaitsAnswer} and {@link #removed}: any thread; the rest: the
- * node's.
+ * <p>{@link #received} and {@link #awaitsAnswer} are thread-safe; the rest is confined to the
+ * driver thread.
  */
 public final class RosterResender {
-  /** Most messages that wait for the node's thread; further ones are dropped and sent again. */
+  /** Capacity of the inbox. Further messages are dropped, and peers resend them. */
   static final int MESSAGES_MAX = 32;
 
   /** Delay after the first unreadable frame, because the roster may already be in transit. */
@@ -54,7 +54,7 @@ public final class RosterResender {
 
   static final long PAUSE_MILLIS_MAX = 600_000;
 
-  /** Longest wait before an answer, so that mostly one member sends it. */
+  /** Maximum random delay before an answer, so that usually only one member sends it. */
   static final long ANSWER_WAIT_MILLIS = 1_000;
 
   /**
@@ -65,16 +65,16 @@ public final class RosterResender {
   /** How long this node listens for an answer; it covers the interval between two answers. */
   private static final long AWAIT_MILLIS = 30_000;
 
-  /** Most requests remembered, so that a repeated copy gets no answer. */
+  /** Number of request nonces remembered, so that replayed requests are ignored. */
   static final int NONCES_MAX = 1_024;
 
   /**
-   * An answer ends with the version in which it has this many entries, about 2 MB. A member that is
-   * further behind asks again.
+   * Soft limit on entries per answer, about 2 MB; the last roster version is always sent in full. A
+   * member that is further behind asks again.
    */
   static final int ANSWER_ENTRIES = 8_192;
 
-  /** Bytes of an answer that are sent together, so that the queues on the way do not overflow. */
+  /** Size of each burst of an answer, limited so that queues along the route do not overflow. */
   private static final int BURST_BYTES = 131_072;
 
   private static final long BURST_PAUSE_MILLIS = 250;
@@ -82,23 +82,23 @@ public final class RosterResender {
   private static final Logger LOG = LoggerFactory.getLogger(RosterResender.class);
   private static final long NEVER = Long.MAX_VALUE;
 
-  /** Tag, length and version of a key answer, and the bytes before the message. */
+  /** Encoding overhead of a key answer: its tag, length and version, and the message prefix. */
   private static final int ANSWER_BYTES = 24;
 
-  /** Tag and length of an entry. */
+  /** Encoding overhead per entry: its tag and length. */
   private static final int FIELD_BYTES = 3;
 
-  // fixed
+  // Set at construction.
   private final KeyRequests requests;
   private final Author authority;
   private final EntryCodec codec;
   private final RandomGenerator random;
   private final ArrayBlockingQueue<Received> inbox = new ArrayBlockingQueue<>(MESSAGES_MAX);
 
-  // requests of this node
+  // State of the requests that this node sends.
   private long unreadable;
 
-  /** Whether unreadable frames have arrived since this node has its present key. */
+  /** Whether unreadable frames have arrived since the last key change. */
   private boolean others;
 
   private boolean late;
@@ -108,7 +108,7 @@ public final class RosterResender {
   private boolean removed;
   private volatile long awaitMono = NEVER;
 
-  // answers of this node
+  // State of the answers that this node sends.
   private final SortedMap<LinkName, Answer> answers = new TreeMap<>();
   private final SortedMap<LinkName, Long> answeredMono = new TreeMap<>();
   private final SortedMap<LinkName, Deque<Bytes>> unsent = new TreeMap<>();
@@ -119,10 +119,10 @@ public final class RosterResender {
 
   private record Received(LinkName link, EnrolMessage message) {}
 
-  /** A waiting answer with the entries from this version on. */
+  /** A scheduled answer and the roster version that it starts from. */
   private record Answer(long atMono, int fromVersion) {}
 
-  /** {@code authority}: the author of the roster's entries. */
+  /** Creates a resender. {@code authority} is the author of the roster's entries. */
   public RosterResender(
       KeyRequests requests, Author authority, EntryCodec codec, RandomGenerator random) {
     this.requests = requests;
@@ -131,22 +131,28 @@ public final class RosterResender {
     this.random = random;
   }
 
-  /** Queues a request or an answer; a full inbox drops it. Any thread. */
+  /** Queues a request or an answer; a full inbox drops it. Thread-safe. */
   public void received(LinkName link, EnrolMessage message) {
     boolean unused = inbox.offer(new Received(link, message));
   }
 
-  /** Whether this node has asked for the roster just now. */
+  /** Whether this node has recently requested the roster and is listening for the answer. */
   public boolean awaitsAnswer() {
     return awaitMono != NEVER;
   }
 
-  /** Whether this node received the roster by a request, so that the others use its key already. */
+  /**
+   * Whether this node had to request the roster, which means that its peers already use the new
+   * key.
+   */
   boolean isLate() {
     return late;
   }
 
-  /** Call when the swarm's key changed here. Unreadable frames may now come from late members. */
+  /**
+   * Resets the request state after a local key change. Unreadable frames may now come from members
+   * with the old key.
+   */
   void keyChanged(long nowMono) {
     others = false;
     late = false;
@@ -206,7 +212,8 @@ public final class RosterResender {
     nonces.put(request.nonce(), true);
     long earliest = answeredMono.getOrDefault(link, -ANSWER_PAUSE_MILLIS) + ANSWER_PAUSE_MILLIS;
     long atMono = Math.max(earliest, mono + random.nextLong(ANSWER_WAIT_MILLIS));
-    // With equal versions, the one that brought the key was written twice, as by a restored base.
+    // Equal versions mean that the version with the newest key was written twice, for example by an
+    // authority restored from a backup.
     int from =
         request.rosterVersion() == roster.version()
             ? roster.versionOfNewestKey()
@@ -217,7 +224,7 @@ public final class RosterResender {
         (a, b) -> new Answer(a.atMono(), Math.min(a.fromVersion(), b.fromVersion())));
   }
 
-  /** Takes new roster entries, and drops the whole message if one of them is invalid. */
+  /** Imports new roster entries, and drops the whole message if one of them is invalid. */
   private void takeAnswer(
       LinkName link, EnrolMessage.KeyAnswer answer, RosterPort port, SwarmNode node, long mono) {
     List<Entry> fresh = new ArrayList<>();
@@ -244,7 +251,10 @@ public final class RosterResender {
     }
   }
 
-  /** Leaves the answer to another member. After a further request this node answers, too. */
+  /**
+   * Cancels a scheduled answer because another member has sent it. If the request is repeated, this
+   * node answers too.
+   */
   private void yieldTo(LinkName link) {
     if (answers.containsKey(link) && yielded.add(link)) {
       answers.remove(link);
@@ -290,7 +300,7 @@ public final class RosterResender {
     List<Bytes> own =
         node.roster().ownAdmission(node.ledger().reader()).stream().map(Entry::canonical).toList();
     if (!own.isEmpty()) {
-      // With the lowest version, no peer takes it for the answer that it was about to send.
+      // Version 1 keeps peers from mistaking this for the answer that they were about to send.
       port.postAll(EnrolWire.encode(new EnrolMessage.KeyAnswer(1, own)));
     }
   }
@@ -310,7 +320,7 @@ public final class RosterResender {
   }
 
   /**
-   * Returns the entries for a member that has this version in force. Those of that version come
+   * Returns the entries for a member whose roster is at this version. Those of that version come
    * last: the member lacks some only if two authorities wrote it.
    */
   private static List<Entry> missing(SwarmNode node, int version) {

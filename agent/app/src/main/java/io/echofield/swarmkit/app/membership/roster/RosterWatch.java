@@ -14,16 +14,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Follows the roster of a closed swarm: changes to new swarm keys and to encryption, makes brokers
- * forget what they retain of removed members, and lets the courier help members that missed a
- * change. The node's thread.
+ * Reacts to roster changes in a closed swarm: switches to new keys and to encryption, clears the
+ * retained messages of removed members, and runs the {@link RosterResender}. Confined to the driver
+ * thread.
  */
 public final class RosterWatch implements AfterCommitHook {
-  // fixed
+  // Set at construction.
   private final SwarmKeys keys;
   private final RosterResender router;
 
-  // at the last call
+  // State observed at the previous call.
   private int items = -1;
   private Optional<Boolean> encrypted = Optional.empty();
   private List<Member> members = List.of();
@@ -38,7 +38,7 @@ public final class RosterWatch implements AfterCommitHook {
     return attend(RosterPort.of(driver), node, now);
   }
 
-  /** As for a driver; returns when to call again. */
+  /** Applies any roster change, and returns the monotonic time of the next call. */
   public long attend(RosterPort port, SwarmNode node, Now now) {
     if (node.roster().items() != items) {
       items = node.roster().items();

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 
 /**
- * Changes the roster on a running node that has the authority's key, one change after the other.
- * Any thread except the node's.
+ * Changes the roster on a running node that has the authority's key, one change at a time.
+ * Thread-safe, but must not be called on the driver thread.
  */
 public record RosterWriter(NodeDriver driver, RosterComposer composer, SwarmKeys keys) {
 
@@ -25,9 +25,9 @@ public record RosterWriter(NodeDriver driver, RosterComposer composer, SwarmKeys
   /**
    * Writes the next version of the roster, which then spreads like every entry.
    *
-   * @param change computes the change from the current roster, on the node's thread
+   * @param change computes the change from the current roster, on the driver thread
    * @return the new version
-   * @throws KeyException if the change does not fit the members, or the store does not take it
+   * @throws KeyException if the change conflicts with the current members, or the store rejects it
    */
   public synchronized long change(Function<SwarmNode, RosterChange> change) throws KeyException {
     try {

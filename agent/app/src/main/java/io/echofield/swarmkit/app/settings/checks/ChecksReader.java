@@ -20,7 +20,9 @@ import java.util.function.Function;
 public final class ChecksReader {
   private static final Scale PER_CENT = new Scale(0, 100, ValueReader.PER_CENT, 1);
 
-  /** What is left of something: bad when low. */
+  /**
+   * The scale of a remaining capacity, such as battery charge or free space. Low values are bad.
+   */
   private static final Scale CHARGE = new Scale(0, 100, ValueReader.PER_CENT, -1);
 
   private static final Scale LOAD = new Scale(0, 1_000, "", 1);
@@ -34,9 +36,9 @@ public final class ChecksReader {
   private ChecksReader() {}
 
   /**
-   * What a reading is measured in.
+   * The range, unit and direction of a reading.
    *
-   * @param unit form of what may stand behind a number
+   * @param unit a regular expression for the unit that may follow a number
    * @param direction 1: bad when high, -1: bad when low
    */
   private record Scale(long min, long max, String unit, int direction) {}
@@ -98,7 +100,7 @@ public final class ChecksReader {
     check.finish();
   }
 
-  /** The limit of a disk's free space; a missing half of it is the usual one. */
+  /** Reads the thresholds for a disk's free space. A missing threshold takes its default. */
   static Limit limit(Section disk, Limit usual) {
     return limit(disk, usual, CHARGE);
   }

@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /**
- * Reads the checks that a configuration names: below each kind of check, names with what to look
- * at, in a short form or with keys.
+ * Reads the user-defined checks. Under each kind of check, a name maps to a target, given as a
+ * single value or as a mapping.
  */
 final class NamedChecksReader {
   /** Longest name of a reading. */
@@ -29,12 +29,12 @@ final class NamedChecksReader {
 
   private static final long TIMEOUT_MILLIS_MIN = 100;
 
-  /** All checks of a cycle have 20 s together. */
+  /** Maximum timeout of one check. All checks of a cycle must finish within 20 s. */
   private static final long TIMEOUT_MILLIS_MAX = 15_000;
 
   private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]*");
 
-  /** Readings of the machine itself begin with these words. */
+  /** Reserved check names: built-in readings begin with these words. */
   private static final Set<String> TAKEN =
       Set.of("battery", "disk", "links", "load", "mem", "memory", "temp", "temperature");
 
@@ -78,7 +78,10 @@ final class NamedChecksReader {
         Optional.empty());
   }
 
-  /** What to do about a check that looks at nothing, or about the rest of the value before it. */
+  /**
+   * Returns advice for a check without a value, which may really be the cut-off end of the
+   * preceding value.
+   */
   private static String missing(SubjectForms.Kind kind, Section section, Yaml.Entry entry) {
     boolean isName = NAME.matcher(entry.key()).matches();
     Optional<String> cut =
@@ -136,7 +139,7 @@ final class NamedChecksReader {
         what -> new NamedCheck(nameOf(entry.key()), what, interval, timeout, after, pause));
   }
 
-  /** As readings have it. */
+  /** Converts a key to a check name, which uses underscores like its readings. */
   private static String nameOf(String key) {
     return key.replace('-', '_');
   }
@@ -146,8 +149,8 @@ final class NamedChecksReader {
   }
 
   /**
-   * Returns all checks, each behind the one that it comes after. Reports a fault for those that
-   * cannot be put in order.
+   * Returns all checks, sorted so that each follows its {@code after} dependency. Reports cyclic
+   * and unknown dependencies.
    */
   List<SourcedValue<NamedCheck>> ordered(Section section) {
     List<SourcedValue<NamedCheck>> ordered = new ArrayList<>();

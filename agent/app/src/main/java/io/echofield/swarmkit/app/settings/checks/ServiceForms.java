@@ -17,28 +17,31 @@ import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads a service to check, and its proof of life. */
+/** Reads a service check and its liveness probe. */
 record ServiceForms(Function<String, Decoded<Path>> paths) {
   private static final long SPAN_MILLIS_MIN = 1_000;
 
-  /** A log that is written less often proves nothing in time. */
+  /**
+   * Maximum value of {@code within}. A log that is written less often cannot reveal a failure in
+   * time.
+   */
   private static final long WITHIN_MILLIS_MAX = 31 * 86_400_000L;
 
   private static final long START_MILLIS_MAX = 3_600_000;
 
-  /** Stands for an asterisk, as in an address. */
+  /** A percent-encoded asterisk, which hides a wildcard from the path parser. */
   private static final String ANY = "%2A";
 
   private static final Pattern WITHIN = Pattern.compile("(?s)(.+?)(?<!\\s)\\s++within\\s++(.+)");
 
-  /** The short form: a proof of life for the service that has the check's name. */
+  /** Reads the short form: a liveness probe for the service with the same name as the check. */
   Optional<NamedCheck.Subject> brief(Section section, Yaml.Entry entry) {
     return section
         .value(section.name(entry.key()), entry.value(), this::proof)
         .map(proof -> new LocalService(entry.key(), proof.value(), LocalService.START_MILLIS));
   }
 
-  /** The long form. */
+  /** Reads the long form: a mapping with keys such as {@code url} or {@code log}. */
   Optional<NamedCheck.Subject> full(String key, Section keys) {
     String name = keys.given("name", ServiceForms::name).orElse(key);
     Optional<SourcedValue<ServiceProbe>> url = keys.value("url", ServiceForms::answer);
@@ -84,7 +87,7 @@ record ServiceForms(Function<String, Decoded<Path>> paths) {
             Decoding.map(file(within.group(1)), path -> new ServiceProbe.WrittenFile(path, span)));
   }
 
-  /** Reads a path that may be a pattern, which other paths may not be. */
+  /** Parses a path that, unlike other paths, may contain wildcards. */
   private Decoded<Path> file(String text) {
     return paths
         .apply(text.replace("*", ANY))

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads what a named check looks at. */
+/** Reads the target of a named check, such as a host, disk, plugin or service. */
 final class SubjectForms {
   private static final int TARGETS_MAX = 16;
 
@@ -27,7 +27,7 @@ final class SubjectForms {
   private final Limit diskFree;
 
   /**
-   * Forms.
+   * Creates a reader.
    *
    * @param paths reads a path
    * @param diskFree the limit of free space for disks that have none of their own
@@ -60,23 +60,23 @@ final class SubjectForms {
       this.missing = missing;
     }
 
-    /** What to do if a check has a name only. */
+    /** Returns the advice for a check of this kind that has a name but no value. */
     String missing() {
       return missing;
     }
 
-    /** Its key in the configuration. */
+    /** Returns this kind's key in the configuration. */
     String key() {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** The longest thing that its readings may have behind the check's name. */
+    /** Returns the longest suffix that this kind's readings append to the check's name. */
     String longestSuffix() {
       return longestSuffix;
     }
   }
 
-  /** A subject in one value, or for {@code reach} in a list of them. */
+  /** Reads the short form of a target: a single value or, for {@code reach}, a list. */
   Optional<NamedCheck.Subject> brief(Kind kind, Section section, Yaml.Entry entry) {
     String name = section.name(entry.key());
     return switch (kind) {
@@ -90,7 +90,7 @@ final class SubjectForms {
     };
   }
 
-  /** A subject with its keys. */
+  /** Reads the long form of a target, which is a mapping. */
   Optional<NamedCheck.Subject> full(Kind kind, String name, Section keys) {
     return switch (kind) {
       case REACH ->

@@ -11,11 +11,14 @@ import io.echofield.swarmkit.remedy.host.RestartHandler;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** What an action does, as a part of a sentence. */
+/** Describes an action as a phrase for use in a sentence. */
 final class ActionText {
   private ActionText() {}
 
-  /** {@code restart ef-web}; the name of an action whose handler is not known here. */
+  /**
+   * Returns a phrase such as {@code restart ef-web}, or the action's name if its handler is
+   * unknown.
+   */
   static String of(Action action) {
     SortedMap<String, String> given = given(action);
     return switch (action.handler()) {

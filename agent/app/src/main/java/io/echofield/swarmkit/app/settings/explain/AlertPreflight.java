@@ -21,11 +21,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Finds what prevents this machine from sending notices: files with addresses, and programs. */
+/** Finds problems with the address files and programs that this machine needs to send alerts. */
 final class AlertPreflight {
   private static final Pattern LOGIN_HEADER = Pattern.compile("(?i)authorization|.*(token|key)");
 
-  /** Host and path of Discord, unless it emulates Slack, and of workflows in Teams. */
+  /**
+   * Matches webhook URLs that need a template: Discord (unless it emulates Slack) and Teams
+   * workflows.
+   */
   private static final Pattern NEEDS_TEMPLATE =
       Pattern.compile(
           "discord(app)?\\.com/api/webhooks/[^/]+/[^/]+|.*\\.environment\\.api\\.powerplatform\\.com/.*");
@@ -33,7 +36,7 @@ final class AlertPreflight {
   private AlertPreflight() {}
 
   /**
-   * Returns lines for the user, about {@code notices.to}.
+   * Returns warnings about {@code notices.to}.
    *
    * @param configuration the file that has the setting
    */
@@ -59,7 +62,7 @@ final class AlertPreflight {
     return lines.stream().distinct().toList();
   }
 
-  /** Returns lines for the user, about {@code notices.alive}. */
+  /** Returns warnings about {@code notices.alive}. */
   static List<String> ofAlive(NoticeSetting notices) {
     List<String> lines = new ArrayList<>();
     String url = notices.alive().orElse("");
@@ -88,7 +91,7 @@ final class AlertPreflight {
     use(address, to, lines);
   }
 
-  /** Returns the address in a line of a file; empty if it is none that the destination can use. */
+  /** Returns the address in a line of a file; empty if the destination cannot use it. */
   private static Optional<Address> inFile(
       Path file, AddressFile.Line line, Destination to, List<String> lines) {
     Optional<String> fault = Address.parse(line.text()).fold(good -> fault(good, to), Optional::of);
@@ -106,7 +109,7 @@ final class AlertPreflight {
             "must begin with https:// or http:// here; move others to a file of their own");
   }
 
-  /** Adds what is wrong with the way in which a valid address is used. */
+  /** Adds warnings about a valid address, such as an unencrypted login or a missing template. */
   private static void use(Address address, Destination to, List<String> lines) {
     boolean logsIn =
         address.hasLogin()
@@ -131,7 +134,7 @@ final class AlertPreflight {
     }
   }
 
-  /** Returns the first line of a file that should have no other. */
+  /** Returns the first line of a file, and warns if the file has more lines. */
   @CanIgnoreReturnValue
   private static Optional<AddressFile.Line> onlyLine(
       Path file, String content, List<String> lines) {
@@ -150,7 +153,7 @@ final class AlertPreflight {
         .ifPresent(why -> lines.add("cannot send alerts to the " + to.name() + ": " + why));
   }
 
-  /** Returns the lines of a file that are text. */
+  /** Returns the valid lines of an address file, and adds a warning for each problem. */
   private static List<AddressFile.Line> file(Path file, String content, List<String> lines) {
     List<AddressFile.Line> all;
     try {
@@ -197,7 +200,7 @@ final class AlertPreflight {
     try {
       return Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ);
     } catch (IOException | UnsupportedOperationException e) {
-      return false; // nothing to type that would change it
+      return false; // The permissions are unknown, so there is no fix to suggest.
     }
   }
 }

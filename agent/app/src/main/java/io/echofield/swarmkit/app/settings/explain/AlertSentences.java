@@ -6,7 +6,7 @@ import io.echofield.swarmkit.core.time.Spans;
 import io.echofield.swarmkit.notice.Destination;
 import java.util.List;
 
-/** Explains in sentences where messages for people go. Pure. */
+/** Explains in sentences where alerts are sent. Has no side effects. */
 public final class AlertSentences {
   private AlertSentences() {}
 

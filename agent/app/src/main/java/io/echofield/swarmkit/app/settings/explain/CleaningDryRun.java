@@ -28,10 +28,10 @@ import java.util.concurrent.TimeoutException;
  * uses only the permissions of this user.
  */
 public final class CleaningDryRun {
-  /** For all folders together; a disk may be slow, or hang. */
+  /** Total timeout for all folders, since a disk may be slow or hang. */
   private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(4);
 
-  /** How much later the handler may end than it was asked to. */
+  /** Extra time that the handler gets beyond its deadline. */
   private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
   private static final String UNTIL = "until";
@@ -53,7 +53,10 @@ public final class CleaningDryRun {
    */
   public record Told(boolean isRefused, String text) {}
 
-  /** Returns the answer for an action; empty if it cleans nothing, or its folder is not there. */
+  /**
+   * Returns the dry-run result of an action; empty if it is not a cleaning action or its folder
+   * does not exist.
+   */
   public Optional<Told> of(ActionName name) {
     return told.computeIfAbsent(
         name,
@@ -70,7 +73,8 @@ public final class CleaningDryRun {
         new ActionCatalog(List.of(action))
             .check(action.name(), Map.of())
             .fold(TreeMap::new, reason -> new TreeMap<>(ActionText.given(action)));
-    // Otherwise a disk that has enough space now would hide what goes when it has not.
+    // Ignore "until": a disk with enough free space now would hide what is deleted once it fills
+    // up.
     boolean isPart = parameters.remove(UNTIL) != null;
     Path folder = Path.of(parameters.getOrDefault("path", "/"));
     if (ThisUser.isBlindTo(folder) || (Files.isDirectory(folder) && !Files.isReadable(folder))) {
@@ -90,9 +94,9 @@ public final class CleaningDryRun {
   }
 
   /**
-   * Asks on a thread of its own, since a call to a lost network disk may never return.
+   * Runs the handler on a separate thread, since a call to a lost network disk may never return.
    *
-   * @param isPart whether the action may stop before it deleted all
+   * @param isPart whether the action may stop before it has deleted all matching files
    */
   private Told run(Path folder, SortedMap<String, String> parameters, boolean isPart) {
     FutureTask<Optional<String>> result = new FutureTask<>(() -> clean(parameters));

@@ -23,8 +23,8 @@ public final class ClientKeyFaults {
   private ClientKeyFaults() {}
 
   /**
-   * Returns one fault for each such link. Files that this user cannot read are {@link Preflight}:
-   * they may be meant for another machine.
+   * Returns an error for each link whose certificate or key is invalid. Unreadable files are left
+   * to {@link Preflight}, since they may be meant for another machine.
    */
   public static List<Fault> of(Settings settings, Map<String, EffectiveSetting> chosen) {
     List<Fault> faults = new ArrayList<>();

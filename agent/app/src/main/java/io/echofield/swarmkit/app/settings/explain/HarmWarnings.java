@@ -37,7 +37,10 @@ record HarmWarnings(
     PrecautionPolicy policy) {
   private static final long DAY = 86_400_000;
 
-  /** Actions that are never meant for a healthy machine. A command may be meant for anything. */
+  /**
+   * The handlers that should never run on a healthy machine. Commands are excluded, since they may
+   * serve any purpose.
+   */
   private static final Set<String> REPAIRS =
       Set.of(
           RestartHandler.NAME,
@@ -47,7 +50,10 @@ record HarmWarnings(
 
   private static final Set<String> POWER = Set.of(PowerHandler.REBOOT, PowerHandler.POWEROFF);
 
-  /** As many as the shortest default pause between two permits. More are a reboot loop. */
+  /**
+   * Maximum reboots a day, as allowed by the shortest default interval between reboots. More are
+   * treated as a reboot loop.
+   */
   private static final long REBOOTS_A_DAY_MAX = perDay(Precautions.RESTART.get(0));
 
   /** Returns one line for each problem, the worst last. */
@@ -96,7 +102,7 @@ record HarmWarnings(
         : ActionText.of(action);
   }
 
-  /** The same term about the other direction; empty if no reading can have such a value. */
+  /** Returns the term with its comparison reversed; empty if no reading could satisfy it. */
   private static Optional<String> opposite(Term term) {
     Optional<CheckTerm> up = CheckTerm.of(term).filter(CheckTerm::isUp);
     if (up.isPresent()) {
@@ -118,7 +124,10 @@ record HarmWarnings(
         : Optional.empty();
   }
 
-  /** A single answer over the network may get lost, and the load has peaks. */
+  /**
+   * Warns if a rule acts on a single sample of a noisy reading: a network reply may be lost, and
+   * load has peaks.
+   */
   private Optional<String> hasty(Rule rule, Action action) {
     Term trouble = rule.trouble();
     boolean jumps =
@@ -144,7 +153,10 @@ record HarmWarnings(
         : Optional.empty();
   }
 
-  /** A rule that switches the machine off before another one could repair the same fault. */
+  /**
+   * Warns if a rule reboots or powers off the machine before another rule could repair the same
+   * failure.
+   */
   private Optional<String> tooEarly(Rule rule, Action action) {
     return milder(rule)
         .filter(other -> millis(rule.trouble().hold()) <= millis(other.trouble().hold()))
@@ -159,7 +171,10 @@ record HarmWarnings(
                     + " first; write one rule with both actions, this one last");
   }
 
-  /** Other rules about the same fault that begin with less than switching the machine off. */
+  /**
+   * Returns the other rules with the same trigger whose first repair is neither a reboot nor a
+   * power-off.
+   */
   private Stream<Rule> milder(Rule rule) {
     return settings.remediation().rules().stream()
         .filter(other -> !other.name().equals(rule.name()))
@@ -184,7 +199,7 @@ record HarmWarnings(
     return hold.millis() > 0 ? hold.millis() : hold.cycles() * settings.healthIntervalMillis();
   }
 
-  /** A reboot as the only repair of a service that this machine could restart. */
+  /** Warns if a reboot is the only repair for a service that could simply be restarted. */
   private Optional<String> instead(Rule rule, List<Action> repairs) {
     Term trouble = rule.trouble();
     boolean onlyReboots =
@@ -209,7 +224,7 @@ record HarmWarnings(
                     + "}, reboot]`");
   }
 
-  /** Limits of the configuration that permit a reboot loop. */
+  /** Warns if the configured rate limits permit a reboot loop. */
   private Optional<String> loop(Action reboot) {
     long most =
         policy.precautions(reboot).limits().stream()

@@ -15,8 +15,9 @@ import java.util.TreeMap;
 /** The readings that checks give, and the values that they have on a healthy machine. */
 final class HealthyReadings {
   /**
-   * Values of a machine that is surely well, in whole units. They are chosen so that a rule about
-   * an unusual value, such as too little use of memory, does not hold for all of them.
+   * The range of a reading's values on a healthy machine, in whole units. The values are chosen so
+   * that a rule about an unusual value, such as too little use of memory, does not hold for all of
+   * them.
    */
   private record Span(long low, long high) {
     boolean isWhere(Term term) {
@@ -26,7 +27,7 @@ final class HealthyReadings {
     }
   }
 
-  /** Of readings that exist only while something is not as usual. */
+  /** The empty range, for readings that exist only in an abnormal state. */
   private static final Span NONE = new Span(1, 0);
 
   private static final Span UP = new Span(1, 1);
@@ -66,7 +67,7 @@ final class HealthyReadings {
 
   private static final Map<String, Span> OF_ALL = Map.of("_up", UP, "_waits", NONE, "_pause", NONE);
 
-  /** Ends of readings by the kind of a check. */
+  /** The healthy ranges, by kind of check and then by suffix of the reading. */
   private static final Map<String, Map<String, Span>> OF_KIND =
       Map.of(
           "service",
@@ -106,7 +107,7 @@ final class HealthyReadings {
     }
   }
 
-  /** Whether a check names its own readings, beside {@code NAME_up}. */
+  /** Returns whether a check defines its own reading names in addition to {@code NAME_up}. */
   static boolean isOpen(NamedCheck check) {
     return !OF_KIND.containsKey(check.subject().kind());
   }

@@ -29,7 +29,7 @@ public final class OrderSentences {
         + (ProgramHandler.isAsRoot(order.fixed()) ? ", as root" : "");
   }
 
-  /** Returns a line for each script that is not run, and each order that lacks root's rights. */
+  /** Returns a line for each script that is not run, and each order that lacks root privileges. */
   static List<String> obstacles(Settings settings) {
     Orders orders = OrderRegistry.read(settings);
     List<String> lines = new ArrayList<>();

@@ -39,28 +39,30 @@ import java.util.stream.Stream;
  * Finds what would stop an agent, a link, a check or a repair on this machine although the settings
  * are correct: the configuration may have been written for another machine.
  *
- * @param isUnprotected whether a folder lies where no file can be private
- * @param sys {@code /sys}
+ * @param isUnprotected tests whether a folder is on a file system without Unix permissions
+ * @param sys the mount point of sysfs, normally {@code /sys}
  */
 public record Preflight(Predicate<Path> isUnprotected, ServicePreflight services, Path sys) {
-  /** A board may have dozens of sensors. */
+  /** Maximum number of sensor names in a message. A board may have dozens of sensors. */
   private static final int NAMES_MAX = 12;
 
-  /** Those of this machine; to try what a disk can, a file may be made and removed again. */
+  /**
+   * Returns the checks for this machine. They may create and delete a file to test the file system.
+   */
   public static Preflight ofThisMachine() {
     return new Preflight(
         folder -> {
           try {
             return UnixPermissions.areMissing(folder);
           } catch (IOException e) {
-            return false; // opening the folder reports the reason
+            return false; // The error is reported when the folder is opened.
           }
         },
         new ServicePreflight(new Services(), new Interfaces()),
         Path.of("/sys"));
   }
 
-  /** Lines for the user, in the order of the configuration. */
+  /** Returns the warnings, in the order of the configuration. */
   public List<String> lines(
       Settings settings, Map<String, EffectiveSetting> chosen, Optional<Path> file) {
     List<String> lines = new ArrayList<>();
@@ -118,7 +120,7 @@ public record Preflight(Predicate<Path> isUnprotected, ServicePreflight services
     return lines;
   }
 
-  /** Sensors to ignore that this machine does not have. */
+  /** Returns a warning if an ignored sensor does not exist on this machine. */
   private Optional<String> sensors(Settings settings) {
     Collection<String> known = TemperatureCheck.sensorNames(sys);
     List<String> missing =
@@ -135,11 +137,9 @@ public record Preflight(Predicate<Path> isUnprotected, ServicePreflight services
         "there is no sensor " + String.join(" or ", missing) + " on this machine; " + names);
   }
 
-  /**
-   * Why the folder of a cleaning is missing here or leads elsewhere, to follow the action's name.
-   */
+  /** Returns why a cleaning action cannot use its folder, worded to follow the action's name. */
   private static Optional<String> cleaning(Action action, Path data) {
-    // What only root sees is there for an action as root.
+    // Skip as-root actions, whose folder may be visible only to root.
     if (!action.handler().equals(CleanDirectoryHandler.NAME)
         || ProgramHandler.isAsRoot(action.fixed())) {
       return Optional.empty();
@@ -183,7 +183,10 @@ public record Preflight(Predicate<Path> isUnprotected, ServicePreflight services
             : "there is no password file " + passwordFile + " on this machine");
   }
 
-  /** Leaves a pipe alone: reading it would wait, and take the password from the agent. */
+  /**
+   * Returns why a password file is unusable. Skips pipes, since reading one would block and consume
+   * the agent's password.
+   */
   private static Optional<String> noPassword(Path file) {
     try {
       if (Files.isRegularFile(file) || Files.isDirectory(file)) {

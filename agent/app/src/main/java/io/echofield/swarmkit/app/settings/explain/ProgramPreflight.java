@@ -28,7 +28,7 @@ final class ProgramPreflight {
   /** Parameters of actions that name a program. */
   private static final List<String> PROGRAMS = List.of("command", "program", "mail");
 
-  /** Programs of mailers that work only with the privileges of their own file. */
+  /** The Postfix helper that queues mail. It works only if its set-ID bit takes effect. */
   private static final Path POSTDROP = Path.of("/usr/sbin/postdrop");
 
   private static final List<String> MANAGERS = List.of("systemctl", "service", "invoke-rc.d");
@@ -38,7 +38,7 @@ final class ProgramPreflight {
 
   private ProgramPreflight() {}
 
-  /** Returns lines for the user, by the keys of the settings. */
+  /** Returns warnings by setting key. */
   static Map<String, String> lines(Settings settings) {
     Map<String, String> lines = new LinkedHashMap<>();
     for (NamedCheck check : settings.checks().named()) {
@@ -93,7 +93,7 @@ final class ProgramPreflight {
       RootFiles.checkCommand(line.words());
       return Optional.empty();
     } catch (AccessDeniedException e) {
-      return Optional.empty(); // only root sees it
+      return Optional.empty(); // Only root can see the file, so it cannot be checked here.
     } catch (IOException e) {
       return Optional.of(e.getMessage());
     }
@@ -108,7 +108,7 @@ final class ProgramPreflight {
     }
   }
 
-  /** Names an action that works only as root. */
+  /** Returns a warning if an action's command needs privileges that this process lacks. */
   private static Optional<String> rights(Action action, CommandLine line) {
     Path program = Path.of(line.words().get(0));
     boolean isMail = action.fixed().containsKey("mail");
@@ -130,7 +130,7 @@ final class ProgramPreflight {
     try {
       return ((Integer) Files.getAttribute(program, "unix:mode") & SET_USER_OR_GROUP) != 0;
     } catch (IOException e) {
-      return false; // it is not installed
+      return false; // The program is not installed.
     }
   }
 

@@ -14,9 +14,12 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Says whether the conditions of rules are true by the latest readings. Pure. */
+/** Evaluates the conditions of rules against the latest readings. Has no side effects. */
 public final class RuleEvaluation {
-  /** Details that a check gives in place of its other readings. */
+  /**
+   * Explanations, by suffix, of the status readings that an inactive check reports instead of its
+   * normal readings.
+   */
   private static final Map<String, String> IDLE =
       Map.of(
           "_stopped", "was stopped, so rules leave it alone",
@@ -25,7 +28,7 @@ public final class RuleEvaluation {
           "_pause", "is paused",
           "_waits", "is not evaluated now");
 
-  /** Thousandths that people do not need. */
+  /** Rounding step for displayed values, in thousandths. */
   private static final long ROUNDED_MILLI = 100;
 
   /** Value of {@code NAME_up} while all is well. */
@@ -37,9 +40,9 @@ public final class RuleEvaluation {
   private final Map<String, String> silent;
 
   /**
-   * Uses these readings.
+   * Creates an evaluation of the given readings.
    *
-   * @param checks that the configuration names
+   * @param checks the configured checks
    * @param silent why checks gave no readings, by their names: {@code failed: no such program}
    */
   public RuleEvaluation(List<NamedCheck> checks, Findings found, Map<String, String> silent) {
@@ -51,9 +54,9 @@ public final class RuleEvaluation {
   }
 
   /**
-   * A condition now, without how long it must hold.
+   * The current value of a condition, ignoring how long it must hold.
    *
-   * @param holds empty if a reading is missing that decides
+   * @param holds whether the condition is true; empty if that depends on a missing reading
    * @param text the readings that decide: {@code web is up}
    */
   public record Now(Optional<Boolean> holds, String text) {
@@ -99,7 +102,9 @@ public final class RuleEvaluation {
     return CheckTerm.of(term).orElseThrow().check();
   }
 
-  /** {@code web is down (no process)}, {@code disk_free_pct is 7}. */
+  /**
+   * Describes a reading, such as {@code web is down (no process)} or {@code disk_free_pct is 7}.
+   */
   private String value(Term term, Reading reading) {
     if (!isOfCheck(term)) {
       return term.reading() + " is " + shown(term, reading.milli());
@@ -123,7 +128,7 @@ public final class RuleEvaluation {
     return ", " + Reading.decimal(rounded(far)) + (mustFall ? " above" : " below") + " the limit";
   }
 
-  /** A number without needless decimals, unless they decide. */
+  /** Formats a value, rounded unless rounding would change the term's result. */
   private static String shown(Term term, long milli) {
     long rounded = rounded(milli);
     return Reading.decimal(holds(term, rounded) == holds(term, milli) ? rounded : milli);

@@ -25,7 +25,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Explains the rules of a configuration in sentences. Pure. */
+/** Explains the rules of a configuration in sentences. Has no side effects. */
 public final class RuleSentences {
   private static final long HOUR = 3_600_000;
 
@@ -44,13 +44,13 @@ public final class RuleSentences {
   }
 
   /**
-   * A rule for people.
+   * A human-readable explanation of a rule.
    *
-   * @param condition as the configuration could have it, with the full names of readings
+   * @param condition the condition in configuration syntax, with the full names of readings
    * @param sentence when it fires and what it does
-   * @param limits how often at most
-   * @param warnings what keeps it from ever firing, or from helping
-   * @param dangers what makes it do harm
+   * @param limits the rule's rate limits
+   * @param warnings the reasons why the rule may never fire or never help
+   * @param dangers the ways in which the rule may do harm
    */
   public record Told(
       String rule,
@@ -68,7 +68,7 @@ public final class RuleSentences {
       return sentence + " " + limits;
     }
 
-    /** As a JSON document. */
+    /** Returns the explanation as a JSON document. */
     public Map<String, Object> document() {
       return new Row()
           .with("rule", rule)
@@ -78,7 +78,7 @@ public final class RuleSentences {
     }
   }
 
-  /** In the order of rules. */
+  /** Returns an explanation of each rule, in configuration order. */
   public List<Told> rules() {
     return settings.remediation().rules().stream().map(this::told).toList();
   }
@@ -94,7 +94,7 @@ public final class RuleSentences {
         harm.of(rule));
   }
 
-  /** {@code In mode dry-run, ...}; empty if the rule has the mode of its node. */
+  /** Returns a sentence about the rule's own mode; empty if it uses the node's mode. */
   private String ownMode(Rule rule) {
     RemedyMode mode = settings.remediation().repairs().modes().get(rule.name());
     return mode == null || mode == settings.remediation().mode()
@@ -132,7 +132,7 @@ public final class RuleSentences {
         : Optional.of("At most: " + String.join("; ", parts) + ".");
   }
 
-  /** Cleaning has no short name, so its action is named. */
+  /** Returns a short description of an action. Cleaning has none, so the action's name is used. */
   private static String name(Action action) {
     return action.handler().equals(ActionCatalog.CLEAN_DIRECTORY)
         ? action.name().text()
@@ -157,7 +157,9 @@ public final class RuleSentences {
     return repairs ? Optional.of("All rules together: " + most + ".") : Optional.empty();
   }
 
-  /** What the mode means for them; empty without rules. */
+  /**
+   * Returns a sentence on how the remediation mode affects the rules; empty if there are no rules.
+   */
   public Optional<String> mode() {
     RemedyMode mode = settings.remediation().mode();
     return settings.remediation().rules().isEmpty()
@@ -182,7 +184,7 @@ public final class RuleSentences {
     return "When " + String.join(" and ", terms);
   }
 
-  /** {@code web has been down for 3 checks (6 s)}. */
+  /** Describes a term, such as {@code web has been down for 3 checks (6 s)}. */
   private String text(Term term) {
     return term.hold().equals(Hold.NOW)
         ? subject(term) + " is " + state(term)
@@ -238,7 +240,7 @@ public final class RuleSentences {
     return "; if that does not help within " + Spans.exact(Math.max(verify, hold)) + ": ";
   }
 
-  /** Actions with the same limits share a sentence. */
+  /** Describes a rule's rate limits, grouping actions that have the same limits. */
   private String limits(Rule rule) {
     Map<List<Allowance>, List<String>> byLimit = new LinkedHashMap<>();
     for (ActionName step : rule.steps().stream().distinct().toList()) {

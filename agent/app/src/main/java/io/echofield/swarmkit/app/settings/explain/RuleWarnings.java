@@ -20,7 +20,7 @@ final class RuleWarnings {
   private final Plugins plugins;
   private final Set<String> names;
 
-  /** Beginnings of readings that a program chooses. */
+  /** The reading prefixes of checks that define their own reading names. */
   private final Set<String> open = new TreeSet<>();
 
   /** Names of the checks of disks, of which {@code disk} is built in. */
@@ -58,8 +58,8 @@ final class RuleWarnings {
   }
 
   /**
-   * One line for each reading that no check gives. Checks of other jars are not known here, so this
-   * is no fault of the configuration.
+   * Returns a warning for each reading that no check provides. It is not an error, because the
+   * checks of plugins are unknown here.
    */
   private List<String> missingReadings(Rule rule) {
     List<String> lines = new ArrayList<>();
@@ -92,7 +92,10 @@ final class RuleWarnings {
         + " to health.checks.service, reach, disk or plugin";
   }
 
-  /** One line for each term that still holds when an action stops cleaning. */
+  /**
+   * Returns a warning for each term that is still true when a cleaning action reaches its {@code
+   * until} target.
+   */
   private List<String> earlyEnds(Rule rule, List<Action> steps) {
     List<String> lines = new ArrayList<>();
     for (Action action : steps) {
@@ -117,7 +120,9 @@ final class RuleWarnings {
     return lines;
   }
 
-  /** What a reading is when so much of its disk is free; empty if it is about something else. */
+  /**
+   * Returns a disk reading's value at the given percentage of free space; empty for other readings.
+   */
   private OptionalLong reading(String name, long freePercent) {
     if (disks.stream().anyMatch(disk -> name.equals(disk + "_free_pct"))) {
       return OptionalLong.of(freePercent * 1_000);

@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  * after an operator stopped them.
  */
 final class ServicePreflight {
-  /** For all services together; later ones are left out. */
+  /** Total timeout for inspecting services. The remaining ones are skipped. */
   private static final long LOOK_SECONDS_MAX = 10;
 
   private static final String CHECKS = "health.checks.service.";
@@ -38,17 +38,17 @@ final class ServicePreflight {
   /**
    * Where a service is named first, and what does not work without it.
    *
-   * @param key of the setting
+   * @param key the key of the setting that first names the service
    */
   private record Use(String key, List<String> lacks) {}
 
   ServicePreflight(Services services, Interfaces interfaces) {
-    // People expect that only the configuration is checked.
+    // Do not run init scripts: users expect that only the configuration is checked.
     this.services = services.withoutAskingScripts();
     this.interfaces = interfaces;
   }
 
-  /** Returns lines for the user, by the keys of the settings that name the services. */
+  /** Returns warnings, by the keys of the settings that name the services. */
   Map<String, String> lines(Settings settings) {
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LOOK_SECONDS_MAX);
     Map<String, Use> absent = new LinkedHashMap<>();
@@ -146,7 +146,7 @@ final class ServicePreflight {
     T ask() throws IOException, InterruptedException;
   }
 
-  /** Returns empty if the service manager does not answer, so that the result is unknown. */
+  /** Runs a query against the service manager; returns empty if it fails. */
   private static <T> Optional<T> answer(Question<T> question) {
     try {
       return Optional.of(question.ask());

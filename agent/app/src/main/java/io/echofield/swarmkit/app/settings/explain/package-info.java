@@ -1,4 +1,5 @@
 /**
- * Explains a configuration to people: its rules in sentences, and what this machine lacks for it.
+ * Explains a configuration to users: describes its rules in sentences, and reports what this
+ * machine lacks to run it.
  */
 package io.echofield.swarmkit.app.settings.explain;

@@ -17,41 +17,46 @@ import java.util.TreeMap;
  * Decides to which discovered brokers the node connects. All nodes prefer the same ones, so that
  * they meet.
  *
- * <p>Callers pass the time and carry out the steps. One thread.
+ * <p>Callers pass the time and carry out the steps. Not thread-safe.
  */
 public final class BrokerSelection {
-  /** One link to meet the other nodes, and a spare one. */
+  /** Number of links to keep to discovered brokers: one to meet the other nodes, and one spare. */
   static final int LINKS_MAX = 2;
 
   /** A link that is down for this time is removed. */
   static final long AWAY_MILLIS = 30_000;
 
-  /** Pause before a broker that did not answer, or belongs to another swarm, is examined again. */
+  /**
+   * Initial backoff before probing a broker again that did not answer or belongs to another swarm.
+   */
   static final long REST_MILLIS = 15_000;
 
-  /** Longest such pause for a broker of the swarm; the pause doubles each time. */
+  /** Maximum backoff for a broker of this swarm. The backoff doubles after each failure. */
   static final long REST_MILLIS_MAX = 60_000;
 
-  /** Longest such pause for a stranger's broker. */
+  /** Maximum backoff for a third-party broker. */
   static final long STRANGER_REST_MILLIS_MAX = 1_800_000;
 
-  /** Brokers that are remembered; those of the swarm displace strangers'. */
+  /** Maximum number of remembered brokers. The swarm's brokers evict third-party ones. */
   static final int BROKERS_MAX = 64;
 
-  /** Links made since the node started: the store remembers each name. */
+  /**
+   * Maximum number of link names used since the node started, because the store remembers every
+   * name.
+   */
   static final int NAMES_MAX = 256;
 
-  /** Prefix of the names of these links. */
+  /** Prefix of the names of links to discovered brokers. */
   public static final String PREFIX = "near-";
 
   /**
    * A broker to which the node may connect if it proves to be what it claims.
    *
-   * @param id the same on all nodes, which prefer the lowest
-   * @param owner a name for people
+   * @param id the broker's ID, which is the same on all nodes; the lowest is preferred
+   * @param owner the display name of the broker's machine
    * @param stranger whether it still has to prove that it belongs to the swarm
-   * @param pin of its key; empty if it has none
-   * @param form a link as it would be typed, with {@code %s} for the address
+   * @param pin the pin of the broker's key; empty if it has none
+   * @param form the link's URL, with {@code %s} in place of the address
    * @param places its addresses, at least one
    */
   public record Candidate(
@@ -79,9 +84,9 @@ public final class BrokerSelection {
   public record Wanted(LinkName name, String link) {}
 
   /**
-   * The next things to do.
+   * The probe and the link changes that the caller must carry out.
    *
-   * @param examine a broker to examine; report the result to {@link #examined}
+   * @param examine a broker to probe; report the result to {@link #examined}
    */
   public record Step(Optional<Candidate> examine, List<Wanted> begin, List<LinkName> end) {}
 
@@ -89,7 +94,7 @@ public final class BrokerSelection {
   private static final class Known {
     private Candidate candidate;
 
-    /** The address where it answered; empty until it has been examined. */
+    /** The address at which the broker answered; empty until a probe succeeds. */
     private Optional<HostPort> good = Optional.empty();
 
     private Optional<LinkName> link = Optional.empty();
@@ -101,7 +106,7 @@ public final class BrokerSelection {
       this.candidate = candidate;
     }
 
-    /** A new address is a reason to try immediately. */
+    /** Updates the announcement. A change, such as a new address, cancels the backoff. */
     void seen(Candidate now) {
       if (!now.equals(candidate)) {
         candidate = now;
@@ -123,22 +128,22 @@ public final class BrokerSelection {
     }
   }
 
-  // since the node started
+  // In-memory state, collected since the node started.
   private final SortedMap<LinkName, String> names = new TreeMap<>();
   private final SortedMap<String, Known> known = new TreeMap<>();
   private Optional<String> examining = Optional.empty();
 
-  /** {@code taken}: names of other links. */
+  /** Creates a selection that avoids the given link names. */
   public BrokerSelection(Collection<LinkName> taken) {
     taken.forEach(name -> names.put(name, ""));
   }
 
   /**
-   * Takes the brokers and links that exist now, and returns what to do.
+   * Decides what to probe, open and close, given the current brokers and links.
    *
    * @param seen all brokers to which a link is possible
-   * @param covered IDs of those to which another link leads
-   * @param up links made here that are up
+   * @param covered the IDs of the brokers that another link already connects to
+   * @param up the links to discovered brokers that are up
    */
   public Step look(
       Collection<Candidate> seen,
@@ -160,7 +165,8 @@ public final class BrokerSelection {
         broker.link = Optional.empty();
         broker.good = Optional.empty();
       } else if (broker.link.isPresent()) {
-        here.put(entry.getKey(), broker.candidate); // also if it is no longer announced
+        // Keep a linked broker even if it is no longer announced.
+        here.put(entry.getKey(), broker.candidate);
       }
     }
     return choose(here.values().stream().sorted().toList(), up, nowMillis, end);
@@ -176,7 +182,7 @@ public final class BrokerSelection {
     return isCovered || broker.hasMoved() || nowMillis - broker.upMillis >= AWAY_MILLIS;
   }
 
-  /** {@code here}: the preferred ones first. */
+  /** Selects brokers from the candidates, which must be sorted with the preferred ones first. */
   private Step choose(
       List<Candidate> here, Collection<LinkName> up, long nowMillis, List<LinkName> end) {
     List<Wanted> begin = new ArrayList<>();
@@ -208,7 +214,7 @@ public final class BrokerSelection {
   }
 
   /**
-   * Takes the result of examining the broker that {@link #look} named.
+   * Records the result of the probe that {@link #look} requested.
    *
    * @param place an address where it answered correctly; empty if there is none
    */
@@ -223,13 +229,19 @@ public final class BrokerSelection {
     }
   }
 
-  /** Whether a broker has not passed an examination; one of the swarm must have failed one. */
+  /**
+   * Returns whether a broker has not passed a probe. For a broker of this swarm, a probe must also
+   * have failed.
+   */
   public boolean isUnproven(Candidate candidate) {
     Known broker = known.get(candidate.id());
     return broker != null && broker.good.isEmpty() && (candidate.stranger() || broker.rests > 0);
   }
 
-  /** Returns whether there is room for a broker; one of the swarm displaces a stranger's. */
+  /**
+   * Adds or updates a broker, and returns false if there is no room. A broker of this swarm evicts
+   * a third-party one.
+   */
   private boolean remember(Candidate candidate) {
     Known broker = known.get(candidate.id());
     if (broker != null) {

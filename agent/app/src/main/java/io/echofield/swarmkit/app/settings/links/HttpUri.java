@@ -19,7 +19,10 @@ import java.util.regex.Pattern;
  * @param path as in {@link HttpLinkSetting}
  */
 record HttpUri(boolean tls, String host, int port, String path, UriOptions address) {
-  /** Group 1 is an s for TLS, 2 the user, 3 or 4 the host, 5 the port, 6 the path, 7 the rest. */
+  /**
+   * The syntax of an HTTP link. Group 1 is an s for TLS, 2 the user, 3 or 4 the host, 5 the port, 6
+   * the path, 7 the rest.
+   */
   private static final Pattern FORM =
       Pattern.compile(
           "http(s?)://(?:([^@/?#]+)@)?(?:\\[([0-9a-fA-F:.]{2,45})]|([A-Za-z0-9._-]{1,253}))"
@@ -29,7 +32,10 @@ record HttpUri(boolean tls, String host, int port, String path, UriOptions addre
     return text.startsWith("http://") || text.startsWith("https://");
   }
 
-  /** A reason never shows an address with a user: it may contain a password. */
+  /**
+   * Parses an HTTP link. Errors never quote an address with a user part, which may contain a
+   * password.
+   */
   static Decoded<HttpUri> parse(String text) {
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
@@ -55,7 +61,7 @@ record HttpUri(boolean tls, String host, int port, String path, UriOptions addre
         address -> new HttpUri(tls, host, port, path, address));
   }
 
-  /** A link that may still lack a name, or the reason why the parts do not fit together. */
+  /** Builds a link that may still lack a name, or rejects contradictory options. */
   Decoded<LinkDraft> draft(LinkOptions beside, LinkOptions.Paths paths, Origin at, String subject) {
     return Decoding.flatMap(beside.with(address, paths), options -> draft(options, at, subject));
   }
@@ -65,7 +71,8 @@ record HttpUri(boolean tls, String host, int port, String path, UriOptions addre
     if (ofLogin.isPresent()) {
       return new Decoded.Rejected<>(ofLogin.get());
     }
-    if (options.has(LinkOptions.ALPN)) { // the JDK's client takes no name of our own
+    // The JDK's HTTP client does not support custom ALPN names.
+    if (options.has(LinkOptions.ALPN)) {
       return new Decoded.Rejected<>("`alpn` is for links to MQTT brokers; leave it out");
     }
     if (options.has(LinkOptions.PIN) && options.has(LinkOptions.CA_FILE)) {

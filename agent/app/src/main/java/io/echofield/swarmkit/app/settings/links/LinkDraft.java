@@ -20,9 +20,9 @@ import java.util.function.Function;
 /**
  * A link that may not have a name yet.
  *
- * @param name as the user gave it
- * @param proposal a legal name to use, with a number if it is taken, where the user gave none
- * @param subject what stands before the message in a fault: empty, or a key with a colon
+ * @param name the name that the user gave, if any
+ * @param proposal the name to use if the user gave none; a number is appended if it is taken
+ * @param subject the prefix of error messages: empty, or a key followed by a colon
  */
 public record LinkDraft(
     Origin at,
@@ -35,18 +35,18 @@ public record LinkDraft(
     return new LinkDraft(at, subject, name, "drop", chosen -> new DropLinkSetting(chosen, folder));
   }
 
-  /** The same link; another one may take its name from it. */
+  /** Returns a copy whose name is only a default, so that another link can take that name. */
   public LinkDraft renamable() {
     String wanted = name.map(LinkName::text).orElse(proposal);
     return new LinkDraft(at, subject, Optional.empty(), wanted, make);
   }
 
-  /** Proposes the host's name. */
+  /** Derives a default link name from a host name. */
   static String proposal(String host) {
     return NodeId.nearest(host).text();
   }
 
-  /** Gives each link a name. Reports two links with one name, or to one place, as faults. */
+  /** Assigns a name to each link. Reports duplicate names and duplicate addresses as errors. */
   public static List<SourcedValue<LinkSetting>> named(List<LinkDraft> drafts, Faults faults) {
     Set<LinkName> taken = new TreeSet<>();
     for (LinkDraft draft : drafts) {

@@ -86,12 +86,12 @@ public final class LinkListReader {
     link.finish();
   }
 
-  /** Reads a path that the first release knew. */
+  /** Parses a path. If not strict, takes it literally, as the first release did. */
   private Decoded<Path> path(String text, boolean strict) {
     return strict ? PathText.read(text, base, home) : PathText.literal(text, base, home);
   }
 
-  /** One address or a list of them. */
+  /** Reads the key {@code mqtt}, which is one address or a list of addresses. */
   private static Optional<SourcedValue<MqttUri>> broker(Section link) {
     return link.texts("mqtt", MqttUri.BROKERS_MAX, MqttUri::parse)
         .filter(uris -> !uris.value().isEmpty())
@@ -132,7 +132,7 @@ public final class LinkListReader {
 
   private void meshtastic(Section link, Optional<LinkName> name) {
     Optional<RadioAddress> radio = link.given(MeshtasticUri.KIND, MeshtasticUri::address);
-    // The other keys are read also beside a wrong address, so that they do not count as unknown.
+    // Read the other keys even if the address is invalid, so that they are not reported as unknown.
     LinkDraft draft =
         MeshtasticUri.draft(radio.orElse(new RadioAddress.Usb()), name, link, link.name() + ": ");
     if (radio.isPresent()) {
@@ -140,7 +140,7 @@ public final class LinkListReader {
     }
   }
 
-  /** Returns what was read, or reports the reason as a fault of a key. */
+  /** Returns the parsed value, or reports the rejection as an error of the given key. */
   private static <T> Optional<T> accept(Section link, String key, Origin at, Decoded<T> read) {
     if (read instanceof Decoded.Rejected<T> rejected) {
       link.fault(at, link.name(key) + ": " + rejected.reason());

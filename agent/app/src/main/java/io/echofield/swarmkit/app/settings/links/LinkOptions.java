@@ -20,7 +20,10 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The parts of a link that options in its address or keys beside it give. Paths are absolute. */
+/**
+ * The options of a link, given in its URL's query or as sibling keys in the file. Paths are
+ * absolute.
+ */
 record LinkOptions(Map<Part<?>, Object> given) {
   static final LinkOptions NONE = new LinkOptions(Map.of());
 
@@ -36,7 +39,7 @@ record LinkOptions(Map<Part<?>, Object> given) {
       file("ca_file", (text, paths) -> LinkTexts.caFile(text, paths.base(), paths.home()));
   static final Part<Bytes> PIN = part("pin", LinkTexts::pin);
 
-  // Both are read at each connection, so the link reports what is wrong with them.
+  // The certificate and key are read at each connection, so the link itself reports their errors.
   static final Part<Path> CLIENT_CERT = file("client_cert", (text, paths) -> paths.read(text));
   static final Part<Path> CLIENT_KEY = file("client_key", (text, paths) -> paths.read(text));
 
@@ -48,23 +51,24 @@ record LinkOptions(Map<Part<?>, Object> given) {
   static final Part<Integer> RATE = part("rate", LinkTexts::rate);
   static final Part<Integer> AIRTIME = part("airtime", LinkTexts::airtime);
 
-  /** With an empty tariff: said that bytes cost nothing. */
+  /** Whether the link is metered. An empty tariff means an explicit {@code metered: false}. */
   static final Part<Optional<Tariff>> METERED = part("metered", LinkTexts::metered);
 
   static final Part<Boolean> DOCUMENTS = part("documents", ValueReader::flag);
 
-  /** The parts of an MQTT link besides its name and user, in the order in which they are read. */
+  /** The options of an MQTT link besides its name and user, in the order in which they are read. */
   static final List<Part<?>> OF_MQTT = List.copyOf(DECLARED);
 
-  /** As {@link #OF_MQTT}, for a link over HTTP. The others stay unknown there. */
+  /** The options of an HTTP link besides its name and user. All others are rejected as unknown. */
   static final List<Part<?>> OF_HTTP =
       List.of(PASSWORD_FILE, CA_FILE, PIN, CLIENT_CERT, CLIENT_KEY, ALPN, METERED);
 
-  /** One option of an address, which is also a key beside it. */
+  /** A link option, which may appear in the URL's query or as a sibling key. */
   record Part<T>(String name, BiFunction<String, Paths, Decoded<T>> reader) {}
 
   /**
-   * {@code password} reads the path of a password file, of which earlier releases took more forms.
+   * The context for resolving paths. {@code password} parses the path of a password file, for which
+   * earlier releases accepted more forms.
    */
   record Paths(Path base, Path home, Function<String, Decoded<Path>> password) {
     Decoded<Path> read(String text) {
@@ -82,7 +86,10 @@ record LinkOptions(Map<Part<?>, Object> given) {
     return part;
   }
 
-  /** Reads the keys beside an address; a bad one is reported and counts as missing. */
+  /**
+   * Reads the options given as sibling keys of an address. An invalid one is reported and treated
+   * as missing.
+   */
   static LinkOptions beside(
       Section link, Optional<LinkName> name, List<Part<?>> parts, Paths paths) {
     Map<Part<?>, Object> given = new HashMap<>();
@@ -98,7 +105,8 @@ record LinkOptions(Map<Part<?>, Object> given) {
   }
 
   /**
-   * Adds the options of an address; refuses the first bad one, or else one that is here already.
+   * Adds the options from a URL's query. Rejects the first invalid option, or else one that is
+   * already set.
    */
   Decoded<LinkOptions> with(UriOptions address, Paths paths) {
     Map<Part<?>, Object> all = new HashMap<>();
@@ -123,7 +131,7 @@ record LinkOptions(Map<Part<?>, Object> given) {
     return given.containsKey(part);
   }
 
-  @SuppressWarnings("unchecked") // each value comes from the reader of its part
+  @SuppressWarnings("unchecked") // Each value comes from the parser of its own option.
   <T> Optional<T> get(Part<T> part) {
     return Optional.ofNullable((T) given.get(part));
   }
@@ -137,9 +145,9 @@ record LinkOptions(Map<Part<?>, Object> given) {
   }
 
   /**
-   * Why the login and the parts for TLS do not fit together, with what to do; empty if they do.
+   * Returns an error with advice if the login and TLS options contradict each other.
    *
-   * @param tlsScheme how an address of this kind begins if it uses TLS
+   * @param tlsScheme the TLS scheme of this transport, such as {@code mqtts}
    */
   Optional<String> contradiction(boolean tls, String tlsScheme) {
     if (has(PASSWORD_FILE) && !has(USER_NAME)) {

@@ -20,7 +20,7 @@ public final class LinkSecrets {
         radio -> Optional.empty());
   }
 
-  /** Returns what a link presents over TLS. */
+  /** Returns a link's TLS client settings, such as its certificate and key. */
   public static Client client(LinkSetting link) {
     return link.fold(
         mqtt -> mqtt.security().client(),

@@ -21,11 +21,11 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads the parts of links, from flags and files. */
+/** Parses link addresses and option values, from the command line and from files. */
 public final class LinkTexts {
   private static final String FILE = "file:";
 
-  /** 32 bytes. */
+  /** A key pin: 32 bytes in unpadded Base64url. */
   private static final Pattern PIN = Pattern.compile("[A-Za-z0-9_-]{42}[AEIMQUYcgkosw048]");
 
   private static final Pattern CLIENT_ID = Pattern.compile("[^\\p{C}]{1,128}");
@@ -33,7 +33,7 @@ public final class LinkTexts {
   private static final Pattern RATE =
       Pattern.compile("([0-9]{1,8}(?:\\.[0-9]{1,3})?)\\s*(?:(k)?(?:bps|bit/s))?");
 
-  /** Groups: 1 the number, 2 k, m or g. */
+  /** A monthly data budget. Group 1 is the number, and group 2 the unit prefix: k, m or g. */
   private static final Pattern AMOUNT =
       Pattern.compile(
           "([0-9]{1,9}(?:\\.[0-9]{1,3})?)[\\s\\p{Zs}]*([kmg])b"
@@ -43,12 +43,12 @@ public final class LinkTexts {
   private static final int RATE_MIN = 50;
   private static final int RATE_MAX = 10_000_000;
 
-  /** How browsers write blanks and letters beyond ASCII in an address. */
+  /** A percent-encoded byte in a URL. */
   private static final Pattern ESCAPED = Pattern.compile("%[0-9A-Fa-f]{2}");
 
   private LinkTexts() {}
 
-  /** Names of links follow the rule of node ids. */
+  /** Parses a link name, which has the same syntax as a node ID. */
   static Decoded<LinkName> name(String text) {
     return Decoding.map(ValueReader.nodeId(text), good -> new LinkName(text));
   }
@@ -63,12 +63,12 @@ public final class LinkTexts {
     };
   }
 
-  /** Largest payload of a radio. */
+  /** Parses the maximum payload size of a radio frame. */
   static Decoded<Integer> frameBytes(String text) {
     return ValueReader.whole(text, LinkLimits.FRAME_BYTES_MIN, RADIO_FRAME_BYTES_MAX);
   }
 
-  /** What a radio's channel carries: {@code 1200bps}, {@code 5.5 kbps} or a number alone. */
+  /** Parses a radio channel's bit rate: {@code 1200bps}, {@code 5.5 kbps} or a bare number. */
   static Decoded<Integer> rate(String text) {
     Matcher form = RATE.matcher(text.toLowerCase(Locale.ROOT));
     if (form.matches()) {
@@ -83,7 +83,7 @@ public final class LinkTexts {
             + "; write it like 1200bps");
   }
 
-  /** How much of a radio's channel a node may use. */
+  /** Parses the percentage of a radio channel's airtime that a node may use. */
   static Decoded<Integer> airtime(String text) {
     return airtime(text, 100);
   }
@@ -93,8 +93,8 @@ public final class LinkTexts {
   }
 
   /**
-   * Whether each byte costs money, and the budget of a month if there is one. Units are decimal, as
-   * in tariffs.
+   * Parses {@code metered}, which is a boolean or a monthly budget. Units are decimal, as in mobile
+   * tariffs.
    */
   static Decoded<Optional<Tariff>> metered(String text) {
     Optional<Boolean> yes = YesNo.of(text);
@@ -120,32 +120,32 @@ public final class LinkTexts {
             + "; write it like 50MB a month, 50MB/month or 1.5GB");
   }
 
-  /** As brokers of MQTT take it. */
+  /** Parses an MQTT client ID. */
   static Decoded<String> clientId(String text) {
     return ValueReader.matching(text, CLIENT_ID, "1 to 128 characters", "write the id in full");
   }
 
-  /** A PEM file that has certificates now. */
+  /** Parses the path of a PEM file, and checks that the file contains certificates. */
   static Decoded<Path> caFile(String text, Path base, Path home) {
     return Decoding.flatMap(
         PathText.read(text, base, home),
         path -> Decoding.map(PemFile.certificates(path), any -> path));
   }
 
-  /** Name of a protocol for TLS; a provider defines it. */
+  /** Parses an ALPN protocol name, as defined by the broker's provider. */
   static Decoded<String> alpn(String text) {
     return ValueReader.matching(
         text, ALPN, "the name of one protocol", "write it like x-amzn-mqtt-ca");
   }
 
-  /** SHA-256 of a broker's public key, in Base64 for URLs. */
+  /** Parses a pin: the SHA-256 hash of a broker's public key, in Base64url. */
   static Decoded<Bytes> pin(String text) {
     return Decoding.map(
         ValueReader.matching(text, PIN, "the 43 characters of a broker's key", "copy all of them"),
         good -> Bytes.copyOf(Base64.getUrlDecoder().decode(good)));
   }
 
-  /** A link of a flag: {@code mqtt://...} or {@code file:DIR}. */
+  /** Parses the value of {@code --link}, such as {@code mqtt://HOST} or {@code file:DIR}. */
   public static Decoded<LinkDraft> uri(String text, Origin at, Path base, Path home) {
     if (text.startsWith(FILE)) {
       return file(text.substring(FILE.length()), at, base, home);
@@ -170,7 +170,7 @@ public final class LinkTexts {
         MqttUri.parse(text), uri -> MqttDraft.of(uri, LinkOptions.NONE, paths, at, ""));
   }
 
-  /** Also {@code file:///DIR}, as browsers write it. */
+  /** Parses a folder link. Also accepts the {@code file:///DIR} form that browsers use. */
   private static Decoded<LinkDraft> file(String path, Origin at, Path base, Path home) {
     if (path.startsWith("//") && !path.startsWith("///")) {
       return new Decoded.Rejected<>("must name a folder of this machine; write file:/DIR");

@@ -31,7 +31,7 @@ final class MeshtasticUri {
 
   private MeshtasticUri() {}
 
-  /** Reads what follows {@code meshtastic:} in a flag. */
+  /** Reads what follows {@code meshtastic:} in a command-line option. */
   static Decoded<LinkDraft> flag(String text, Origin at) {
     Section noKeys = new Section("", new Yaml.Mapping(at, true, List.of()), new Faults());
     return Decoding.map(

@@ -25,11 +25,11 @@ import java.util.Optional;
 /**
  * An MQTT link as written, before its parts are checked against each other.
  *
- * @param uri of which only the brokers, the path and the encryption count here
+ * @param uri the parsed URL; only its brokers, path and TLS flag are used here
  */
 record MqttDraft(MqttUri uri, LinkOptions options) {
 
-  /** A link that may still lack a name, or the reason why the parts do not fit together. */
+  /** Builds a link that may still lack a name, or rejects contradictory options. */
   static Decoded<LinkDraft> of(
       MqttUri uri, LinkOptions beside, LinkOptions.Paths paths, Origin at, String subject) {
     return Decoding.flatMap(
@@ -43,7 +43,7 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
         contradiction(), new LinkDraft(at, subject, options.get(NAME), proposal, this::make));
   }
 
-  /** Why the parts do not fit together, with what to do; empty if they do. */
+  /** Returns an error with advice if the options contradict each other. */
   private Optional<String> contradiction() {
     boolean tls = uri.tls();
     boolean bySwarm = options.get(SWARM).orElse(false);
@@ -84,7 +84,10 @@ record MqttDraft(MqttUri uri, LinkOptions options) {
         : Optional.empty();
   }
 
-  /** Whether the node logs in as a member. A certificate is an account too. */
+  /**
+   * Returns whether the node logs in as a swarm member. A pin implies that, unless a user name or
+   * client certificate is given.
+   */
   private boolean isOfSwarm() {
     boolean other = options.has(USER_NAME) || options.has(CLIENT_CERT);
     return options.get(SWARM).orElseGet(() -> options.has(PIN) && !other);

@@ -16,26 +16,33 @@ import java.util.regex.Pattern;
  * with {@code mqtts://} over TLS, with {@code ws://} and {@code wss://} over WebSocket.
  *
  * @param tls whether the connection is encrypted
- * @param brokers an IPv6 address without brackets, and with its zone behind a per cent sign
- * @param webSocketPath absent: no WebSocket
- * @param options the user, and what stands behind the question mark
+ * @param brokers the brokers' addresses; an IPv6 address has no brackets, and its zone follows a
+ *     percent sign
+ * @param webSocketPath the WebSocket path; empty for plain MQTT
+ * @param options the user name and the query options
  */
 record MqttUri(
     boolean tls, List<HostPort> brokers, Optional<String> webSocketPath, UriOptions options) {
 
-  /** A cluster has no more that are worth trying. */
+  /** Maximum number of brokers in one link. Trying more nodes of a cluster is not worthwhile. */
   static final int BROKERS_MAX = 8;
 
-  /** Where most brokers speak MQTT, and mosquitto everywhere. */
+  /** The default WebSocket path. Most brokers use it, and Mosquitto accepts any path. */
   private static final String PATH_USUAL = "/mqtt";
 
   private static final Pattern COMMA = Pattern.compile(",");
 
-  /** Groups: 1 ws for WebSocket, 2 an s for TLS, 3 the user, 4 the hosts, 5 the path, 6 options. */
+  /**
+   * The syntax of an MQTT link. Groups: 1 ws for WebSocket, 2 an s for TLS, 3 the user, 4 the
+   * hosts, 5 the path, 6 options.
+   */
   private static final Pattern FORM =
       Pattern.compile("(mqtt|ws)(s?)://(?:([^@/?#]+)@)?([^@/?#]+)(/[^?#\\s]*)?(?:\\?([^#]*))?");
 
-  /** Group 1 or 2 is the host, 3 the port. A zone may be written as in an address of the web. */
+  /**
+   * Matches one broker: group 1 or 2 is the host, and group 3 the port. An IPv6 zone may be
+   * percent-encoded as in a URL.
+   */
   private static final Pattern BROKER =
       Pattern.compile(
           "(?:\\[([0-9a-fA-F:.]{2,45}(?:%[A-Za-z0-9._~-]{1,32})?)]|([A-Za-z0-9._-]{1,253}))"
@@ -47,7 +54,9 @@ record MqttUri(
     brokers = List.copyOf(brokers);
   }
 
-  /** A reason never shows a URI with a user: it may contain a password. */
+  /**
+   * Parses an MQTT link. Errors never quote a URI with a user part, which may contain a password.
+   */
   static Decoded<MqttUri> parse(String text) {
     Matcher form = FORM.matcher(text);
     if (!form.matches()) {
@@ -88,7 +97,7 @@ record MqttUri(
         options -> new MqttUri(tls, brokers, webSocketPath, options));
   }
 
-  /** One link to all brokers of these addresses, which must agree in everything else. */
+  /** Merges several URIs into one link. They may differ only in host and port. */
   static Decoded<MqttUri> together(List<MqttUri> uris) {
     MqttUri first = uris.get(0);
     List<HostPort> brokers = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 
 /** A file that holds one password. */
 public final class PasswordFile {
-  /** MQTT's longest password in UTF-16 fits. */
+  /** Maximum file size, which fits MQTT's longest password in UTF-16. */
   private static final int BYTES_MAX = 256 << 10;
 
   private static final String LINE_ENDS = "\n\u000B\f\u0085\u2028\u2029";
@@ -15,7 +15,7 @@ public final class PasswordFile {
   private PasswordFile() {}
 
   /**
-   * Returns the password: the whole text, also its blanks, without the line ends behind it.
+   * Returns the password: the file's text, including spaces but without trailing line breaks.
    *
    * @throws IOException with a message that names the file and the cause
    */

@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A link as a data folder keeps it.
+ * A link in the text form in which it is stored in the data folder.
  *
- * @param text as it would be typed behind {@code --link}
+ * @param text the link in the syntax of {@code --link}
  */
 public record StoredLink(String text) {
   private static final Pattern PIN = Pattern.compile("[?&]pin=([A-Za-z0-9_-]+)");
@@ -23,19 +23,21 @@ public record StoredLink(String text) {
   private static final Pattern HOSTS = Pattern.compile("(?<=://)[^/ ]*");
   private static final Path ROOT = Path.of("/");
 
-  /** Where it leads, without secrets and options; the text itself if it is no link. */
+  /**
+   * Returns the address without secrets and options, or the text itself if it is not a valid link.
+   */
   public String place() {
     return setting().map(LinkSetting::address).orElse(text);
   }
 
-  /** {@code mqtts}, {@code https}, {@code file}... */
+  /** Returns the URL scheme, such as {@code mqtts}, {@code https} or {@code file}. */
   public String kind() {
     return text.replaceFirst(":.*", "");
   }
 
   /**
-   * Whether this newer link takes the place of an earlier one: both lead to one place, or in the
-   * same way to the owner of one key, who has moved then.
+   * Returns whether this link supersedes an earlier one: both have the same address, or the same
+   * pin, scheme and path, which means that the server has moved.
    */
   public boolean replaces(StoredLink earlier) {
     String here = place();
@@ -50,7 +52,7 @@ public record StoredLink(String text) {
     return HOSTS.matcher(place).replaceFirst("");
   }
 
-  /** Whether each byte costs money; false if the text is no link. */
+  /** Returns whether the link is metered; false if the text is not a valid link. */
   public boolean isMetered() {
     return setting().flatMap(LinkSetting::tariff).isPresent();
   }
@@ -60,7 +62,7 @@ public record StoredLink(String text) {
         .fold(draft -> Optional.of(draft.make().apply(OwnLinks.LOCAL)), why -> Optional.empty());
   }
 
-  /** Returns the names and addresses that it dials, without ports. */
+  /** Returns the link's host names and IP addresses, without ports. */
   public List<String> hosts() {
     return HOSTS
         .matcher(place())
@@ -70,23 +72,23 @@ public record StoredLink(String text) {
         .toList();
   }
 
-  /** Returns the key by which it knows its broker or hub. */
+  /** Returns the pin that identifies the link's broker or hub. */
   public Optional<String> pin() {
     return group(PIN);
   }
 
-  /** As it was given one; folders have none. */
+  /** Returns the link's explicit name. Folder links have none. */
   public Optional<String> name() {
     return group(NAME);
   }
 
-  /** Whether its bytes cost money, as it was given; absent otherwise. */
+  /** Returns the raw value of the {@code metered} option, if present. */
   private Optional<String> metered() {
     return group(METERED);
   }
 
   /**
-   * This newer link with the name and the tariff of the one that it replaces, unless it has its
+   * Returns this link with the name and the tariff of the one that it replaces, unless it has its
    * own.
    */
   public StoredLink inPlaceOf(StoredLink earlier) {
@@ -97,12 +99,14 @@ public record StoredLink(String text) {
     return named.withTariffOf(earlier);
   }
 
-  /** Whether it names the key of its broker or hub as another link does. */
+  /** Returns whether both links have the same pin and scheme. */
   public boolean hasKeyOf(StoredLink other) {
     return pin().isPresent() && pin().equals(other.pin()) && kind().equals(other.kind());
   }
 
-  /** This link with the key of another one, unless it has its own or options that exclude one. */
+  /**
+   * Returns this link with another link's pin, unless it has its own or its options exclude one.
+   */
   public StoredLink withKeyOf(StoredLink other) {
     return other.pin().map(this::withKey).orElse(this);
   }
@@ -116,7 +120,7 @@ public record StoredLink(String text) {
     return pinned.setting().isPresent() ? pinned : this;
   }
 
-  /** This link with the tariff of another one, unless it has its own. */
+  /** Returns this link with the tariff of another one, unless it has its own. */
   public StoredLink withTariffOf(StoredLink other) {
     return metered().isPresent()
         ? this
@@ -132,7 +136,7 @@ public record StoredLink(String text) {
     return found.find() ? Optional.of(found.group(1)) : Optional.empty();
   }
 
-  /** The same link under this name; a folder stays as it is. */
+  /** Returns this link with the given name. A folder link is returned unchanged. */
   public StoredLink named(LinkName name) {
     if (!text.contains("://") || kind().equals("file")) {
       return this;

@@ -13,9 +13,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The user and the options of a link's address, decoded. A later option of one name wins.
+ * The user and the options of a link's address, decoded. If an option is repeated, the last value
+ * wins.
  *
- * @param parts those that have a value, in the order in which they are read
+ * @param parts the options that have a value, in the order in which they are read
  */
 record UriOptions(
     Optional<String> userName, Map<String, String> values, List<LinkOptions.Part<?>> parts) {
@@ -23,10 +24,11 @@ record UriOptions(
       "must not hold a password; write it into a file (chmod 600) and name that as password_file";
 
   /**
-   * Refuses options that are neither the name nor among {@code known}.
+   * Parses the user and query of a URL. Rejects options other than {@code name} and those in {@code
+   * known}.
    *
-   * @param user null: there is none
-   * @param query what stands behind the question mark; null: nothing
+   * @param user the URL's user part, or null
+   * @param query the URL's query, or null
    */
   static Decoded<UriOptions> parse(String user, String query, List<LinkOptions.Part<?>> known) {
     Map<String, String> values = new TreeMap<>();
@@ -50,7 +52,7 @@ record UriOptions(
     return Decoding.unless(unknown(values, names), new UriOptions(userName, values, parts));
   }
 
-  /** What is wrong with the first option that is none of these; empty if all are. */
+  /** Returns an error for the first unknown option, if any. */
   private static Optional<String> unknown(Map<String, String> options, SortedSet<String> known) {
     return options.keySet().stream()
         .filter(option -> !known.contains(option))

@@ -22,13 +22,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Reads the parameters of one use of a handler, wherever it stands in the configuration. */
+/** Reads the parameters of one action, whether it is defined by name or inline in a rule. */
 final class ActionReader {
   private static final String DISRUPTIVE = "disruptive";
   private static final int CHOICES_MAX = 100;
   private static final String HELP = "help";
 
-  /** As long as messages to other nodes allow. */
+  /** The type of a help text, whose length is limited by the wire format of profiles. */
   private static final Parameter.Kind LINE = new Parameter.Text(ProfileWire.HELP_BYTES_MAX);
 
   private final Section section;
@@ -40,10 +40,10 @@ final class ActionReader {
   }
 
   /**
-   * Reads and finishes a section, which collects the faults.
+   * Reads an action from a section and finishes the section, which collects any errors.
    *
-   * @param handler a key of {@link HandlerForm#ALL}; where it is itself a key of the section, the
-   *     main parameter stands there
+   * @param handler a key of {@link HandlerForm#ALL}; if the section has this key, its value is the
+   *     main parameter
    */
   static Optional<Action> read(ActionName name, String handler, Section section) {
     HandlerForm form = HandlerForm.ALL.get(handler);
@@ -83,7 +83,10 @@ final class ActionReader {
         : Optional.empty();
   }
 
-  /** Whether a command has a place of this name, so that its value is no setting. */
+  /**
+   * Returns whether the command has a placeholder of this name, in which case the key is a
+   * parameter and not a setting.
+   */
   private boolean isPlace(String name, String handler) {
     return Stream.of(handler, "command")
         .flatMap(key -> section.entry(key).stream())
@@ -93,7 +96,7 @@ final class ActionReader {
                     && line.text().contains("{" + name + "}"));
   }
 
-  /** What people on other machines read of it. */
+  /** Reads the help text, which operators on other machines see. */
   private static String help(Section section) {
     return section
         .given(
@@ -104,7 +107,7 @@ final class ActionReader {
         .orElse("");
   }
 
-  /** Reads one parameter if it is there; false if it has a fault. */
+  /** Reads one parameter, if present. Returns false if it is invalid. */
   private boolean parameter(String name, String key, HandlerForm.Form form) {
     Optional<Yaml> value = section.entry(key).map(Yaml.Entry::value);
     if (value.isEmpty()) {
@@ -128,7 +131,7 @@ final class ActionReader {
     return good.isPresent();
   }
 
-  /** Reads the parameters for the places in a command. */
+  /** Reads the parameters for the placeholders in a command. */
   private boolean places() {
     Optional<CommandLine> command =
         Optional.ofNullable(fixed.get("command"))

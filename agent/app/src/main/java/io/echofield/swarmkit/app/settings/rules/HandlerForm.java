@@ -26,7 +26,7 @@ import java.util.regex.Pattern;
 /**
  * The parameters that a configuration may give to an action of one handler.
  *
- * @param main the parameter that a short form gives behind the handler's name
+ * @param main the parameter that the short form gives as the value of the handler's name
  * @param parameters the form of each parameter
  * @param required parameters without which the handler refuses
  */
@@ -47,7 +47,7 @@ record HandlerForm(
   private static final Form PROGRAM =
       new Listed(value -> CommandLine.read(value).fold(good -> Optional.empty(), Optional::of));
 
-  /** An MQTT topic outside the swarm's own; {@code SettingsResolver} knows those. */
+  /** An MQTT topic outside the swarm's own; {@code SettingsResolver} checks that. */
   private static final Form TOPIC = new Listed(value -> AlertTopic.fault(value.strip()));
 
   private static final HandlerForm CLEAN_DIRECTORY =
@@ -101,7 +101,7 @@ record HandlerForm(
           "command");
   private static final HandlerForm POWER = of(RiskClass.R2, "program", Map.of("program", PROGRAM));
 
-  /** By the names of handlers. */
+  /** The parameter forms of all built-in handlers, by handler name. */
   static final Map<String, HandlerForm> ALL =
       new TreeMap<>(
           Map.of(
@@ -120,10 +120,10 @@ record HandlerForm(
 
   /** What a parameter's value may be. */
   sealed interface Form {
-    /** Why a value is not allowed, to follow "must be"; empty if it is. */
+    /** Returns why a value is invalid, as a "must be" phrase; empty if it is valid. */
     Optional<String> fault(String value);
 
-    /** An allowed value as handlers read it. */
+    /** Returns a valid value in the canonical form that handlers expect. */
     default String canonical(String value) {
       return value;
     }
@@ -131,7 +131,7 @@ record HandlerForm(
     /**
      * The kind of a parameter that tasks may set, within a range that the configuration gives.
      *
-     * @return or the reason why there is none, with what to do
+     * @return the kind, or a rejection with advice if tasks may not set the parameter this way
      */
     Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max);
 
@@ -141,7 +141,7 @@ record HandlerForm(
     }
   }
 
-  /** A form that allows what a kind of parameter allows. */
+  /** A form that delegates validation to a {@link Parameter.Kind}. */
   sealed interface OfKind extends Form {
     Parameter.Kind kind();
 
@@ -156,7 +156,7 @@ record HandlerForm(
     }
   }
 
-  /** A truth value that only the configuration may give. */
+  /** A boolean that only the configuration may give. */
   record Fixed(Parameter.Truth kind) implements OfKind {
     @Override
     public Decoded<Parameter.Kind> variable(Optional<String> min, Optional<String> max) {
@@ -231,7 +231,10 @@ record HandlerForm(
       return slip.map(found -> "must be " + found.what()).or(() -> literalFault(value));
     }
 
-    /** The first release took any name. */
+    /**
+     * Checks only that the path is absolute and has no dot segments, because the first release
+     * accepted any name.
+     */
     static Optional<String> literalFault(String value) {
       boolean dots =
           List.of(value.split("/", -1)).stream().anyMatch(part -> part.matches("\\.{1,2}"));
@@ -276,7 +279,7 @@ record HandlerForm(
         : Optional.of("must be the name of a service, like web or wg-quick@wg0");
   }
 
-  /** Checks an address that takes messages over HTTP. */
+  /** Checks the URL of a webhook. */
   private static Optional<String> addressFault(String value) {
     return ADDRESS.matcher(value.strip()).matches() && value.length() <= 500
         ? Optional.empty()
@@ -284,9 +287,10 @@ record HandlerForm(
   }
 
   /**
-   * What fills a place in a command: one argument, whatever it holds.
+   * The value of a placeholder in a command. It is always passed as a single argument.
    *
-   * @param inPath whether it stands behind a folder, which tasks must not leave
+   * @param inPath whether the placeholder follows a folder name, in which case values must not
+   *     escape that folder
    */
   record Word(boolean inPath) implements Form {
     private static final int BYTES_MAX = 256;

@@ -18,8 +18,8 @@ import java.util.SortedMap;
  * An action that is written in place in a rule: {@code {restart: web}}, {@code {clean-directory:
  * /srv/video, older_than: 3d}}, {@code reboot}.
  *
- * <p>The handler's name is the key, its main parameter the value; further parameters stand beside
- * it. Only this node's own rules may cause it.
+ * <p>The handler's name is the key, its main parameter the value; further parameters are sibling
+ * keys. Only this node's own rules may run it.
  */
 final class InlineAction {
   private static final int NAME_CHARACTERS_MAX = 32;
@@ -33,13 +33,13 @@ final class InlineAction {
   }
 
   /**
-   * Reads one.
+   * Reads an inline action.
    *
-   * @param rule where it stands, and which collects its faults
-   * @param key how fault lines call it
-   * @param value keys with values, or a text for which {@link #isWord} holds
-   * @param known actions by name: an equal one is returned again, a different one of the same name
-   *     makes the new name end with a number
+   * @param rule the enclosing rule, which collects the errors
+   * @param key the action's key in error messages
+   * @param value a mapping, or a string for which {@link #isWord} holds
+   * @param known the existing actions by name; an equal action reuses the name, and a name clash
+   *     adds a numeric suffix
    */
   static Optional<Action> read(
       Section rule, String key, Yaml value, SortedMap<String, Optional<Action>> known) {
@@ -76,7 +76,7 @@ final class InlineAction {
         .map(action -> named(action, known));
   }
 
-  /** Returns the first parameter that a rule cannot give. */
+  /** Returns the first variable parameter without a default, which a rule cannot supply. */
   static Optional<Parameter> withoutDefault(Action action) {
     return action.variable().stream().filter(one -> one.defaultValue().isEmpty()).findFirst();
   }
@@ -92,7 +92,7 @@ final class InlineAction {
     return open.isEmpty();
   }
 
-  /** Returns the action with a name that no different one has. */
+  /** Returns the action under a name that no different action uses. */
   static Action named(Action action, SortedMap<String, Optional<Action>> known) {
     String base = base(action);
     for (int number = 1; ; number++) {
@@ -112,7 +112,7 @@ final class InlineAction {
     }
   }
 
-  /** A name from which people see what it does. */
+  /** Derives a descriptive name from the action's handler and main parameter. */
   private static String base(Action action) {
     String main =
         HandlerForm.ALL
@@ -128,7 +128,7 @@ final class InlineAction {
           case PowerHandler.REBOOT, PowerHandler.POWEROFF -> action.handler();
           default -> action.handler() + " " + main;
         };
-    // An accented letter becomes a plain one and a mark of its own, which goes.
+    // Strip accents: decompose each letter, then remove the combining marks.
     String plain = Normalizer.normalize(last, Normalizer.Form.NFD).replaceAll("\\p{M}", "");
     String name = plain.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("^-", "");
     return name.isEmpty() || name.equals("-") ? action.handler() : name;

@@ -31,7 +31,7 @@ public final class OwnServices {
 
   private OwnServices() {}
 
-  /** Returns those that the machine checks, restarts or lets operators repair. */
+  /** Returns the services that the machine checks, restarts or lets operators repair. */
   public static NavigableSet<String> names(Settings settings) {
     RemediationSetting own = settings.own().remediation();
     NavigableSet<String> names = names(settings.own().checks().named(), own.actions());
@@ -60,7 +60,7 @@ public final class OwnServices {
         && action.fixed().keySet().equals(Set.of(SERVICE));
   }
 
-  /** Returns those that these checks look at or these actions restart. */
+  /** Returns the services that these checks monitor or these actions restart. */
   public static NavigableSet<String> names(List<NamedCheck> checks, List<Action> actions) {
     NavigableSet<String> names = new TreeSet<>();
     for (NamedCheck check : checks) {
@@ -83,8 +83,8 @@ public final class OwnServices {
 
   /**
    * Returns the actions of the file, and {@code {restart: SERVICE}} for each of its services unless
-   * it keeps out all shared rules. Their names depend only on the file, so the agent and the
-   * process with root's rights agree on them.
+   * it rejects all shared rules. Their names depend only on the file, so the agent and the root
+   * process agree on them.
    */
   public static List<Action> withRestarts(Settings settings) {
     RemediationSetting own = settings.own().remediation();

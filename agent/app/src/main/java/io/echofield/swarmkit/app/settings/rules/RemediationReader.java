@@ -30,13 +30,16 @@ public final class RemediationReader {
 
   private final List<SourcedValue<Action>> actions = new ArrayList<>();
 
-  /** Actions that rules may name; those with a fault too, so that it is reported once. */
+  /**
+   * The actions that rules may refer to. Invalid ones are included, so that each error is reported
+   * only once.
+   */
   private final SortedMap<String, Optional<Action>> nameable = new TreeMap<>();
 
   /**
-   * Reads the section.
+   * Reads the {@code remediation} section into a layer.
    *
-   * @param path how a path is read
+   * @param path the parser for paths
    */
   public static void read(Section remediation, Function<String, Decoded<Path>> path, Layer layer) {
     RemediationReader reader = new RemediationReader();
@@ -58,8 +61,8 @@ public final class RemediationReader {
   /**
    * Reads the rules and their limits.
    *
-   * @param nameable the actions that rules may name; receives those that are written in them
-   * @param elsewhere whether they may name an action that is not known here
+   * @param nameable the actions that rules may refer to; inline actions are added to it
+   * @param elsewhere tests whether rules may refer to an action that this machine does not know
    */
   public static void rules(
       Section remediation,

@@ -32,7 +32,7 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads rules, the actions that are written in them, and how often actions may be taken. */
+/** Reads rules, their inline actions, and the rate limits of actions. */
 final class RuleReader {
   private static final Pattern LIMIT = Pattern.compile("([0-9]{1,3})\\s+(?:per|in|an?)\\s+(.+)");
   private static final Map<String, RemedyMode> MODES =
@@ -43,7 +43,10 @@ final class RuleReader {
   private final Section remediation;
   private final Predicate<String> elsewhere;
 
-  /** Actions that rules may name; those with a fault too, so that it is reported once. */
+  /**
+   * The actions that rules may refer to. Invalid ones are included, so that each error is reported
+   * only once.
+   */
   private final SortedMap<String, Optional<Action>> nameable;
 
   private final List<SourcedValue<Action>> written = new ArrayList<>();
@@ -51,7 +54,7 @@ final class RuleReader {
   private final Set<String> names = new TreeSet<>();
 
   /**
-   * A reader.
+   * Creates a reader for the {@code remediation} section.
    *
    * @param nameable the actions of the configuration; the built-in ones are added
    * @param elsewhere whether rules and limits may name an action that is not known here
@@ -67,7 +70,7 @@ final class RuleReader {
         .forEach(builtIn -> nameable.putIfAbsent(builtIn.name().text(), Optional.of(builtIn)));
   }
 
-  /** The actions that were written in rules. */
+  /** Returns the inline actions of the rules read so far. */
   List<SourcedValue<Action>> actions() {
     return written;
   }
@@ -109,14 +112,14 @@ final class RuleReader {
         new SourcedValue<>(new Rule(name, terms.get().value(), steps.get()), terms.get().origin()));
   }
 
-  /** Reads what {@link RuleText} does, also with {@link ValueReader#PER_CENT} and short names. */
+  /** Parses a condition like {@link RuleText}, but also accepts percent signs and short names. */
   private static Decoded<List<Term>> condition(String text) {
     return ShortNames.parse(text)
         .fold(
             Decoded.Accepted::new, reason -> new Decoded.Rejected<>("not a condition, " + reason));
   }
 
-  /** One action or a list of them; empty if any has a fault. */
+  /** Reads a rule's action or list of actions; empty if any is invalid. */
   private Optional<List<ActionName>> steps(Section rule, Yaml.Entry todo) {
     List<Yaml> items =
         todo.value() instanceof Yaml.Items list ? list.items() : List.of(todo.value());
@@ -152,7 +155,10 @@ final class RuleReader {
     return action.map(Action::name);
   }
 
-  /** An action that a rule can cause: it is there and needs no parameter that a rule has not. */
+  /**
+   * Resolves an action name for a rule. The action must exist and must need no parameter without a
+   * default.
+   */
   private Decoded<ActionName> known(String text) {
     if (!nameable.containsKey(text)) {
       Plugins plugins = Plugins.find();
@@ -160,7 +166,7 @@ final class RuleReader {
           .actions()
           .forEach(other -> nameable.putIfAbsent(other.name().text(), Optional.of(other)));
       if (!nameable.containsKey(text) && !plugins.leftOut().isEmpty() && ActionName.isLegal(text)) {
-        // It may be one of a broken jar, which must not keep the agent from starting.
+        // The action may belong to a broken plugin, which must not prevent the agent from starting.
         return new Decoded.Accepted<>(new ActionName(text));
       }
     }
@@ -195,7 +201,7 @@ final class RuleReader {
         .orElseGet(() -> "known actions: " + String.join(", ", all));
   }
 
-  /** The action's name, with a number if another rule has it. */
+  /** Returns a unique rule name: the action's name, with a numeric suffix if it is taken. */
   private String free(String action) {
     String name = action;
     for (int number = 2; !names.add(name); number++) {
@@ -204,7 +210,7 @@ final class RuleReader {
     return name;
   }
 
-  /** How often actions may be taken, by their names or those of handlers. */
+  /** Reads the rate limits, by action or handler name. */
   SortedMap<String, List<Allowance>> limits(Section section) {
     SortedMap<String, List<Allowance>> limits = new TreeMap<>();
     for (Yaml.Entry entry : section.entries()) {

@@ -66,7 +66,7 @@ final class ShortNames {
   /**
    * Reads a condition.
    *
-   * @param plugins whether there are any; not asked if no short name is used
+   * @param plugins tests whether plugins are installed; called only if a short name is used
    */
   static Decoded<List<Term>> parse(String condition, BooleanSupplier plugins) {
     Matcher load = LOAD_IN_PER_CENT.matcher(condition);
@@ -112,8 +112,8 @@ final class ShortNames {
   }
 
   /**
-   * Returns the full name of a reading. Nobody acts because much of a disk is free, or little of it
-   * is used.
+   * Returns the full name of a reading. {@code disk} means free space when tested for a low value
+   * and used space otherwise, since only those indicate trouble.
    */
   private static String name(Term term) {
     if (term.reading().equals(DISK)) {

@@ -50,12 +50,15 @@ public final class ScheduleCheck {
     this.catalog = new ActionCatalog(settings.remediation().actions(), () -> orders);
   }
 
-  /** Knows the scripts that the machine has now. */
+  /** Creates a check that includes the machine's current scripts. */
   public static ScheduleCheck withScripts(Settings settings) {
     return new ScheduleCheck(settings, OrderRegistry.read(settings));
   }
 
-  /** Adds the schedules that the file's own limits would refuse, whatever scripts there are. */
+  /**
+   * Reports an error for each schedule that exceeds the file's own rate limits, regardless of the
+   * installed scripts.
+   */
   public static void refuseOverLimit(
       Settings settings, List<SourcedValue<ScheduledAction>> written, Faults faults) {
     OrderSetting orders = settings.remediation().orders();
@@ -115,7 +118,10 @@ public final class ScheduleCheck {
         .or(() -> overLimit(schedule, all));
   }
 
-  /** Only what needs root has limits as an order. All schedules of one action count together. */
+  /**
+   * Returns an error if the schedules of an action together exceed its rate limit. Only actions
+   * that need root are limited as orders.
+   */
   private Optional<String> overLimit(ScheduledAction schedule, List<ScheduledAction> all) {
     Optional<Action> action = catalog.action(schedule.action()).filter(RootActions::needsRoot);
     if (action.isEmpty()) {
@@ -147,7 +153,10 @@ public final class ScheduleCheck {
     return Optional.empty();
   }
 
-  /** Returns why schedules will not work as things are now, each after its place in the file. */
+  /**
+   * Returns warnings for the schedules that would currently fail, each prefixed with its location
+   * in the file.
+   */
   public List<String> warnings(Map<String, EffectiveSetting> chosen) {
     List<String> lines = new ArrayList<>();
     for (ScheduledAction schedule : of(settings)) {
@@ -195,7 +204,7 @@ public final class ScheduleCheck {
         .toList();
   }
 
-  /** Describes a schedule on a machine that starts so much later than written. */
+  /** Describes a schedule whose starts this machine delays by the given time. */
   public static String sentence(ScheduledAction schedule, long delayMillis) {
     String text = "Runs " + schedule.text();
     if (schedule.when().at().isEmpty()) {

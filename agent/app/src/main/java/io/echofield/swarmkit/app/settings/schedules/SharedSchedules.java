@@ -14,13 +14,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Adds the schedules of shared texts to those of one machine. One thread. */
+/** Adds the schedules of shared configurations to those of one machine. Not thread-safe. */
 public final class SharedSchedules {
   private final Settings own;
   private final Map<String, EffectiveSetting> chosen;
   private final List<ScheduledAction> all;
 
-  /** {@code chosen} receives the origin of each schedule that is added. */
+  /**
+   * Starts from the machine's own schedules. {@code chosen} receives the origin of each schedule
+   * that is added.
+   */
   public SharedSchedules(Settings own, Map<String, EffectiveSetting> chosen) {
     this.own = own;
     this.chosen = chosen;
@@ -28,10 +31,10 @@ public final class SharedSchedules {
   }
 
   /**
-   * Adds the schedules of a text. They replace those of earlier texts that do the same, but never
-   * one of the machine's own file.
+   * Adds the schedules of a shared configuration. They replace earlier shared schedules that do the
+   * same, but never one from the machine's own file.
    *
-   * @return a phrase for each that is left out
+   * @return a remark for each schedule that is skipped
    */
   public List<String> add(Layer text) {
     List<SourcedValue<ScheduledAction>> written = text.orElse(SettingKey.SCHEDULES, List.of());
@@ -79,7 +82,7 @@ public final class SharedSchedules {
     return check.refusal(schedule, Stream.concat(all.stream(), Stream.of(schedule)).toList());
   }
 
-  /** Returns the machine's settings of features with all schedules so far. */
+  /** Returns the machine's feature settings, including all schedules added so far. */
   public SettingValues values() {
     return own.features().with(SchedulesModule.SCHEDULES, List.copyOf(all));
   }

@@ -21,8 +21,8 @@ public final class ConfigDocument {
   /**
    * Returns the document.
    *
-   * @param shared the texts that apply on top
-   * @param effective whether it has the defaults too
+   * @param shared the shared configurations that apply on top of the node's own
+   * @param effective whether to include settings that have their default value
    * @throws AgentException if the settings in the data folder cannot be read
    */
   public static Map<String, Object> of(
@@ -47,7 +47,7 @@ public final class ConfigDocument {
         .with("shared", shared.stream().map(SharedText::document).toList());
   }
 
-  /** Returns a mistake in a file as a document. */
+  /** Returns a configuration error as a JSON document. */
   public static Map<String, Object> of(Fault fault) {
     return new Row()
         .with("source", fault.at().source())

@@ -21,15 +21,20 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Separates what earlier releases do not know from the rest of a shared text. */
+/**
+ * Separates the keys that earlier releases do not support from the rest of a shared configuration.
+ */
 public final class NewerKeys {
   private static final List<String> KEYS = List.of(ScriptList.KEY, "schedules");
 
-  /** Release 3775dedd would refuse the whole text for one of these keys in a schedule. */
+  /** The schedule keys that would make release 3775dedd reject the whole configuration. */
   private static final List<String> OF_SCHEDULES =
       List.of(ScheduleReader.CRON, ScheduleReader.CATCH_UP, ScheduleReader.PARALLEL);
 
-  /** What may end a quoted string, a line, or the part of a line that an earlier release reads. */
+  /**
+   * The characters to escape, because they may end a quoted string, a line, or the part of a line
+   * that an earlier release reads.
+   */
   private static final Pattern ESCAPED = Pattern.compile("[^ -~]|[\"\\\\#]");
 
   private NewerKeys() {}
@@ -67,7 +72,7 @@ public final class NewerKeys {
     lines.merge(line, "]", String::concat);
   }
 
-  /** Returns keys in one line of YAML. */
+  /** Formats entries as a one-line YAML flow mapping. */
   static String braces(Stream<Yaml.Entry> keys) {
     return keys.map(NewerKeys::inOneLine).collect(Collectors.joining(", ", "{", "}"));
   }
@@ -88,7 +93,7 @@ public final class NewerKeys {
     return value instanceof Yaml.Mapping keys ? braces(keys.entries().stream()) : "null";
   }
 
-  /** Returns what release 3775dedd does not do of the schedules of a text, in phrases. */
+  /** Returns remarks on the schedules and schedule options that release 3775dedd ignores. */
   public static List<String> lacking(String yaml) {
     List<Yaml.Mapping> all =
         entries(yaml, new Faults()).stream().flatMap(NewerKeys::schedules).toList();
@@ -120,7 +125,10 @@ public final class NewerKeys {
     return OF_SCHEDULES.contains(key.key());
   }
 
-  /** Without {@code parallel} a schedule only waits; without these it would run at wrong times. */
+  /**
+   * Returns whether a schedule must be hidden from earlier releases. Ignoring {@code cron} or
+   * {@code catch_up: false} would run it at wrong times; ignoring {@code parallel} only delays it.
+   */
   private static boolean isLeftOut(Yaml.Mapping schedule) {
     return values(schedule, ScheduleReader.CRON).findAny().isPresent()
         || has(schedule, ScheduleReader.CATCH_UP, false);
@@ -138,7 +146,10 @@ public final class NewerKeys {
         .map(entry -> entry.value() instanceof Yaml.Scalar one ? one.text() : flow(entry.value()));
   }
 
-  /** Adds a fault if the rest of a valid text is not the same without these lines. */
+  /**
+   * Reports an error if removing the lines with newer keys would change or break the rest of a
+   * valid configuration.
+   */
   public static void check(String file, String yaml, Faults faults) {
     Faults ofRest = new Faults();
     List<String> rest = entries(split(yaml).known(), ofRest).stream().map(Yaml.Entry::key).toList();

@@ -19,11 +19,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Reads {@code scripts}: the files that travel with a shared text. */
+/** Reads {@code scripts}: the files that are sent with a shared configuration. */
 public final class ScriptList {
   static final String KEY = "scripts";
 
-  /** A node reports at most 64 actions to others. */
+  /**
+   * Maximum number of scripts in a shared configuration. A node reports at most 64 actions to
+   * others.
+   */
   private static final int SCRIPTS_MAX = 16;
 
   private ScriptList() {}
@@ -31,12 +34,13 @@ public final class ScriptList {
   /**
    * A script in the list.
    *
-   * @param name of its action: that of the file without a suffix, and with - for _
-   * @param path as it is written
+   * @param name the action's name: the file name without its extension, with hyphens for
+   *     underscores
+   * @param path the path as written in the configuration
    */
   public record Listed(ActionName name, String path, Origin at) {}
 
-  /** Returns the scripts that a text names, whatever mistakes it has. */
+  /** Returns the scripts that a shared configuration lists, ignoring any errors in it. */
   public static List<Listed> in(String source, String yaml) {
     return SharedReader.read(source, yaml, List.of(), ActionName::isLegal, new Faults()).scripts();
   }
@@ -57,7 +61,10 @@ public final class ScriptList {
     return path.replaceFirst(".*/", "").replaceFirst("\\.[a-z0-9]+$", "");
   }
 
-  /** Whether a text has this key and is not plainly a machine's own file. */
+  /**
+   * Returns whether a configuration has the key {@code scripts} and is not obviously a machine's
+   * own file.
+   */
   public static boolean isIn(String yaml) {
     List<String> keys =
         NewerKeys.entries(yaml, new Faults()).stream().map(Yaml.Entry::key).toList();

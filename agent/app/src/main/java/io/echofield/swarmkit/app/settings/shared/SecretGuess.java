@@ -8,9 +8,15 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Guesses which lines of a text have a secret. Comments too, because they travel with it. */
+/**
+ * Detects lines that probably contain a secret. Comments are checked too, because they are shared
+ * with the text.
+ */
 final class SecretGuess {
-  /** Release 3775dedd refuses received settings by the same pattern. */
+  /**
+   * Matches likely secrets in shared settings. Release 3775dedd refuses received settings by the
+   * same pattern.
+   */
   private static final Pattern IN_SETTINGS =
       Pattern.compile(
           "(?i)(?<=://)[^\\s/@:]{0,64}:[^\\s/@]{1,256}@"
@@ -21,7 +27,10 @@ final class SecretGuess {
       "(?i:pass(?:word|wd|phrase)|secret|token|(?:api|access|auth|private|secret)[_-]?key"
           + "|(?<![a-z])(?:(?:db|ssh)?pass|pw|psk)|_pwd)";
 
-  /** Variables, placeholders, paths, options and switches begin in another way. */
+  /**
+   * A lookahead for a literal value. It excludes variables, placeholders, paths, options and
+   * booleans.
+   */
   private static final String WRITTEN =
       "(?![-$`{%<(\\[/~*.,+)=\\\\\\s\"']|(?i:true|false|none|null|yes|off)(?![\\w-])|https?://|file:|env:)";
 
@@ -49,7 +58,10 @@ final class SecretGuess {
               "-----BEGIN [A-Z ]*PRIVATE KEY-----(?![\"'])",
               "\\b(?:gh[pos]_|github_pat_|glpat-|xox[bp]-|AKIA|hooks.slack.com/services/)[\\w/-]{16}"));
 
-  /** Outside the shell and outside strings, such a word is a variable. */
+  /**
+   * Matches an unquoted value assigned to a secret's name. It applies only in shell scripts and
+   * strings; elsewhere such a value is a variable.
+   */
   private static final Pattern UNQUOTED =
       Pattern.compile(
           NAME

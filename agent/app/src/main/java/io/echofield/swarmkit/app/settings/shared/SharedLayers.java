@@ -61,8 +61,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Puts shared texts over the settings of one machine, the last text on top. What the machine keeps
- * or does not allow is left out, and the rest of the text still counts. One thread.
+ * Applies shared configurations on top of one machine's settings; later ones win. Parts that the
+ * machine keeps or does not allow are skipped, and the rest still applies. Not thread-safe.
  */
 public final class SharedLayers {
   private static final String REMEDIATION = "remediation";
@@ -70,12 +70,12 @@ public final class SharedLayers {
   private static final String RULES = SettingKey.RULES.name() + ".";
   private static final String ACTIONS = SettingKey.ACTIONS.name() + ".";
 
-  // fixed
+  // Set at construction.
   private final Settings own;
   private final SharingSetting sharing;
   private final SortedMap<ActionName, Action> known = new TreeMap<>();
 
-  // with the texts so far
+  // The merged state of the configurations applied so far.
   private final Map<String, EffectiveSetting> chosen;
   private final Map<String, NamedCheck> checks = new LinkedHashMap<>();
   private final List<Rule> rules;
@@ -92,12 +92,12 @@ public final class SharedLayers {
   private long intervalMillis;
   private long verifyMillis;
 
-  // of the text at hand
+  // State of the configuration that is being applied.
   private List<String> said = new ArrayList<>();
   private Layer layer = new Layer();
 
   /**
-   * Merges the texts; one with a fault is skipped.
+   * Merges the shared configurations, skipping any that has an error.
    *
    * @param chosen the sources of the machine's own settings, as far as they are known
    */
@@ -121,12 +121,15 @@ public final class SharedLayers {
     texts.forEach(this::add);
   }
 
-  /** Returns the settings of a machine with these texts over them. */
+  /** Returns the settings of a machine with the shared configurations applied. */
   public static Settings over(Settings own, List<SharedText> texts) {
     return texts.isEmpty() ? own : new SharedLayers(own, Map.of(), texts).settings();
   }
 
-  /** Returns a configuration with these texts over it; the same one if there are none. */
+  /**
+   * Returns the loaded settings with the shared configurations applied; the same object if there
+   * are none.
+   */
   public static SettingsResult.Loaded over(SettingsResult.Loaded own, List<SharedText> texts) {
     if (texts.isEmpty()) {
       return own;
@@ -157,7 +160,7 @@ public final class SharedLayers {
     return grouped;
   }
 
-  /** Returns the first fault of a text, whatever machine reads it. */
+  /** Returns the first machine-independent error in a shared configuration. */
   public static Optional<String> fault(SharedText text) {
     Faults faults = new Faults();
     SharedReader.Read unused =
@@ -165,7 +168,7 @@ public final class SharedLayers {
     return faults.inOrder().stream().findFirst().map(Fault::line);
   }
 
-  /** Returns the settings of the machine with the texts. */
+  /** Returns the machine's settings with all shared configurations applied. */
   public Settings settings() {
     RemediationSetting before = own.remediation();
     Set<ActionName> used = new TreeSet<>();
@@ -196,7 +199,7 @@ public final class SharedLayers {
                 .with(Consent.NEEDS, List.copyOf(needs)));
   }
 
-  /** Returns what the operator should know about a text on this machine, in phrases. */
+  /** Returns remarks for the operator on how a shared configuration applies to this machine. */
   public List<String> remarks(SharedText text) {
     List<String> all = new ArrayList<>(remarks.get(text.id()));
     List<RuleSentences.Told> told = new RuleSentences(settings()).rules();
@@ -208,7 +211,7 @@ public final class SharedLayers {
     return all;
   }
 
-  /** Whether a rule of a text acts only because of {@code accept.repairs}. */
+  /** Whether a rule of a shared configuration acts only because of {@code accept.repairs}. */
   public boolean repairs(SharedText text) {
     return sources.entrySet().stream()
         .filter(rule -> rule.getValue().equals(text))
@@ -231,7 +234,8 @@ public final class SharedLayers {
     read.checks().forEach(this::check);
     scriptsAndSchedules(read, text);
     read.sources().forEach(this::source);
-    // The rules of one text do not replace each other.
+    // Remove replaced rules before adding any, so that rules of one configuration do not replace
+    // each other.
     List<SourcedValue<Rule>> taken = read.rules().stream().filter(one -> fits(one, read)).toList();
     taken.forEach(rule -> List.copyOf(rules).forEach(other -> replace(other, rule.value())));
     taken.forEach(rule -> rule(rule, read, text));
@@ -264,7 +268,7 @@ public final class SharedLayers {
     }
   }
 
-  /** Notes a word of consent as missing, and returns how to give it. */
+  /** Records a consent grant as missing, and returns advice on how to grant it. */
   private String need(String word) {
     needs.add(word);
     return "its owner can allow that with sudo echofield config accept " + ShellWord.of(word);
@@ -287,7 +291,10 @@ public final class SharedLayers {
             value(SettingKey.CHECK_BATTERY, thresholds.batteryPct(), SettingsResolver::text));
   }
 
-  /** The machine would look silent between two reports. */
+  /**
+   * Returns whether a health interval is so long that the machine would appear silent between two
+   * reports.
+   */
   private boolean isTooRare(SourcedValue<Long> interval) {
     return interval.value() >= own.maxAgeMillis();
   }
@@ -335,7 +342,7 @@ public final class SharedLayers {
     note(HostChecks.keyOf(check), check.text(), given.origin());
   }
 
-  /** Returns the checks, each behind the one that it comes after. */
+  /** Returns the checks, sorted so that each follows its {@code after} dependency. */
   private List<NamedCheck> ordered() {
     Map<String, NamedCheck> left = new LinkedHashMap<>(checks);
     List<NamedCheck> ordered = new ArrayList<>();
@@ -351,7 +358,10 @@ public final class SharedLayers {
     }
   }
 
-  /** A rule counts as a whole or not at all: without a mild step, a harsh one would come first. */
+  /**
+   * Returns whether a shared rule is allowed here. It applies entirely or not at all, since
+   * skipping a mild step would run a harsh one first.
+   */
   private boolean fits(SourcedValue<Rule> given, SharedReader.Read read) {
     Rule rule = given.value();
     boolean kept =
@@ -374,7 +384,8 @@ public final class SharedLayers {
                                         ? step + " is a script, which only orders run"
                                         : "this machine has no action " + step)))
             .flatMap(Optional::stream)
-            .reduce((first, later) -> first); // every step notes the consent that it needs
+            // Evaluate every step, so that each records the consent that it needs.
+            .reduce((first, later) -> first);
     why.ifPresent(text -> said.add("the rule in line " + line(given) + " is left out: " + text));
     return why.isEmpty();
   }
@@ -387,7 +398,7 @@ public final class SharedLayers {
   private Optional<String> forbidden(Action action) {
     Map<String, String> fixed = action.fixed();
     if (!action.ownRulesOnly()) {
-      return Optional.empty(); // the owner offers it to the operators' tasks
+      return Optional.empty(); // The owner already offers this action to operators' tasks.
     } else if (fixed.containsKey(ProgramHandler.AS)
         || fixed.containsKey(CleanableFolder.SURE)
         || !action.variable().isEmpty()) {
@@ -427,14 +438,19 @@ public final class SharedLayers {
         + ": true in this machine's file";
   }
 
-  /** Only its owner may let a machine be rebooted or switched off. */
+  /**
+   * Refuses a reboot or power-off that the machine's own file does not name, since only the owner
+   * may allow one.
+   */
   private Optional<String> unnamed(Action action) {
     return own.remediation().actions().contains(action)
         ? Optional.empty()
         : Optional.of("this machine's own file does not name the action " + action.handler());
   }
 
-  /** Returns the limits. For a reboot and a poweroff, those of the machine's own file hold too. */
+  /**
+   * Returns the limits. For a reboot and a poweroff, those of the machine's own file still apply.
+   */
   private SortedMap<String, List<Allowance>> cappedLimits() {
     SortedMap<String, List<Allowance>> capped = new TreeMap<>(limits);
     PrecautionPolicy owners = new PrecautionPolicy(own.remediation().repairs().limits());
@@ -508,8 +524,8 @@ public final class SharedLayers {
   }
 
   /**
-   * Whether all that a rule changes is to restart services of {@code accept.repairs}. Notes the
-   * consent that would make it so.
+   * Returns whether a rule's only changes are restarts of services in {@code accept.repairs}.
+   * Records any consent that is missing for that.
    */
   private boolean isAcceptedRepair(Rule rule, SharedReader.Read read) {
     List<Action> changes =
@@ -528,7 +544,10 @@ public final class SharedLayers {
     return !changes.isEmpty() && others.isEmpty();
   }
 
-  /** Returns the usual mode, or a more careful one of the machine's own rules like this one. */
+  /**
+   * Returns the most permissive mode for a shared rule: the default, lowered to that of any local
+   * rule with the same reading or action.
+   */
   private RemedyMode boldest(Rule rule, RemedyMode usual) {
     return own.remediation().rules().stream()
         .filter(
@@ -551,7 +570,7 @@ public final class SharedLayers {
     if (!cappedLimits().equals(limits)) {
       said.add("its own limits for reboot and poweroff still apply");
     }
-    // The line of the machine's own limits shows only those that still hold.
+    // List under the machine's own limits only those that no shared limit overrides.
     SortedMap<String, List<Allowance>> left = new TreeMap<>(own.remediation().repairs().limits());
     left.keySet().removeIf(name -> chosen.containsKey(key + "." + name));
     chosen.computeIfPresent(

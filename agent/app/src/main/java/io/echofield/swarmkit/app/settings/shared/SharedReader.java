@@ -39,7 +39,10 @@ import java.util.stream.Stream;
  * sends it, and each machine reads it again.
  */
 public final class SharedReader {
-  /** Each check has a thread in every health cycle. */
+  /**
+   * Maximum number of checks in a shared configuration. Each check has a thread in every health
+   * cycle.
+   */
   private static final int CHECKS_MAX = 64;
 
   private static final String OWN =
@@ -48,16 +51,16 @@ public final class SharedReader {
   private static final Set<String> ADDRESSES = Set.of("webhook", "topic", "mail");
   private static final Set<String> RIGHTS = Set.of(CleanableFolder.SURE, ProgramHandler.AS);
 
-  /** Keys of a configuration file that the table of single values does not have. */
+  /** The machine-specific keys that {@link SettingKey#values} does not list. */
   private static final Set<String> LISTS =
       Set.of("labels", "links", "peers", "no_proxy", "keep", "sync_path", "remediation.hold");
 
   private SharedReader() {}
 
   /**
-   * What a text gives.
+   * The parsed content of a shared configuration.
    *
-   * @param actions by name: the known ones, those written in its rules, and those of plugins
+   * @param actions the known, inline and plugin actions, by name
    */
   public record Read(
       Layer layer, SortedMap<String, Optional<Action>> actions, List<ScriptList.Listed> scripts) {
@@ -74,7 +77,7 @@ public final class SharedReader {
     }
 
     /**
-     * Adds a fault for each schedule whose action nobody is known to have.
+     * Reports an error for each schedule whose action no machine is known to have.
      *
      * @param elsewhere whether some machine has an action
      */
@@ -102,7 +105,7 @@ public final class SharedReader {
   }
 
   /**
-   * Reads a text; the result is useless if it adds a fault.
+   * Parses a shared configuration. Do not use the result if an error was reported.
    *
    * @param known the actions of this machine
    * @param elsewhere whether rules may name an action that this machine does not have
@@ -138,9 +141,9 @@ public final class SharedReader {
   }
 
   /**
-   * Like {@link #read}, with all that is checked only before a file is shared.
+   * Like {@link #read}, plus the checks that run only before a file is shared.
    *
-   * @param allowsSecrets whether the operator has overruled the guess at secrets
+   * @param allowsSecrets whether the operator has disabled the check for secrets
    */
   public static Read check(
       String file,
@@ -237,14 +240,15 @@ public final class SharedReader {
         : Optional.empty();
   }
 
-  /** Refuses the keys of a machine's own file, and those that no file has. */
+  /** Rejects machine-specific keys and unknown keys. */
   private static void finish(Section section, String... shared) {
     for (Yaml.Entry entry : section.entries()) {
       String key = section.name(entry.key());
       Optional<String> why = List.of(shared).contains(key) ? Optional.empty() : notShared(key);
       why.ifPresent(
           text -> {
-            Optional<Yaml.Entry> unused = section.entry(entry.key()); // so it is not unknown too
+            // Mark the key as read, so that it is not also reported as unknown.
+            Optional<Yaml.Entry> unused = section.entry(entry.key());
             section.fault(entry.at(), key + text);
           });
     }

@@ -19,21 +19,22 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Collects the scripts of shared texts that one machine takes. A later one replaces its namesake.
+ * Collects the shared scripts that one machine accepts. A later script replaces an earlier one of
+ * the same name.
  */
 final class SharedScripts {
   private final Settings own;
   private final Map<String, EffectiveSetting> chosen;
   private final SortedMap<ActionName, Action> scripts = new TreeMap<>();
 
-  /** {@code chosen} gets the source of each script. */
+  /** Creates an empty collection. {@code chosen} receives the origin of each script. */
   SharedScripts(Settings own, Map<String, EffectiveSetting> chosen) {
     this.own = own;
     this.chosen = chosen;
   }
 
   /**
-   * Takes the scripts of a text, and returns what is left out.
+   * Adds the scripts of a shared configuration, and returns a remark for each one that is skipped.
    *
    * @param isAction whether the machine has an action of this name
    */

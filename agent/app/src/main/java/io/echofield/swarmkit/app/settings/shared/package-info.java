@@ -1,2 +1,4 @@
-/** Reads the texts that operators share, and puts them over the settings of one machine. */
+/**
+ * Reads the configurations that operators share, and applies them on top of one machine's settings.
+ */
 package io.echofield.swarmkit.app.settings.shared;

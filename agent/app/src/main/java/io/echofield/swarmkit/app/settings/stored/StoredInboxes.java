@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
-/** Keeps the inboxes among the stored settings. */
+/** Stores the list of inbox folders in the node's {@link StoredSettings}. */
 public record StoredInboxes(Supplier<Settings> settings) implements InboxStore {
   @Override
   public SortedMap<LinkName, Path> all() {

@@ -48,12 +48,12 @@ import java.util.TreeSet;
  * The settings that {@code swarm create}, {@code join} and {@code sync inbox} keep in the data
  * folder for the next start: {@code fleet.yaml}, 0600. They add to the configuration.
  *
- * @param name of this node in its swarm, which others chose; empty: as configured
- * @param topicRoot of the closed swarm; empty: as configured
- * @param cell of the swarm; empty: as configured
+ * @param name the name that the swarm assigned to this node; empty to use the configured one
+ * @param topicRoot the closed swarm's topic root; empty to use the configured one
+ * @param cell the swarm's cell; empty to use the configured one
  * @param broker where the node's own broker listens for other machines, if it has one
- * @param links as they would be typed behind {@code --link}
- * @param inboxes places where carried media are mounted, absolute
+ * @param links the links, in the syntax of {@code --link}
+ * @param inboxes the absolute paths at which removable media are mounted
  */
 public record StoredSettings(
     Optional<NodeId> name,
@@ -90,7 +90,7 @@ public record StoredSettings(
   }
 
   /**
-   * What a data folder keeps; nothing if there is no such file.
+   * Reads the settings stored in a data folder; {@link #NONE} if there is no such file.
    *
    * @throws AgentException if it cannot be read or understood
    */
@@ -141,10 +141,10 @@ public record StoredSettings(
   }
 
   /**
-   * The folder of the node that has this name in its swarm, among folders that have the names which
-   * nodes had at first.
+   * Finds the data folder of the node with this name. A folder keeps the node's original name, so
+   * sibling folders are searched too.
    *
-   * @param folder where a node of this name usually is
+   * @param folder the default folder for a node of this name
    */
   public static Path folderOf(NodeId name, Path folder) {
     if (Files.exists(folder)) {
@@ -156,7 +156,7 @@ public record StoredSettings(
           .findFirst()
           .orElse(folder);
     } catch (IOException e) {
-      return folder; // opening it reports the reason
+      return folder; // The error is reported when the folder is opened.
     }
   }
 
@@ -215,15 +215,14 @@ public record StoredSettings(
     return new StoredSettings(Optional.of(node), topicRoot, cell, broker, links, inboxes);
   }
 
-  /** Returns these settings with no other links than the given ones. */
+  /** Returns a copy with exactly the given links. */
   public StoredSettings withOnly(List<String> all) {
     return new StoredSettings(name, topicRoot, cell, broker, all, inboxes);
   }
 
   /**
-   * With more links, each in place of earlier ones that lead to the same place, or in the same way
-   * to the same node, which has moved then. Such a link takes over the name and `metered`, unless
-   * it has its own.
+   * Returns a copy with the given links added. A link that {@linkplain StoredLink#replaces
+   * replaces} an earlier one inherits its name and {@code metered} option, unless it has its own.
    */
   public StoredSettings withLinks(List<String> more) {
     List<String> all = new ArrayList<>();
@@ -243,10 +242,11 @@ public record StoredSettings(
   }
 
   /**
-   * With the names that the links have now, so that none gets another one's when links come and go.
+   * Returns a copy in which each link states its current name, so that names stay stable when links
+   * are added or removed.
    *
-   * @param configured the node's settings without what is kept here
-   * @throws AgentException if a kept link is none
+   * @param configured the node's settings without the stored ones
+   * @throws AgentException if a stored link is invalid
    */
   public StoredSettings withNames(Settings configured) throws AgentException {
     Map<String, LinkName> names = new TreeMap<>();
@@ -260,13 +260,13 @@ public record StoredSettings(
     return withOnly(all);
   }
 
-  /** With another link in place of one that it has. */
+  /** Returns a copy with one link replaced by another. */
   public StoredSettings replacing(String link, String by) {
     List<String> all = links.stream().map(text -> text.equals(link) ? by : text).toList();
     return withOnly(all);
   }
 
-  /** With one more place for carried media. */
+  /** Returns a copy with an additional inbox folder for removable media. */
   public StoredSettings withInbox(Path place) {
     List<String> all = new ArrayList<>(inboxes);
     if (!all.contains(place.toString())) {
@@ -276,9 +276,9 @@ public record StoredSettings(
   }
 
   /**
-   * The places for carried media, by the names of their links.
+   * Returns the inbox folders by link name.
    *
-   * @param settings those in force, whose links have names already
+   * @param settings the effective settings, whose link names are already taken
    */
   public SortedMap<LinkName, Path> inboxes(Settings settings) {
     SortedMap<LinkName, Path> named = new TreeMap<>();
@@ -293,11 +293,11 @@ public record StoredSettings(
   }
 
   /**
-   * Without a link.
+   * Returns a copy without the named link or inbox.
    *
-   * @param configured the node's settings without what is kept here
-   * @param link as {@code link list} calls it
-   * @throws AgentException if there is none of this name, or it is configured
+   * @param configured the node's settings without the stored ones
+   * @param link the name that {@code link list} shows
+   * @throws AgentException if no stored link or inbox has this name
    */
   public StoredSettings without(Settings configured, String link) throws AgentException {
     Settings now = over(configured);
@@ -359,10 +359,11 @@ public record StoredSettings(
   }
 
   /**
-   * The configured settings and these: a link of the same place is there once, a configured broker
-   * or topic root stays. The name is the one by which the swarm knows the node.
+   * Merges the stored settings into the configured ones. Links with the same address appear once,
+   * and a configured broker or topic root wins. The stored node name, which the swarm knows,
+   * overrides the configured one.
    *
-   * @throws AgentException if a kept link is none
+   * @throws AgentException if a stored link is invalid
    */
   public Settings over(Settings configured) throws AgentException {
     if (equals(NONE)) {
@@ -381,10 +382,10 @@ public record StoredSettings(
   }
 
   /**
-   * For people: the settings as they hold, by their keys.
+   * Returns the effective settings by key, for display.
    *
-   * @param chosen those of the configuration
-   * @throws AgentException if a kept link is none
+   * @param chosen the effective settings of the configuration alone
+   * @throws AgentException if a stored link is invalid
    */
   public Map<String, EffectiveSetting> inForce(
       Settings configured, Map<String, EffectiveSetting> chosen) throws AgentException {
@@ -429,7 +430,8 @@ public record StoredSettings(
     }
     for (String text : links) {
       LinkDraft draft = draft(text, at, configured.dataDir()).renamable();
-      // Of two to one place the newer one counts: a broker may have a new key.
+      // If several links have the same address, only the first is used; configured links come
+      // first.
       if (places.add(draft.make().apply(OwnLinks.LOCAL).address())) {
         drafts.add(draft);
       }
@@ -444,9 +446,9 @@ public record StoredSettings(
   }
 
   /**
-   * One link as it is typed.
+   * Parses one link in the syntax of {@code --link}.
    *
-   * @throws AgentException if it is none
+   * @throws AgentException if the text is not a valid link
    */
   public static LinkDraft draft(String text, Origin at, Path base) throws AgentException {
     return Decoding.orThrow(

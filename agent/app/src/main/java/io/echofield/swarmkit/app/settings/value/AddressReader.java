@@ -15,7 +15,7 @@ public final class AddressReader {
 
   private AddressReader() {}
 
-  /** An address of this machine that no other machine can reach. */
+  /** Parses a loopback address. */
   static Decoded<String> loopback(String text) {
     if (!HostPort.isLoopback(text)) {
       return ValueReader.refused(
@@ -24,7 +24,10 @@ public final class AddressReader {
     return new Decoded.Accepted<>(text);
   }
 
-  /** An address of this machine: a literal, so that no name service decides who can reach us. */
+  /**
+   * Parses a listen address. It must be loopback or an IP literal, so that DNS cannot decide who
+   * can reach the node.
+   */
   static Decoded<String> ownAddress(String text) {
     if (!HostPort.isLoopback(text) && !LITERAL.matcher(text).matches()) {
       return ValueReader.refused(
@@ -34,12 +37,12 @@ public final class AddressReader {
     return new Decoded.Accepted<>(text);
   }
 
-  /** {@code HOST:PORT} with a host that {@link #loopback} accepts. */
+  /** Parses {@code HOST:PORT} with a host that {@link #loopback} accepts. */
   public static Decoded<HostPort> loopbackHostPort(String text) {
     return hostPort(text, AddressReader::loopback);
   }
 
-  /** {@code HOST:PORT} with a host that {@link #ownAddress} accepts. */
+  /** Parses {@code HOST:PORT} with a host that {@link #ownAddress} accepts. */
   public static Decoded<HostPort> ownHostPort(String text) {
     return hostPort(text, AddressReader::ownAddress);
   }

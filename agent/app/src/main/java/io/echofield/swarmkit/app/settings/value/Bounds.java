@@ -2,23 +2,23 @@ package io.echofield.swarmkit.app.settings.value;
 
 import io.echofield.swarmkit.core.node.context.NodeSettings;
 
-/** Limits that options and files share. A value beyond a limit is a fault. */
+/** Limits that options and files share. A value beyond a limit is an error. */
 public final class Bounds {
-  /** Faster cycles would only measure themselves. */
+  /** Minimum interval of a cycle. Faster cycles would only measure their own load. */
   public static final long INTERVAL_MILLIS_MIN = 100;
 
   public static final long INTERVAL_MILLIS_MAX = 86_400_000;
   public static final long MAX_AGE_MILLIS_MIN = 1_000;
 
-  /** One year. */
+  /** Maximum of {@code sync.max_age}: one year. */
   public static final long MAX_AGE_MILLIS_MAX = 31_536_000_000L;
 
-  /** Shorter ones would be lost by a pause of the machine. */
+  /** Minimum lease duration. A shorter lease would expire during a brief pause of the machine. */
   static final long LEASE_MILLIS_MIN = 1_000;
 
   static final long LEASE_MILLIS_MAX = NodeSettings.LEASE_MILLIS_MAX;
 
-  /** Each notice goes to all destinations. */
+  /** Maximum number of alert destinations. Each alert is sent to all of them. */
   public static final int DESTINATIONS_MAX = 16;
 
   public static final int TOPIC_ROOT_CHARACTERS = 8;

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Collects the faults of a configuration, so that all are reported together. One thread. */
+/** Collects the errors of a configuration, so that all are reported together. Not thread-safe. */
 public final class Faults {
-  /** Flags before files, and a file from top to bottom. */
+  /** The order of reporting: command-line options first, then each file from top to bottom. */
   private static final Comparator<Fault> ORDER =
       Comparator.comparing((Fault fault) -> fault.at().kind())
           .thenComparingInt(fault -> fault.at().line())
@@ -26,23 +26,30 @@ public final class Faults {
   private final Set<Origin> tolerated = new HashSet<>();
   private final Set<Origin> explained = new HashSet<>();
 
-  /** By file and line: a character that may have come with pasted text. */
+  /** The name of a suspicious character that may come from pasted text, by file and line. */
   private final Map<Origin, String> oddCharacters = new HashMap<>();
 
-  /** Makes the faults of a line name its first pasted character, which may be invisible. */
+  /**
+   * Records a line's first suspicious pasted character, which may be invisible, so that errors in
+   * that line mention it.
+   */
   public void noteLine(String file, int number, String text) {
     PastedText.oddCharacter(text)
         .ifPresent(name -> oddCharacters.put(Origin.file(file, number, 1), name));
   }
 
-  /** Notes that the fault at this place names its pasted character itself. */
+  /** Records that the error at this location already mentions its pasted character. */
   public void explained(Origin at) {
     explained.add(at);
   }
 
-  /** Names of keys come from the user and may have any character; the message stays one line. */
+  /**
+   * Adds an error. The message is kept to one line, since it may quote user input with control
+   * characters.
+   */
   public void add(Origin at, String message) {
-    // A tolerated fault at this place is the cause, and now prevents the start.
+    // If a tolerated error exists at this location, it is the cause: make it fatal instead of
+    // adding another.
     if (!tolerated.remove(at)) {
       String odd =
           explained.contains(at)
@@ -55,7 +62,10 @@ public final class Faults {
     }
   }
 
-  /** Adds a fault in something that a release accepted. It must not keep a node from starting. */
+  /**
+   * Adds an error in input that an earlier release accepted. It does not prevent the node from
+   * starting.
+   */
   public void tolerate(Origin at, String message) {
     if (faults.stream().noneMatch(fault -> fault.at().equals(at))) {
       add(at, message);
@@ -76,7 +86,7 @@ public final class Faults {
     return faults.stream().sorted(ORDER).toList();
   }
 
-  /** Returns what was read, or adds the reason why it was rejected. */
+  /** Returns the parsed value, or records the rejection as an error. */
   public <T> Optional<T> accept(Origin at, Decoded<T> read) {
     if (read instanceof Decoded.Rejected<T> rejected) {
       add(at, rejected.reason());

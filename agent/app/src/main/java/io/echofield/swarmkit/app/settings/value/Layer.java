@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The settings from one source: the options, or the file. One thread. */
+/** The settings from one source: the options, or the file. Not thread-safe. */
 public final class Layer {
   private final Map<SettingKey<?>, SourcedValue<?>> given = new HashMap<>();
 
@@ -22,7 +22,7 @@ public final class Layer {
     given.remove(key);
   }
 
-  /** Whether it has no value, and no item in a list or a map. */
+  /** Returns whether this layer holds nothing but empty lists and maps. */
   public boolean isEmpty() {
     return given.values().stream()
         .map(SourcedValue::value)

@@ -14,15 +14,14 @@ import java.util.stream.Stream;
 /**
  * Reads names of files and folders, wherever a user may write one.
  *
- * <p>Most texts are legal names on Linux, also those that only a shell or Windows understands, and
- * templates that nobody filled in. They are refused: nobody means a folder that is called {@code
- * $HOME}.
+ * <p>Almost any string is a legal name on Linux, including shell syntax, Windows paths and
+ * unexpanded templates. They are refused: nobody means a folder that is called {@code $HOME}.
  */
 public final class PathText {
   /** Quotes that word processors and web pages put in place of straight ones. */
   public static final String TYPOGRAPHIC_QUOTES = "“”„‟‘’‚‛«»‹›";
 
-  /** Linux opens no longer path: PATH_MAX. */
+  /** Maximum length of a path, which is Linux's PATH_MAX. */
   private static final int CHARACTERS_MAX = 4_096;
 
   private static final boolean BACKSLASH_SEPARATES = File.separatorChar == '\\';
@@ -50,7 +49,7 @@ public final class PathText {
               "a path without placeholders", "replace them with their values"),
           new Slip("\\*", "one path, not a pattern", "write it without *"));
 
-  /** What is a path on Windows alone. */
+  /** The patterns of paths that are valid only on Windows. */
   private static final List<Slip> WINDOWS =
       List.of(
           new Slip("^[A-Za-z]:|\\\\", "a Unix path", "write it like /srv/swarm"),
@@ -62,10 +61,10 @@ public final class PathText {
   private PathText() {}
 
   /**
-   * What a text shows that is no plain path.
+   * A pattern that indicates a mistake in a path, with the parts of its error message.
    *
-   * @param what follows "must be"
-   * @param next what to do
+   * @param what the expectation, worded to follow "must be"
+   * @param next how to correct the mistake
    */
   public record Slip(Pattern form, String what, String next) {
     Slip(String form, String what, String next) {
@@ -77,7 +76,7 @@ public final class PathText {
     }
   }
 
-  /** Why a text is no plain path; empty if it may be one. */
+  /** Returns the first mistake found in a path, if any. */
   public static Optional<Slip> slip(String text) {
     return Stream.concat(SLIPS.stream(), BACKSLASH_SEPARATES ? Stream.empty() : WINDOWS.stream())
         .filter(slip -> slip.isIn(text))
@@ -85,9 +84,9 @@ public final class PathText {
   }
 
   /**
-   * An absolute path.
+   * Parses a path and makes it absolute.
    *
-   * @param base where a relative one begins
+   * @param base the directory against which a relative path is resolved
    * @param home what {@code ~} stands for
    */
   public static Decoded<Path> read(String text, Path base, Path home) {
@@ -100,7 +99,7 @@ public final class PathText {
         : literal(text, base, home);
   }
 
-  /** As {@link #read}, but takes any name of a file or folder that exists. */
+  /** As {@link #read}, but accepts any name of a file or folder that exists. */
   public static Decoded<Path> readOrExisting(String text, Path base, Path home) {
     return literal(text, base, home) instanceof Decoded.Accepted<Path> path
             && Files.exists(path.value())
@@ -108,7 +107,7 @@ public final class PathText {
         : read(text, base, home);
   }
 
-  /** As {@link #read}, but takes any name, as the first release did. */
+  /** As {@link #read}, but accepts any name, as the first release did. */
   public static Decoded<Path> literal(String text, Path base, Path home) {
     if (text.isBlank()) {
       return refused("a path", text, "write the name of a file or folder");

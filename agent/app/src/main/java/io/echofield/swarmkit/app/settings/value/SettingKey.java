@@ -49,13 +49,16 @@ import java.util.function.Function;
  * are allowed. Each of the others has keys or a list of its own, and a reader for them.
  */
 public class SettingKey<T> {
-  /** Filled while this class is initialised, and never changed afterwards. */
+  /**
+   * All single-value settings. Filled while this class is initialised, and never changed
+   * afterwards.
+   */
   private static final List<Value<?>> VALUES = new ArrayList<>();
 
   private static final List<Declared<?>> DECLARED = new ArrayList<>();
   private static final List<Items<?>> STRUCTURED = new ArrayList<>();
 
-  // single values
+  // Settings with a single value.
   public static final Value<NodeId> NODE_ID = value("node_id", ValueReader::nodeId, NodeId::text);
   public static final Value<Path> DATA_DIR = path("data_dir");
   public static final Value<Boolean> UNPROTECTED_DATA = truth("unprotected_data", false);
@@ -75,7 +78,7 @@ public class SettingKey<T> {
   public static final Value<Anonymous> BROKER_ANONYMOUS =
       word("broker.anonymous", Anonymous.HEALTH, each -> each.name().toLowerCase(Locale.ROOT));
 
-  /** Of the first release; has never had an effect. */
+  /** A key that the first release accepted. It has never had an effect. */
   public static final Value<Boolean> BROKER_IN_PROCESS = truth("broker.in_process", false);
 
   public static final Value<Boolean> BROKER_INSECURE = truth("broker.insecure", false);
@@ -87,7 +90,7 @@ public class SettingKey<T> {
   public static final Value<Long> MAX_AGE =
       span("sync.max_age", 900_000, Bounds.MAX_AGE_MILLIS_MIN, Bounds.MAX_AGE_MILLIS_MAX);
 
-  /** Its default depends on the sync interval, see {@code SettingsResolver}. */
+  /** The lease duration. Its default depends on the sync interval, see {@code SettingsResolver}. */
   public static final Value<Long> LEASE =
       span("sync.lease", 0, Bounds.LEASE_MILLIS_MIN, Bounds.LEASE_MILLIS_MAX);
 
@@ -130,18 +133,18 @@ public class SettingKey<T> {
   public static final Items<ScheduledAction> SCHEDULES = items(SchedulesModule.SCHEDULES);
   public static final Items<CollectSource> COLLECT = items(CollectModule.SOURCES);
 
-  // the settings of features that are not named above
+  // Declare the feature settings that are not listed above.
   static {
     Features.settings().forEach(SettingKey::declare);
   }
 
-  // read by FileReader; peers and links may be options too
+  // Keys read by FileReader. Peers and links can also be command-line options.
   public static final SettingKey<SortedMap<String, SourcedValue<String>>> LABELS =
       new SettingKey<>("labels");
   public static final SettingKey<List<NodeId>> PEERS = new SettingKey<>("peers");
   public static final SettingKey<List<SourcedValue<LinkSetting>>> LINKS = new SettingKey<>("links");
 
-  // read by FileReader
+  // Keys read by FileReader.
   public static final SettingKey<List<String>> ACCEPT_REPAIRS = new SettingKey<>("accept.repairs");
   public static final SettingKey<List<String>> ACCEPT_LOGS =
       new SettingKey<>(TransferModule.LOGS.name());
@@ -150,19 +153,19 @@ public class SettingKey<T> {
   public static final SettingKey<List<String>> ACCEPT_UPGRADES =
       new SettingKey<>("accept.upgrades");
 
-  // found by OwnOrders
+  // Derived by OwnOrders.
   public static final SettingKey<OrderSetting> ORDERS = new SettingKey<>("orders");
 
-  // read by KeepReader
+  // Key read by KeepReader.
   public static final SettingKey<List<String>> KEEP = new SettingKey<>("keep");
 
-  // read by ProxyReader
+  // Key read by ProxyReader.
   public static final SettingKey<String> NO_PROXY = new SettingKey<>("no_proxy");
 
-  // read by AlertSettingReader
+  // Key read by AlertSettingReader.
   public static final SettingKey<List<Destination>> NOTICES_TO = new SettingKey<>("notices.to");
 
-  // read by ChecksReader
+  // Keys read by ChecksReader.
   public static final SettingKey<Limit> CHECK_DISK = new SettingKey<>("health.checks.disk");
   public static final SettingKey<Limit> CHECK_MEMORY = new SettingKey<>("health.checks.memory");
   public static final SettingKey<Limit> CHECK_LOAD = new SettingKey<>("health.checks.load");
@@ -174,7 +177,7 @@ public class SettingKey<T> {
   public static final SettingKey<List<SourcedValue<NamedCheck>>> CHECKS_NAMED =
       new SettingKey<>("health.checks.named");
 
-  // read by RemediationReader
+  // Keys read by RemediationReader.
   public static final SettingKey<List<SourcedValue<Action>>> ACTIONS =
       new SettingKey<>("remediation.actions");
   public static final SettingKey<List<SourcedValue<Action>>> RULE_ACTIONS =
@@ -196,7 +199,7 @@ public class SettingKey<T> {
     ALWAYS
   }
 
-  /** Whether a machine is to be there at any time. */
+  /** Whether a machine is expected to be online at all times. */
   public enum Presence {
     ALWAYS,
     SOMETIMES
@@ -208,7 +211,7 @@ public class SettingKey<T> {
     this.name = name;
   }
 
-  /** As the structured file has it, with dots. */
+  /** Returns the key's dotted name, such as {@code broker.port}. */
   public String name() {
     return name;
   }
@@ -228,18 +231,24 @@ public class SettingKey<T> {
     return Collections.unmodifiableList(STRUCTURED);
   }
 
-  /** Safe for what {@link Layer} stored under this key: only values of its type. */
+  /**
+   * Casts a stored value. This is safe because {@link Layer} stores only values of a key's type
+   * under that key.
+   */
   @SuppressWarnings("unchecked")
   SourcedValue<T> cast(SourcedValue<?> stored) {
     return (SourcedValue<T>) stored;
   }
 
-  /** Reads a text; {@code paths} reads a path, which begins elsewhere for options and for files. */
+  /**
+   * Parses a setting's value. {@code paths} resolves paths, whose base directory differs between
+   * options and files.
+   */
   private interface Form<T> {
     Decoded<T> read(String text, Function<String, Decoded<Path>> paths);
   }
 
-  /** A setting that is written as a single text. */
+  /** A setting that is written as a single string. */
   public static final class Value<T> extends SettingKey<T> {
     private final Form<T> form;
     private final Optional<T> byDefault;
@@ -252,12 +261,12 @@ public class SettingKey<T> {
       this.text = text;
     }
 
-    /** The value that a text means, or why it means none. */
+    /** Parses a value, or rejects it with a reason. */
     public Decoded<T> read(String written, Function<String, Decoded<Path>> paths) {
       return form.read(written, paths);
     }
 
-    /** The default. */
+    /** Returns the default value; throws if the setting has none. */
     public T defaultValue() {
       return byDefault.orElseThrow();
     }
@@ -339,7 +348,7 @@ public class SettingKey<T> {
     return usual(name, byDefault, ValueReader::flag, String::valueOf);
   }
 
-  /** The default is any free port. */
+  /** Declares a port setting whose default, 0, means any free port. */
   private static Value<Integer> port(String name) {
     return usual(name, 0, text -> ValueReader.whole(text, 0, HostPort.PORT_MAX), String::valueOf);
   }
@@ -353,14 +362,14 @@ public class SettingKey<T> {
         name, usualMillis, text -> ValueReader.duration(text, minMillis, maxMillis), Spans::text);
   }
 
-  /** One of an enum's values, by the word that stands for each. */
+  /** Declares a setting whose value is the keyword of an enum constant. */
   private static <E extends Enum<E>> Value<E> word(
       String name, E byDefault, Function<E, String> wordOf) {
     Map<String, E> words = ValueReader.words(byDefault.getDeclaringClass(), wordOf);
     return usual(name, byDefault, text -> ValueReader.word(text, words), wordOf);
   }
 
-  /** In any case; {@code warning}, as other programs have it, is {@code warn}. */
+  /** Parses a log level, ignoring case. Accepts {@code warning} as an alias of {@code warn}. */
   private static Decoded<LogLevel> logLevel(String text) {
     String word = text.toLowerCase(Locale.ROOT);
     return ValueReader.word(

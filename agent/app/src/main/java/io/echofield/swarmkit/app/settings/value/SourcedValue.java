@@ -2,5 +2,5 @@ package io.echofield.swarmkit.app.settings.value;
 
 import io.echofield.swarmkit.app.Origin;
 
-/** A value that a source gives, and where. */
+/** A setting's value together with its origin. */
 public record SourcedValue<T>(T value, Origin origin) {}

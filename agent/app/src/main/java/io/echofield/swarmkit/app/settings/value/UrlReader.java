@@ -14,13 +14,13 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** Reads the settings that are one address: the proxy, and where messages go. */
+/** Parses the settings that hold one URL: the proxy and alert destinations. */
 public final class UrlReader {
   private static final Pattern WITH_PORT = Pattern.compile(".*:[0-9]{1,5}/?");
 
   private UrlReader() {}
 
-  /** The URL of {@code notices.alive}, or the file with it. */
+  /** Parses {@code notices.alive}, which is a URL or a file that contains one. */
   static Decoded<String> alive(String text, Function<String, Decoded<Path>> paths) {
     if (text.startsWith(Destination.FILE)) {
       return Decoding.map(file(text, paths), path -> AddressFile.address(path, 1));
@@ -37,7 +37,8 @@ public final class UrlReader {
   }
 
   public static Decoded<Path> file(String text, Function<String, Decoded<Path>> paths) {
-    // The number of an address follows this sign.
+    // The # character is reserved: it separates the file's path from the number of an address in
+    // it.
     return text.contains("#")
         ? new Decoded.Rejected<>("must be a path without #; rename the file")
         : paths.apply(text.substring(Destination.FILE.length()));
@@ -48,7 +49,8 @@ public final class UrlReader {
   }
 
   /**
-   * A proxy, or the word for none. No reason for a refusal shows the text: it may have a password.
+   * Parses a proxy URL, or the keyword for no proxy. Errors never quote the input, which may
+   * contain a password.
    */
   static Decoded<String> proxy(String text) {
     if (text.equals(ProxySetting.NONE) || YesNo.of(text).equals(Optional.of(false))) {

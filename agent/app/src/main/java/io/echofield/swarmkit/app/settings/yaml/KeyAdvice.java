@@ -14,21 +14,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What to do about a key that is not known where it stands, or that has no value. */
+/** Builds advice for a configuration key that is unknown in its section or has no value. */
 final class KeyAdvice {
-  /** So many known keys are listed. */
+  /** Maximum number of known keys that a message lists. */
   private static final int LISTED_MAX = 6;
 
   /**
-   * {@code key:value}, which YAML takes for one word. An address is none: {@code tcp://HOST},
-   * {@code fe80::1}.
+   * Matches {@code key:value} without a space, which YAML reads as one scalar. Does not match
+   * addresses such as {@code tcp://HOST} or {@code fe80::1}.
    */
   private static final Pattern GLUED =
       Pattern.compile("([A-Za-z][\\w-]*):(?!//|:|\\S*::)([\"']?)(\\S.*?)\\2");
 
   /**
-   * Keys that are no single value in the table of settings. After a dot at the end users choose the
-   * names.
+   * The keys that are not single values in the settings table. A trailing dot marks a section with
+   * user-defined names.
    */
   private static final String OTHER_KEYS =
       """
@@ -40,7 +40,7 @@ final class KeyAdvice {
       remediation.rules.do remediation.rules.when sync_path
       """;
 
-  /** Keys by the section that they stand in; the file itself has no name. */
+  /** The known keys by section name. The top level has the empty name. */
   private static final SortedMap<String, Set<String>> SECTIONS = sections();
 
   private KeyAdvice() {}
@@ -53,7 +53,7 @@ final class KeyAdvice {
     return sections;
   }
 
-  /** Adds a key to its section, and that to the one above. */
+  /** Adds a key to its section, and each section to its parent. */
   private static void add(SortedMap<String, Set<String>> sections, String key) {
     int dot = key.lastIndexOf('.');
     String section = key.substring(0, Math.max(0, dot));
@@ -63,15 +63,15 @@ final class KeyAdvice {
     }
   }
 
-  /** A key and its value that a blank should part. */
+  /** A key and value that were written without a space after the colon. */
   record Parted(String key, String value) {
-    /** What to write. */
+    /** Returns advice that shows the corrected text. */
     String advice() {
       return "add a space after the colon: " + Wording.shown(key + ": " + value);
     }
   }
 
-  /** The key and the value in a text that YAML takes for one word; empty if it is one. */
+  /** Splits {@code key:value} that lacks a space after the colon; empty for any other text. */
   static Optional<Parted> parted(String text) {
     Matcher glued = GLUED.matcher(text);
     return glued.matches()
@@ -79,7 +79,7 @@ final class KeyAdvice {
         : Optional.empty();
   }
 
-  /** What stands in the place of keys with values, and what to do about it. */
+  /** Describes a value found where a mapping was expected, with advice. */
   static String noKeys(Yaml value) {
     Optional<Parted> parted =
         value instanceof Yaml.Scalar scalar
@@ -89,10 +89,10 @@ final class KeyAdvice {
   }
 
   /**
-   * What to do about an unknown key.
+   * Returns advice for an unknown key.
    *
-   * @param path of its section: empty, or ending with a dot
-   * @param known keys of that section
+   * @param path the path of the key's section: empty, or ending with a dot
+   * @param known the valid keys of that section
    * @param isList whether a known key takes a list
    */
   static String unknown(
@@ -123,9 +123,10 @@ final class KeyAdvice {
   }
 
   /**
-   * A key without a value is mostly the rest of the value before it, which a comma ended.
+   * Returns advice if a key without a value is probably the rest of the preceding value, cut off by
+   * a comma.
    *
-   * @param known keys that may do without a value
+   * @param known the keys that may appear without a value
    * @param isList whether a key takes a list
    */
   static Optional<String> cutValue(
@@ -158,7 +159,7 @@ final class KeyAdvice {
     return entry.value() instanceof Yaml.Nothing;
   }
 
-  /** Where a key is known that was indented too little or too much. */
+  /** Names the sections in which a wrongly indented key would be valid. */
   private static Optional<String> elsewhere(String path, String key) {
     boolean isFixed = path.isEmpty() || path.endsWith("].") || SECTIONS.containsKey(name(path));
     List<String> places =
@@ -179,7 +180,7 @@ final class KeyAdvice {
     return path.substring(0, path.length() - 1);
   }
 
-  /** Below a section that has nothing in it, a key was probably to stand further right. */
+  /** Suggests indenting a key that follows an empty section. */
   private static Optional<String> outdented(String path, Yaml.Mapping mapping, Yaml.Entry entry) {
     return mapping.entries().subList(0, mapping.entries().indexOf(entry)).stream()
         .filter(before -> SECTIONS.containsKey(path + before.key()))

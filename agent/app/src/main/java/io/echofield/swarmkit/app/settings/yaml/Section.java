@@ -32,9 +32,9 @@ public final class Section {
   private final Set<String> lists = new TreeSet<>();
 
   /**
-   * A section.
+   * Creates a reader for one mapping.
    *
-   * @param path what stands before its keys in fault lines: empty, or ending with a dot
+   * @param path the prefix of its keys in error messages: empty, or ending with a dot
    */
   public Section(String path, Yaml.Mapping mapping, Faults faults) {
     this.path = path;
@@ -50,7 +50,7 @@ public final class Section {
     return mapping.entries();
   }
 
-  /** What stands behind a key. */
+  /** Returns a key's entry and marks the key as known; empty if it is missing or has no value. */
   public Optional<Yaml.Entry> entry(String key) {
     known.add(key);
     return mapping.entries().stream()
@@ -69,9 +69,9 @@ public final class Section {
   }
 
   /**
-   * A single value that stands somewhere.
+   * Parses a given YAML node as a single value.
    *
-   * @param name of the key, for the fault line
+   * @param name the key's name in error messages
    */
   public <T> Optional<SourcedValue<T>> value(
       String name, Yaml value, Function<String, Decoded<T>> read) {
@@ -88,14 +88,16 @@ public final class Section {
             });
   }
 
-  /** Reads a value as this version does, or else as an earlier release did. */
+  /**
+   * Parses a value either strictly, as this version does, or leniently, as an earlier release did.
+   */
   public interface Versions<T> {
     Decoded<T> read(String text, boolean strict);
   }
 
   /**
-   * Returns a reader that also takes what only an earlier release accepts, as a {@linkplain
-   * Faults#tolerate tolerated} fault.
+   * Returns a reader that also accepts input that only earlier releases allowed, and records it as
+   * a {@linkplain Faults#tolerate tolerated} fault.
    */
   public <T> Function<String, Decoded<T>> tolerant(String name, Origin at, Versions<T> reader) {
     return text -> {
@@ -122,12 +124,12 @@ public final class Section {
     return value(key, text -> ValueReader.duration(text, minMillis, maxMillis));
   }
 
-  /** The mapping behind a key; {@link #finish} it after reading. */
+  /** Returns the mapping under a key. Call {@link #finish} on it after reading. */
   public Optional<Section> section(String key) {
     return entry(key).flatMap(entry -> section(path + key, entry.value()));
   }
 
-  /** A mapping that stands somewhere. */
+  /** Returns a given YAML node as a section, or reports that it is not a mapping. */
   public Optional<Section> section(String name, Yaml value) {
     if (value instanceof Yaml.Mapping below) {
       return Optional.of(new Section(name + ".", below, faults));
@@ -136,7 +138,7 @@ public final class Section {
     return Optional.empty();
   }
 
-  /** Reads the list behind a key; one that is too long is reported and shortened. */
+  /** Reads the list under a key; one that is too long is reported and shortened. */
   public Optional<SourcedValue<List<Yaml>>> items(String key, int itemsMax) {
     lists.add(key);
     Optional<Yaml.Entry> entry = entry(key);
@@ -172,7 +174,7 @@ public final class Section {
     return entry(key).map(entry -> texts(path + key, entry.value(), itemsMax, read));
   }
 
-  /** As {@link #texts(String, int, Function)}, for a value that stands somewhere. */
+  /** As {@link #texts(String, int, Function)}, for a given YAML node. */
   public <T> SourcedValue<List<T>> texts(
       String name, Yaml value, int itemsMax, Function<String, Decoded<T>> read) {
     List<Yaml> items = value instanceof Yaml.Items list ? list.items() : List.of(value);
@@ -183,12 +185,12 @@ public final class Section {
     return new SourcedValue<>(texts, value.at());
   }
 
-  /** A key that other versions know. */
+  /** Reports an error if a key that only other versions support is present. */
   public void unsupported(String key) {
     entry(key).ifPresent(entry -> unsupported(entry, "remove it"));
   }
 
-  /** A key that other versions know, and that here may only have one value. */
+  /** Reports an error if a key has any value but the only one that this version supports. */
   public void unsupportedUnless(String key, String only) {
     entry(key)
         .filter(entry -> !(entry.value() instanceof Yaml.Scalar value && says(value, only)))
@@ -237,19 +239,25 @@ public final class Section {
     fault(entry.at(), path + entry.key() + ": has no value; " + next);
   }
 
-  /** The whole value of which a key without one is the rest, and how to write it. */
+  /**
+   * Returns advice if a key without a value is probably the rest of the preceding value, cut off by
+   * a comma.
+   */
   public Optional<String> cutValue(Yaml.Entry entry, boolean takesList) {
     return isLarge()
         ? Optional.empty()
         : KeyAdvice.cutValue(mapping, entry, known, key -> takesList);
   }
 
-  /** Advice for one key looks at all others, which would take too long here. */
+  /**
+   * Returns whether the mapping has too many keys for advice, which compares each key with all
+   * others.
+   */
   private boolean isLarge() {
     return mapping.entries().size() > YamlReader.KEYS_MAX;
   }
 
-  /** Reports a fault. */
+  /** Reports a configuration error at the given location. */
   public void fault(Origin at, String message) {
     faults.add(at, message);
   }

@@ -14,7 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Shows the items of a structured setting to the reader that its feature has declared. */
+/** Presents the items of a structured setting to the reader that its feature has declared. */
 public final class StructuredReader implements SettingItem {
   private final Section item;
 
@@ -22,7 +22,7 @@ public final class StructuredReader implements SettingItem {
     this.item = item;
   }
 
-  /** Puts the items without a fault into the layer, if the section has the key. */
+  /** Puts the valid items into the layer, if the section has the key. */
   public static <E> void read(Section section, SettingKey.Items<E> key, Layer layer) {
     layer.put(key, read(section, key.setting()));
   }

@@ -4,14 +4,14 @@ import io.echofield.swarmkit.app.Origin;
 import io.echofield.swarmkit.setting.Wording;
 import java.util.List;
 
-/** A piece of a YAML file that remembers where it stands. */
+/** A YAML node with its position in the file. */
 public sealed interface Yaml {
   Origin at();
 
-  /** What it is, for a fault line. */
+  /** Describes this node for an error message. */
   String kind();
 
-  /** A single value, as text whatever it looks like. */
+  /** A scalar, kept as a string even if it looks like a number or a boolean. */
   record Scalar(Origin at, String text) implements Yaml {
     @Override
     public String kind() {
@@ -19,7 +19,7 @@ public sealed interface Yaml {
     }
   }
 
-  /** Nothing behind a key, or {@code null}. */
+  /** A missing value, or an explicit {@code null}. */
   record Nothing(Origin at) implements Yaml {
     @Override
     public String kind() {
@@ -27,7 +27,7 @@ public sealed interface Yaml {
     }
   }
 
-  /** Items in order. */
+  /** A YAML sequence. */
   record Items(Origin at, List<Yaml> items) implements Yaml {
     @Override
     public String kind() {
@@ -36,9 +36,9 @@ public sealed interface Yaml {
   }
 
   /**
-   * Keys with values; no key is there twice.
+   * A YAML mapping with unique keys.
    *
-   * @param inBraces written with commas, not with lines
+   * @param inBraces whether the mapping is written in flow style, with braces and commas
    */
   record Mapping(Origin at, boolean inBraces, List<Entry> entries) implements Yaml {
     @Override
@@ -50,7 +50,7 @@ public sealed interface Yaml {
   /**
    * One key with its value.
    *
-   * @param at where the key stands
+   * @param at the position of the key
    */
   record Entry(Origin at, String key, Yaml value) {}
 }

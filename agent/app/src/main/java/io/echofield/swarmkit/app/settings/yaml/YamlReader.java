@@ -29,39 +29,48 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * Reads the YAML of a configuration: one document, no tags, no key twice, at most {@value
  * #ALIASES_MAX} aliases, {@value #DEPTH_MAX} levels and {@value #KEYS_MAX} keys in a section.
  *
- * <p>Works on the parser's events, so nothing is built before it passed these limits. The length of
- * the text is the caller's to limit.
+ * <p>Works on the parser's events, so nothing is built before it passed these limits. The caller
+ * must limit the length of the text.
  */
 public final class YamlReader {
   static final int ALIASES_MAX = 16;
   static final int DEPTH_MAX = 12;
 
-  /** Of one mapping. The advice for an unknown key looks at all others. */
+  /**
+   * Maximum number of keys in one mapping, because the advice for an unknown key compares it with
+   * all others.
+   */
   static final int KEYS_MAX = 256;
 
   /** The level of named checks and of headers, whose number earlier releases did not limit. */
   private static final int DEPTH_OF_NAMES = 4;
 
-  /** So many of those are tolerated. Each check has a thread in every health cycle. */
+  /**
+   * Maximum number of named checks or headers that is still tolerated. Each check has a thread in
+   * every health cycle.
+   */
   private static final int NAMES_MAX = 4_096;
 
   private static final Set<String> NULLS = Set.of("", "~", "null");
 
   /**
    * Non-breaking spaces where YAML needs ordinary ones, which look the same: at the beginning of a
-   * line, behind a sign, and before a colon or the end.
+   * line, after punctuation, and before a colon or the end.
    */
   private static final Pattern BLANKS =
       Pattern.compile("(?m)(?:^|(?<=[:,{\\[-]))[ \u00A0]+|(?<![ \u00A0])[ \u00A0]++(?=:|$|#)");
 
-  /** Indentation with the sign of a list. */
+  /** Matches a line's indentation, including a list item's hyphen. */
   private static final Pattern INDENT = Pattern.compile("\\s*+(?:-\\s++)?");
 
   private static final Pattern COMMENT = Pattern.compile("(?:^|\\s)#");
 
   private static final Pattern QUOTED = Pattern.compile("[" + PathText.TYPOGRAPHIC_QUOTES + "]+");
 
-  /** YAML reserves both signs at the beginning of a value. */
+  /**
+   * Matches an unquoted cron expression that starts with an asterisk or an at sign, both of which
+   * YAML reserves.
+   */
   private static final Pattern BARE_CRON = Pattern.compile("\\bcron: +[*@]");
 
   private final String file;
@@ -77,8 +86,8 @@ public final class YamlReader {
   }
 
   /**
-   * Reads the keys of a file; an empty file has none. Returns nothing if the whole file is
-   * unusable. All faults are reported; the parts with smaller ones are left out.
+   * Parses a file into a mapping, which has no keys if the file is empty. Returns empty if the
+   * whole file is unusable. Reports all errors, and omits the parts that have recoverable ones.
    */
   public static Optional<Yaml.Mapping> read(String file, String text, Faults faults) {
     LoadSettings settings = LoadSettings.builder().setLabel(file).setParseComments(false).build();
@@ -110,9 +119,9 @@ public final class YamlReader {
   }
 
   /**
-   * Reports lines without a blank behind the colon. The parser finds the trouble only after them.
+   * Reports lines that lack a space after the colon. The parser only fails on a later line.
    *
-   * @return false if there are none next to the trouble
+   * @return false if no such line is next to the parser's error
    */
   private static boolean tellParted(Origin trouble, List<String> lines, Faults faults) {
     boolean told = false;
@@ -263,7 +272,7 @@ public final class YamlReader {
     return new Yaml.Mapping(at(start), start.isFlow(), entries);
   }
 
-  /** The key and the value in a key that has no value. */
+  /** Detects a key without a value that is really {@code key:value} with a missing space. */
   private static Optional<KeyAdvice.Parted> parted(Event key, Yaml value) {
     return value instanceof Yaml.Nothing && key instanceof ScalarEvent scalar && scalar.isPlain()
         ? KeyAdvice.parted(scalar.getValue())
@@ -289,7 +298,7 @@ public final class YamlReader {
     return Texts.withoutControls(text.strip().replaceAll("\\s+", " "));
   }
 
-  /** The file is beyond the limits, which no file written by hand reaches: reading ends. */
+  /** Aborts parsing when a file exceeds a structural limit, which no hand-written file reaches. */
   private static final class BeyondLimitException extends Exception {
     private static final long serialVersionUID = 1L;
     private final transient Origin at;
